@@ -18,9 +18,13 @@ export interface GuestDevices {
   readonly consoleLog: string;
 }
 
-/** `tsc=reliable`: else the kernel gives up this counter for one whose every reading leaves the guest, and is slower. */
-const KERNEL_ARGUMENTS =
-  'console=ttyS0 quiet loglevel=3 panic=-1 mitigations=off nokaslr tsc=reliable random.trust_cpu=on no_timer_check';
+const KERNEL_ARGUMENTS = [
+  'console=ttyS0 quiet loglevel=3 panic=-1 mitigations=off init_on_alloc=0 random.trust_cpu=on no_timer_check',
+  // Else the kernel gives up this counter for one whose every reading leaves the guest, and is slower.
+  'tsc=reliable',
+  // QEMU keeps translated code by its address: at a random one, a program is translated anew at each start.
+  'nokaslr norandmaps',
+].join(' ');
 
 /** `-erms`: else the kernel copies and clears memory by single bytes, which are translated one by one. */
 const TRANSLATED = ['-accel', 'tcg,thread=multi', '-cpu', 'max,-erms'];
