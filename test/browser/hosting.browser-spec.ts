@@ -1,3 +1,5 @@
+import { mkdir, utimes, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type {
@@ -300,5 +302,24 @@ describe('a site', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Bring back' }).click();
     await button('Edit…').waitFor();
     expect((await admin.get('/sites?state=archived')).body).toMatchObject({ items: [] });
+  });
+});
+
+describe('the dashboard', () => {
+  it('tells how old the last backup is, and where the copy went', async () => {
+    await page.goto('/panel/');
+    await page.getByText('The manager makes no regular backups.').waitFor();
+    const folder = resolve(stores.dir, 'state/backups');
+    const [file, at] = [
+      resolve(folder, 'directorate-2026-01-01T02-30-00.backup'),
+      new Date(Date.now() - 121 * 3_600_000),
+    ];
+    await mkdir(folder, { recursive: true });
+    await writeFile(file, 'a backup');
+    await utimes(file, at, at);
+    await writeFile(resolve(folder, 'last-copy.json'), JSON.stringify({ at, to: '/mnt/elsewhere' }));
+    await page.reload();
+    await page.getByText('Copied to /mnt/elsewhere.').waitFor();
+    await page.getByText(/^5\sd.* ago$/).waitFor();
   });
 });

@@ -39,9 +39,8 @@ export async function readBackupRecord(stateDir: string): Promise<BackupRecord |
   const folder = join(stateDir, 'backups');
   const backups = await backupsIn(folder).catch(() => null);
   if (backups === null) return null;
-  const copy = await readFile(join(folder, LAST_COPY), 'utf8').then(
-    (text) => JSON.parse(text) as LastCopy,
-    () => null,
-  );
+  const copy = await readFile(join(folder, LAST_COPY), 'utf8')
+    .then((text) => JSON.parse(text) as LastCopy)
+    .catch(() => null);
   return { last: backups.at(-1) ?? null, copy };
 }
