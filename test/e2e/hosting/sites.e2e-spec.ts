@@ -249,6 +249,23 @@ describe('sites', () => {
     expect((await create(['ünder.example'])).object.name).toBe('under2');
   });
 
+  it('are renamed by their domains, and keep user and files', async () => {
+    const { id, name, uid } = (await create(['former.example'])).object;
+    const renamed = await cluster.admin.patch(`/sites/${id}`, { spec: { domains: ['latter.example'] } });
+    expect(renamed.body).toMatchObject({ object: { name, title: 'latter.example' } });
+    expect(await servedAs(name)).toMatchObject({ uid, domains: ['latter.example', 'www.latter.example'] });
+    expect(await folderOf(name)).toMatchObject({ uid, state: 'present' });
+  });
+
+  it('say that a filer outside does not hold their quota', async () => {
+    await cluster.admin.post('/stores', {
+      name: 'nas',
+      spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' },
+    });
+    const { hint } = await create(['limited.example'], { store: 'nas', quotaBytes: GIB });
+    expect(hint).toContain('The limit of limited does not hold: nas is on a filer outside');
+  });
+
   it('are made by the hundred with as many queries as one', async () => {
     const count = new QueryCount(cluster.admin.server);
     const many = (number: number, stem: string): object => ({

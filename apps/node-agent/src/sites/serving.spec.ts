@@ -219,6 +219,33 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     30_000,
   );
 
+  it('stays healthy and answers every visitor while another site is made, renamed and removed', async () => {
+    const fresh = site('fresh', 58_004, { php: true });
+    await fill('s1', fresh, { 'index.php': '<?php echo "fresh";' });
+    const end = new AbortController();
+    const visit = async (path: string): Promise<unknown[]> => {
+      const answers = new Set<unknown>();
+      while (!end.signal.aborted) {
+        answers.add(await get('shop.example', path).then(({ status }) => status, String));
+        await systemClock.sleep(10);
+      }
+      return [...answers];
+    };
+    const visits = Promise.all(['/', '/style.css', HEALTH_PATH].map(visit));
+    try {
+      for (const domain of ['fresh.example', 'renamed.example']) {
+        expect((await serve(shop, plain, blog, { ...fresh, domains: [domain] })).failures).toEqual([]);
+        await vi.waitFor(async () => expect((await get(domain)).body).toBe('fresh'), SOON);
+      }
+      await vi.waitFor(async () => expect((await get('fresh.example')).status).toBe(404), SOON);
+      expect((await serve(shop, plain, blog)).failures).toEqual([]);
+      await vi.waitFor(async () => expect((await get('renamed.example')).status).toBe(404), SOON);
+    } finally {
+      end.abort();
+    }
+    expect(await visits).toEqual([[200], [200], [200]]);
+  }, 60_000);
+
   it('moves a site to another store: paused without a writer, then switched; who asks a program waits', async () => {
     const paused = { ...shop, state: 'paused' as const };
     await get('shop.example');

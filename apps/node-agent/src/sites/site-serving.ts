@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { SitePort } from '#libs/host';
 import { PHP_GRACE_SECONDS, renderNginx, renderPhpFpm, type WebPlaces } from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
@@ -12,11 +13,19 @@ export interface Serving {
   readonly withoutNginx: string | null;
   /** Why no program of a site runs; null: PHP-FPM runs, or nobody needs it. */
   readonly withoutPhp: string | null;
+  /** By user: sites whose change a server has not taken, with its words. */
+  readonly refused: ReadonlyMap<string, string>;
+}
+
+interface OfSite {
+  readonly user: string;
 }
 
 /** Lets nginx and PHP-FPM serve what they are to serve, in an order in which no visitor finds one without the other. */
 export class SiteServing {
   private pools: ReadonlySet<string> | null = null;
+  /** What each server has taken last. */
+  private readonly taken = new Map<ServerName, readonly OfSite[]>();
 
   constructor(
     private readonly servers: WebServers,
@@ -50,6 +59,10 @@ export class SiteServing {
     this.pools = users;
     return {
       failures: [...ofNginx, ...ofPhp],
+      refused: new Map([
+        ...this.refusedBy('php-fpm', web.pools, ofPhp),
+        ...this.refusedBy('nginx', web.sites, ofNginx),
+      ]),
       withoutNginx: await this.absence('nginx', ofNginx),
       withoutPhp: users.size === 0 ? null : await this.absence('php-fpm', ofPhp),
     };
@@ -57,6 +70,20 @@ export class SiteServing {
 
   forget(): void {
     this.pools = null;
+    this.taken.clear();
+  }
+
+  /** After a start of the agent nobody knows what the server has, so no site counts as taken. */
+  private refusedBy(name: ServerName, wanted: readonly OfSite[], failures: readonly Failure[]): [string, string][] {
+    const refusal = failures.find(({ subject }) => subject === name);
+    if (refusal === undefined) {
+      this.taken.set(name, wanted);
+      return [];
+    }
+    const taken = new Map(this.taken.get(name)?.map((site) => [site.user, site]));
+    return wanted
+      .filter((site) => !isDeepStrictEqual(site, taken.get(site.user)))
+      .map(({ user }) => [user, refusal.message]);
   }
 
   private async start(

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
 import type { BackgroundProcess, BackgroundStart } from '#libs/host';
 import { FakeHost } from '#libs/host-testing';
@@ -203,6 +203,58 @@ describe(SitesPart.name, () => {
     const { failures } = await serve(one, site('three', 30_003));
     expect(failures[0]?.message).toMatch(/nginx refuses what is new of the site three.*conflicting/);
     expect(await nginxText()).toBe(before);
+  });
+
+  it('calls no site served whose change a server has refused, until it takes it', async () => {
+    const states = (): string[] | undefined => part.report().sites?.map(({ state }) => state);
+    const three = site('three', 30_003);
+    await serve(one, two);
+    host.sites.objections = ['nginx: [emerg] could not build map_hash'];
+    await serve(one, { ...two, domains: ['other.example'] }, three);
+    expect(states()).toEqual(['serving', 'failed', 'failed']);
+    expect(part.report().sites?.[2]?.detail).toContain('could not build map_hash');
+    host.sites.objections = ['ERROR: FPM initialization failed'];
+    await serve(one, two, { ...three, php: true });
+    expect(states()).toEqual(['serving', 'serving', 'failed']);
+    await serve(one, two, { ...three, php: true });
+    expect(states()).toEqual(['serving', 'serving', 'serving']);
+  });
+
+  it('catches up by one reload with ten sites that changed while it was away', async () => {
+    const all = Array.from({ length: 10 }, (_, n) => site(`site-${n}`, 31_000 + n));
+    await serve(...all.slice(0, 8));
+    await makePart();
+    processes.asked.length = 0;
+    const now = [
+      ...all.slice(2, 4).map((old) => ({ ...old, domains: [`${old.user}.test`] })),
+      ...all.slice(4, 6).map((old) => ({ ...old, state: 'suspended' as const })),
+      ...all.slice(6, 8).map((old) => ({ ...old, store: 's2' })),
+      ...all.slice(8),
+    ];
+    stores.see('s2', null);
+    expect((await serve(...now)).failures).toEqual([]);
+    expect(processes.asked).toEqual(['/usr/sbin/nginx SIGHUP']);
+    expect([...host.sites.users.keys()]).toEqual(['root', 'www-data', ...now.map(({ user }) => user)]);
+    expect([...(await host.sites.entries('/srv/www'))]).toEqual(
+      now.map(({ user, store }) => [user, `/srv/stores/${store}/${user}`]),
+    );
+    const text = await nginxText();
+    expect(new Set(text.match(/site-\d\.(example|test)/g))).toEqual(new Set(now.flatMap(({ domains }) => domains)));
+    expect(text).toContain('site-4 suspended');
+  });
+
+  it('keeps its configuration on a full disk, says so, and goes on when there is room', async () => {
+    await serve(one);
+    const before = await nginxText();
+    const full = vi
+      .spyOn(StateFolder.prototype, 'write')
+      .mockRejectedValue(new Error('ENOSPC: no space left on device'));
+    const { failures } = await serve(one, site('three', 30_003)).finally(() => full.mockRestore());
+    expect(failures[0]?.message).toContain('no space left');
+    expect([await nginxText(), ...processes.running.values()]).toEqual([before, '/usr/sbin/nginx']);
+    clock.pass(10_000);
+    expect((await part.reconcile(document)).failures).toEqual([]);
+    expect(await nginxText()).toContain('three.example');
   });
 
   it('says what to install', async () => {

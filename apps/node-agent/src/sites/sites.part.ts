@@ -143,7 +143,7 @@ export class SitesPart implements MachinePart {
     const withPrograms = web.pools.map(({ user }) => user);
     await this.options.waitingRoom.open(web.waiting);
     await this.doors.lead(withPrograms, web.waiting);
-    const { failures, withoutNginx, withoutPhp } = await this.serving.serve(web, steps);
+    const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps);
     await this.doors.keep(withPrograms);
     await this.options.waitingRoom.keep(web.waiting);
     if (this.hasLongTroubleEnded(troubles)) await servers.freePools();
@@ -164,10 +164,11 @@ export class SitesPart implements MachinePart {
     const ofSites = new Map([...web.doubles, ...certificateFaults, ...writing, ...faults]);
     const ofPhp = programs.phpFpm === null ? LACK_OF_PHP : withoutPhp;
     const withPhp = served.filter(({ php, state }) => php && state === 'active');
-    const failing = ({ id, store, state, php }: ServedSite): string | null =>
+    const failing = ({ id, user, store, state, php }: ServedSite): string | null =>
       withoutNginx ??
       ofSites.get(id) ??
       (state === 'suspended' ? null : troubles.get(store)) ??
+      refused.get(user) ??
       (php && state === 'active' ? ofPhp : null);
     this.reports.observe(served, failing, clock.now());
     const users = new Map(served.map(({ id, user }) => [id, user]));
