@@ -81,6 +81,8 @@ describe('stores', () => {
       ['main', false],
       ['nas', true],
     ]);
+    await cluster.admin.patch(`/stores/${nas.id}`, { spec: { fsid: 7 } });
+    expect(await sectionsOf(NODE)).toMatchObject({ mounts: [{ name: 'main' }, { source: { fsid: 7 } }] });
     expect((await cluster.admin.delete(`/stores/${nas.id}`)).status).toBe(202);
   });
 
@@ -88,10 +90,11 @@ describe('stores', () => {
     const { id } = await create('growing', { nodeId: FILER, sizeBytes: GIB });
     expect((await cluster.admin.patch(`/stores/${id}`, { spec: { sizeBytes: 2 * GIB } })).status).toBe(202);
     const { errors } = problemOf(
-      await cluster.admin.patch(`/stores/${id}`, { spec: { sizeBytes: GIB, nodeId: NODE } }),
+      await cluster.admin.patch(`/stores/${id}`, { spec: { sizeBytes: GIB, nodeId: NODE, fsid: 7 } }),
     );
     expect(errors).toMatchObject([
       { pointer: '/spec/nodeId', message: 'cannot be changed' },
+      { pointer: '/spec/fsid', message: 'cannot be changed' },
       { pointer: '/spec/sizeBytes', message: expect.stringContaining('can only grow') as string },
     ]);
     await cluster.admin.delete(`/stores/${id}`);

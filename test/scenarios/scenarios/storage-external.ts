@@ -76,6 +76,12 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
   });
   measure('a site on it is served by both nodes once its folder could be made');
 
+  await filer.changeExport(EXPORT.name, { fsid: 99 });
+  await untilAll('failed', /another file system: fsid 99, not 11/);
+  await filer.changeExport(EXPORT.name, { fsid: EXPORT.fsid });
+  await untilAll('serving', /(?:)/);
+  measure('another file system at the same path is not mounted; the site is back with the right one');
+
   await api.finish(await api.change('DELETE', `/sites/${id}`));
   await api.finish(await api.call('POST', `/sites/${id}/purge`, { confirm: 'outside-1' }));
   await api.finish(await api.change('DELETE', `/stores/${storage.id}`));

@@ -6,6 +6,7 @@ import { describeMountStep, missingPackagesText, planMounts, type MountRefusal, 
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { StateFolder } from '../shared/state-folder.js';
+import { KnownFilers } from './known-filers.js';
 import type { MountWatch } from './mount-watch.js';
 import type { UsedStores } from './used-stores.js';
 
@@ -35,8 +36,11 @@ export class MountsPart implements MachinePart {
   /** When a mount was last replaced because it did not answer. */
   private readonly mendedAtMs = new Map<string, number>();
   private failed: { readonly aim: string; readonly atMs: number; readonly failures: readonly Failure[] } | null = null;
+  private readonly filers: KnownFilers;
 
-  constructor(private readonly options: MountsPartOptions) {}
+  constructor(private readonly options: MountsPartOptions) {
+    this.filers = new KnownFilers(options.mounts, options.folder);
+  }
 
   async load(): Promise<void> {
     const text = await this.options.folder.read(FILE);
@@ -62,7 +66,7 @@ export class MountsPart implements MachinePart {
     watch.follow(desired.filter(({ name }) => !troubles.has(name) && !steps.some(({ store }) => store === name)));
     // One server that is silent keeps no other store waiting.
     await Promise.all(
-      [...new Set(steps.map(({ store }) => store))].map((store) => this.applyTo(store, steps, troubles)),
+      [...new Set(steps.map(({ store }) => store))].map((store) => this.applyTo(store, desired, steps, troubles)),
     );
     for (const name of Object.keys(broken)) this.mendedAtMs.set(name, clock.monotonicMs());
     await this.conclude(desired, troubles, new Set(steps.map(({ store }) => store)));
@@ -100,9 +104,25 @@ export class MountsPart implements MachinePart {
     return steps.filter(({ kind }) => kind !== 'mount-nfs');
   }
 
-  private async applyTo(store: string, steps: readonly MountStep[], troubles: Troubles): Promise<void> {
+  private async applyTo(
+    store: string,
+    desired: readonly MountedStore[],
+    steps: readonly MountStep[],
+    troubles: Troubles,
+  ): Promise<void> {
+    const { mounts } = this.options;
+    const wanted = desired.find(({ name }) => name === store);
     try {
-      for (const step of steps.filter((one) => one.store === store)) await this.options.mounts.apply(step);
+      for (const step of steps.filter((one) => one.store === store)) {
+        if (step.kind !== 'mount-nfs' || wanted === undefined) {
+          await mounts.apply(step);
+          continue;
+        }
+        const message = await this.filers.mount(wanted, step.source, (server) =>
+          mounts.apply({ ...step, source: { ...step.source, servers: [server] } }),
+        );
+        if (message !== null) troubles.set(store, { store, message, isPending: false });
+      }
     } catch (error) {
       // It is tried again and again: the server may be on its way, as when the store is new.
       troubles.set(store, { store, message: messageOf(error), isPending: true });
@@ -132,6 +152,7 @@ export class MountsPart implements MachinePart {
 
   private async record(stores: readonly string[]): Promise<void> {
     if (JSON.stringify(stores) === JSON.stringify(this.managed)) return;
+    for (const gone of this.managed.filter((name) => !stores.includes(name))) await this.filers.forget(gone);
     await this.options.folder.write(FILE, JSON.stringify({ stores }));
     this.managed = stores;
   }

@@ -161,6 +161,48 @@ describe(composeStorage.name, () => {
     expect(storage.states.troubleWith('s2')).toBeNull();
   });
 
+  it('mounts no other file system than that of the store, and goes on when the right one is back', async () => {
+    const document = documentWith([], [remote]);
+    host.mounts.servers.add('10.0.0.5');
+    host.mounts.fsids.set('10.0.0.5', '102');
+    await reconcile(document);
+    storage.start();
+    host.mounts.fsids.set('10.0.0.5', '7');
+    host.mounts.stale.add(usedAt('s2'));
+    await beat();
+    clock.pass(6000);
+    await reconcile(document);
+    expect(targets()).toEqual([]);
+    expect(storage.report().mounts).toMatchObject([{ state: 'failed' }]);
+    expect(storage.states.troubleWith('s2')).toContain('10.0.0.5 exports another file system: fsid 7, not 102.');
+    host.mounts.servers.add('10.0.1.5');
+    host.mounts.fsids.set('10.0.1.5', '102');
+    clock.pass(5000);
+    expect(failuresOf(await reconcile(document))).toEqual([]);
+    expect(host.mounts.mounts.map(({ source }) => source)).toEqual(['10.0.1.5:/s2']);
+  });
+
+  it('remembers over a reboot what a filer exported whose fsid nobody named, until it is told to forget', async () => {
+    const document = documentWith(
+      [],
+      [{ ...remote, source: { kind: 'nfs', servers: ['10.0.0.5'], path: '/www', version: '4.2', fsid: null } }],
+    );
+    host.mounts.servers.add('10.0.0.5');
+    host.mounts.fsids.set('10.0.0.5', '81:93');
+    await reconcile(document);
+    host.mounts.unmount(usedAt('s2'));
+    await compose();
+    host.mounts.fsids.set('10.0.0.5', '55:66');
+    const [message = ''] = failuresOf(await reconcile(document));
+    expect(message).toContain('fsid 55:66, not 81:93');
+    expect(targets()).toEqual([]);
+    expect(message).toContain(`rm ${join(path, 'filer-s2.json')}`);
+    await rm(join(path, 'filer-s2.json'));
+    clock.pass(5000);
+    expect(failuresOf(await reconcile(document))).toEqual([]);
+    expect(targets()).toEqual([usedAt('s2')]);
+  });
+
   it('mounts anew what stays stale, without ever asking the file system itself', async () => {
     host.mounts.servers.add('10.0.0.5');
     await reconcile(documentWith([], [remote]));

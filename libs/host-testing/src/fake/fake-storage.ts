@@ -33,6 +33,8 @@ export class FakeMounts implements MountPort {
   mounts: Mount[] = [];
   /** Servers that answer; a mount from any other one hangs. */
   readonly servers = new Set<string>();
+  /** By server: the file system that it says it exports. */
+  readonly fsids = new Map<string, string>();
   /** Targets whose file system is another one now. */
   readonly stale = new Set<string>();
   packages: readonly string[] = [];
@@ -80,6 +82,10 @@ export class FakeMounts implements MountPort {
 
   reaches(server: string): Promise<boolean> {
     return Promise.resolve(this.servers.has(server));
+  }
+
+  fsidAt(server: string): Promise<string | null> {
+    return Promise.resolve(this.servers.has(server) ? (this.fsids.get(server) ?? null) : null);
   }
 
   unmount(target: string): void {

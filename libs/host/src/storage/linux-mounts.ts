@@ -1,5 +1,6 @@
 import { mkdir, readFile, realpath } from 'node:fs/promises';
 import { createConnection } from 'node:net';
+import { posix } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError, messageOf } from '#libs/errors';
 import {
@@ -20,6 +21,7 @@ import type { MountAnswer, MountPort, Room } from './storage-ports.js';
 
 const NFS_PORT = 2049;
 const REACH_MS = 2000;
+const QUESTIONS_MS = 5000;
 /** mount(8) from a server that died hangs for longer than anybody waits, whatever its options say. */
 const MOUNT_MS = 30_000;
 const UNMOUNT_MS = 10_000;
@@ -103,6 +105,12 @@ export class LinuxMounts implements MountPort {
       socket.once('timeout', () => end(false));
       socket.once('error', () => end(false));
     });
+  }
+
+  async fsidAt(server: string, path: string): Promise<string | null> {
+    const { examine } = await import('#libs/node-nfs');
+    const findings = await examine(server, posix.normalize(path), { deadlineMs: QUESTIONS_MS });
+    return findings.find((finding) => finding.code === 'fsid')?.value ?? null;
   }
 
   /** The folder that holds the mounts is on the machine's own disk; the one below it may be a mount that hangs. */

@@ -38,6 +38,8 @@ export interface MountPort {
   look(targets: readonly string[], limitMs: number): Promise<ReadonlyMap<string, MountAnswer>>;
   /** Whether something answers at the server's port of NFS. */
   reaches(server: string): Promise<boolean>;
+  /** Which file system a server exports at a path, asked without a mount; null: it does not tell. */
+  fsidAt(server: string, path: string): Promise<string | null>;
 }
 
 /** One time through all files of a folder. */

@@ -43,7 +43,7 @@ const audited = ({
 });
 
 /** What cannot be changed: the files would be elsewhere. */
-const FIXED = ['kind', 'nodeId', 'device', 'path', 'fsid'] as const;
+const FIXED = ['kind', 'nodeId', 'device', 'path'] as const;
 
 /** Where sites have their files. */
 @Injectable()
@@ -185,7 +185,8 @@ const nameTaken = (name: string): DomainError =>
   });
 
 async function applySpec(tx: EntityManager, store: StoreEntity, spec: StoreSpecPatch): Promise<void> {
-  const faults = FIXED.flatMap((field): FieldFault[] =>
+  const fixed = store.kind === 'machine' ? ([...FIXED, 'fsid'] as const) : FIXED;
+  const faults = fixed.flatMap((field): FieldFault[] =>
     spec[field] === undefined || isDeepStrictEqual(spec[field], store[field])
       ? []
       : [{ pointer: `/spec/${field}`, message: 'cannot be changed', hint: 'Add another store, and move the sites.' }],
@@ -211,6 +212,7 @@ async function applySpec(tx: EntityManager, store: StoreEntity, spec: StoreSpecP
   store.sizeBytes = sizeBytes ?? store.sizeBytes;
   store.servers = spec.servers?.map(canonicalAddress) ?? store.servers;
   store.nfsVersion = spec.nfsVersion ?? store.nfsVersion;
+  if (spec.fsid !== undefined) store.fsid = spec.fsid;
   if (spec.isDefault === true && !store.isDefault) await nobodyIsDefault(tx);
   store.isDefault = spec.isDefault ?? store.isDefault;
 }

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import type { MountedStore } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import type { MountPort } from '#libs/host';
+import type { StateFolder } from '../shared/state-folder.js';
+
+type NfsSource = Extract<MountedStore['source'], { kind: 'nfs' }>;
+
+/** `fsids`: by the address of the server. */
+const record = z.object({ id: z.string(), fsids: z.record(z.string(), z.string()) });
+const fileOf = (store: string): string => `filer-${store}.json`;
+
+/**
+ * Mounts a store only from a server that has its file system. A filer that starts without its disk exports the empty folder below: sites would be
+ * gone, and what they write would be hidden once the disk is back. Where the store names no fsid, that of the first mount counts.
+ */
+export class KnownFilers {
+  constructor(
+    private readonly mounts: Pick<MountPort, 'fsidAt'>,
+    private readonly folder: StateFolder,
+  ) {}
+
+  /** Tries `mount` with one server after the other. Answers why it refuses them; null: it is mounted. Throws where they only failed. */
+  async mount(
+    store: Pick<MountedStore, 'id' | 'name'>,
+    source: NfsSource,
+    mount: (server: string) => Promise<void>,
+  ): Promise<string | null> {
+    const known = await this.read(store);
+    const failures: string[] = [];
+    let refusal: string | null = null;
+    for (const server of source.servers) {
+      const expected = source.fsid?.toString() ?? known[server];
+      const found = await this.mounts.fsidAt(server, source.path);
+      if (found === null && known[server] !== undefined) {
+        // It has told it before, so it is away or just starting.
+        failures.push(`${server} does not answer, or does not export ${source.path} to this machine.`);
+        continue;
+      }
+      if (found !== null && expected !== undefined && found !== expected) {
+        refusal ??= `${server} exports another file system: fsid ${found}, not ${expected}. ${this.mend(store.name, source)}`;
+        continue;
+      }
+      const failure = await mount(server).then(() => null, messageOf);
+      if (failure !== null) {
+        failures.push(failure);
+        continue;
+      }
+      if (found !== null && found !== known[server]) {
+        const fsids = { ...known, [server]: found };
+        await this.folder.write(fileOf(store.name), JSON.stringify({ id: store.id, fsids }));
+      }
+      return null;
+    }
+    if (refusal === null) throw new DomainError('command-failed', failures.join(' '));
+    return refusal;
+  }
+
+  forget(store: string): Promise<void> {
+    return this.folder.remove(fileOf(store));
+  }
+
+  private mend(store: string, { fsid }: NfsSource): string {
+    const accept =
+      fsid === null ? `, on this node: rm ${this.folder.pathOf(fileOf(store))}` : `: export it with fsid=${fsid}`;
+    return `Mount the right disk there. If this is the right one${accept}`;
+  }
+
+  /** Read anew each time: an admin removes the file to accept another file system. */
+  private async read({ id, name }: Pick<MountedStore, 'id' | 'name'>): Promise<Readonly<Record<string, string>>> {
+    const text = await this.folder.read(fileOf(name));
+    const kept = text === null ? null : record.parse(JSON.parse(text));
+    return kept?.id === id ? kept.fsids : {};
+  }
+}
