@@ -132,6 +132,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     document: () => documents.current(),
     tell: (event) => outbox.event(event),
     wakeReporter: () => reporter.wake(),
+    wakeReconciler: () => void reconciler.wake(),
   });
   const tellService = (status: ServiceStatus, former: ServiceStatus['state'] | null): void => {
     if (former !== null) outbox.event(serviceEvent(status, former));

@@ -157,7 +157,10 @@ export class Reconciler {
       serviceFailures,
       steps: [...before.steps, ...steps].slice(-MAX_STEPS),
     };
-    const changed = before.appliedRevision !== this.current.appliedRevision || steps.length > 0;
+    const changed =
+      before.appliedRevision !== this.current.appliedRevision ||
+      !isSame(before.applied, this.current.applied) ||
+      steps.length > 0;
     this.options.onRun(
       changed || !isSame(before.failures, failures) || !isSame(before.serviceFailures, serviceFailures),
     );

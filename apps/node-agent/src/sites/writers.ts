@@ -34,6 +34,7 @@ export async function endWriters(
     if (busy === null) {
       if (await port.hasLineAt(paused.map(({ user }) => socketOf(user)))) return false;
       busy = new Set((await port.processesOf(uids)).map(({ pid }) => pid));
+      if (busy.size === 0) return true;
       await port.letProgramsEnd(idle);
     }
     return (await writers()).length === 0;

@@ -30,6 +30,7 @@ export interface StorageContext {
   readonly log: Log;
   readonly tell: (event: NewEvent) => void;
   readonly wakeReporter: () => void;
+  readonly wakeReconciler: () => void;
   readonly member: () => Membership | null;
   readonly document: () => MachineState | null;
 }
@@ -59,7 +60,7 @@ export interface StoreStatus {
 }
 
 export function composeStorage(context: StorageContext): Storage {
-  const { host, folder, clock, log, tell, wakeReporter } = context;
+  const { host, folder, clock, log, tell, wakeReporter, wakeReconciler } = context;
   const seen = new UsedStores(clock, (store, former) => {
     const event = eventOf(store, former);
     if (event !== null) tell(event);
@@ -87,7 +88,11 @@ export function composeStorage(context: StorageContext): Storage {
   });
   const mounts = new MountsPart({ mounts: host.mounts, folder, seen, watch, clock });
   return {
-    parts: [new PatientPart(copies, clock), new PatientPart(stores, clock), new PatientPart(mounts, clock)],
+    parts: [
+      new PatientPart(copies, clock, wakeReconciler),
+      new PatientPart(stores, clock, wakeReconciler, 'yields'),
+      new PatientPart(mounts, clock, wakeReconciler),
+    ],
     arrivals,
     states: seen.states,
     load: async () => {

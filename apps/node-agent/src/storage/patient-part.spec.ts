@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { MachineState } from '#libs/contracts';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
 import { FakeClock } from '../testing/fake-clock.js';
@@ -22,7 +22,7 @@ class SlowPart implements MachinePart {
 describe(PatientPart.name, () => {
   it('lets the work go on, and tells its outcome later', async () => {
     const [slow, clock, document] = [new SlowPart(), new FakeClock(), documentOf(1)];
-    const part = new PatientPart(slow, clock);
+    const part = new PatientPart(slow, clock, () => undefined);
     const first = part.reconcile(document);
     clock.pass(3000);
     expect((await first).failures).toMatchObject([{ isPending: true }]);
@@ -31,9 +31,42 @@ describe(PatientPart.name, () => {
     expect(slow.asked).toEqual([1]);
   });
 
+  it('holds the machine up once for the same work, and calls when that has ended', async () => {
+    const [slow, clock, onEnd] = [new SlowPart(), new FakeClock(), vi.fn<() => void>()];
+    const part = new PatientPart(slow, clock, onEnd);
+    for (const [revision, ms] of [3000, 10].entries()) {
+      const run = part.reconcile(documentOf(revision + 1));
+      clock.pass(ms);
+      expect((await run).failures).toMatchObject([{ isPending: true }]);
+    }
+    expect(onEnd).not.toHaveBeenCalled();
+    slow.finish();
+    await vi.waitFor(() => expect(onEnd).toHaveBeenCalledOnce());
+  });
+
+  it.each(['paused', 'active'] as const)('yields to a site that was paused and is %s', async (next) => {
+    const [slow, clock] = [new SlowPart(), new FakeClock()];
+    const part = new PatientPart(slow, clock, () => undefined, 'yields');
+    const site = {
+      id: '01JFQ0000000000000000000S1',
+      user: 'shop',
+      uid: 30_001,
+      store: 'main',
+      domains: ['shop.example'],
+      php: true,
+      tls: null,
+    };
+    const first = part.reconcile(documentOf(1, { sections: { sites: { served: [{ ...site, state: 'paused' }] } } }));
+    slow.finish();
+    await first;
+    const second = part.reconcile(documentOf(2, { sections: { sites: { served: [{ ...site, state: next }] } } }));
+    clock.pass(200);
+    expect((await second).failures).toMatchObject([{ isPending: true }]);
+  });
+
   it('goes on with the newest document once the work for the former one has ended', async () => {
     const [slow, clock] = [new SlowPart(), new FakeClock()];
-    const part = new PatientPart(slow, clock);
+    const part = new PatientPart(slow, clock, () => undefined);
     const first = part.reconcile(documentOf(1));
     clock.pass(3000);
     await first;

@@ -40,6 +40,7 @@ describe(composeStorage.name, () => {
       log: new Log('error', () => undefined, () => new Date()),
       tell: (event) => events.push(event),
       wakeReporter: () => undefined,
+      wakeReconciler: () => undefined,
       member: () => null,
       document: () => null,
     }); // prettier-ignore

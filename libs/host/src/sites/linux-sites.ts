@@ -1,3 +1,4 @@
+import { closeSync, openSync, readSync } from 'node:fs';
 import {
   access,
   chmod,
@@ -13,6 +14,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
 import { mountAt } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
@@ -28,6 +30,9 @@ const TEST_TIMEOUT_MS = 60_000;
 const USER_TIMEOUT_MS = 30_000;
 const FOLDER_TIMEOUT_MS = 3000;
 const FLUSH_MS = 10_000;
+/** Name, state and user are in the first nine lines. */
+const STATUS_BYTES = 512;
+const PROCESSES_AT_ONCE = 200;
 
 export class LinuxSites implements SitePort {
   private sequence = 0;
@@ -148,16 +153,17 @@ export class LinuxSites implements SitePort {
 
   async processesOf(uids: ReadonlySet<number>): Promise<readonly UserProcess[]> {
     const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
-    const found = await Promise.all(
-      pids.map(async (pid) => {
-        // The folder of a process that changed its user belongs to root.
-        const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
-        const uid = Number(/^Uid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? Number.NaN);
-        const isPhp = /^Name:\tphp-fpm/m.test(status);
-        return uids.has(uid) && !/^State:\t[ZX]/m.test(status) ? [{ pid: Number(pid), uid, isPhp }] : [];
-      }),
-    );
-    return found.flat();
+    const found: UserProcess[] = [];
+    const buffer = Buffer.alloc(STATUS_BYTES);
+    for (const [index, pid] of pids.entries()) {
+      if (index % PROCESSES_AT_ONCE === 0) await setImmediate();
+      // The folder of a process that changed its user belongs to root.
+      const status = statusOf(pid, buffer);
+      const uid = Number(/^Uid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? Number.NaN);
+      if (!uids.has(uid) || /^State:\t[ZX]/m.test(status)) continue;
+      found.push({ pid: Number(pid), uid, isPhp: /^Name:\tphp-fpm/m.test(status) });
+    }
+    return found;
   }
 
   async hasLineAt(sockets: readonly string[]): Promise<boolean> {
@@ -201,6 +207,20 @@ export class LinuxSites implements SitePort {
       await rm(beside, { force: true });
       throw error;
     }
+  }
+}
+
+/** The kernel answers from memory; five trips through the thread pool for each process would be paid by a paused site. Empty: it has ended. */
+function statusOf(pid: string, buffer: Buffer): string {
+  try {
+    const file = openSync(`/proc/${pid}/status`, 'r');
+    try {
+      return buffer.toString('latin1', 0, readSync(file, buffer));
+    } finally {
+      closeSync(file);
+    }
+  } catch {
+    return '';
   }
 }
 

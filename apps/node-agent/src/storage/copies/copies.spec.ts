@@ -66,6 +66,18 @@ describe(CopiesPart.name, () => {
     expect(copier.rounds).toHaveLength(5);
   });
 
+  it('does not rest before a last round that was asked for during another', async () => {
+    await follow(copy);
+    await seen();
+    const round = copier.copy.bind(copier);
+    copier.copy = async (asked) => {
+      await follow({ ...copy, lastRound: 1 });
+      return round(asked);
+    };
+    clock.pass(10_000);
+    expect(await seen()).toMatchObject({ lastRound: 1 });
+  });
+
   it('copies as the user of the site where a filer outside has one of both stores', async () => {
     const { id, site, uid, lastRound } = copy;
     const outside: OutsideCopy = { id, site, uid, lastRound, from: 's1', to: 'filer', isToOutside: true };

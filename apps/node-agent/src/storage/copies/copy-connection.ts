@@ -45,7 +45,7 @@ function upgrade(copyId: string, { machineId, port }: Receiver, host: string, me
     });
     asked.on('upgrade', (_response, socket: Socket, head) => {
       clearTimeout(late);
-      socket.setKeepAlive(true, KEEP_ALIVE_MS);
+      socket.setKeepAlive(true, KEEP_ALIVE_MS).setNoDelay();
       if (head.length > 0) socket.unshift(head);
       resolve(socket);
     });

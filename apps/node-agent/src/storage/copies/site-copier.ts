@@ -124,7 +124,8 @@ export class SiteCopier {
     this.seen = { ...this.seen, roundMs };
     if (this.seen.state !== 'near' && roundMs > SHORT_MS && roundMs < former * GAIN) return;
     this.tell('near', 'What changes is copied again and again.');
-    await this.rest(PAUSE_MS);
+    // The last round may have been asked for during this one.
+    if (this.wanted.lastRound === 0) await this.rest(PAUSE_MS);
   }
 
   private async round(compare: CopyRound['compare']): Promise<boolean> {
