@@ -32,6 +32,7 @@ import { SiteGrants1797869000000 } from './1797869000000-site-grants.js';
 import { SmsConfiguration1797940000000 } from './1797940000000-sms-configuration.js';
 import { SmsJournal1797950000000 } from './1797950000000-sms-journal.js';
 import { AlarmNotification1797960000000 } from './1797960000000-alarm-notification.js';
+import { CommonPauses1798159548000 } from './1798159548000-common-pauses.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -69,4 +70,5 @@ export const MIGRATIONS = [
   SmsConfiguration1797940000000,
   SmsJournal1797950000000,
   AlarmNotification1797960000000,
+  CommonPauses1798159548000,
 ];

@@ -262,6 +262,13 @@ describe('a site', () => {
     const act = async (store: string, what: string): Promise<void> => {
       await button(`Actions: ${store}`).click();
       await page.getByRole('menuitem', { name: what }).click();
+      if (what === 'Move its sites…') {
+        const asked = page.waitForRequest((request) => request.postData()?.includes('"together":true') === true);
+        await dialog.getByLabel('Switch all sites together').check();
+        await asked;
+        await dialog.getByText('Forecast from earlier moves of this cluster.').waitFor();
+        await expectFit(page, 'store-move');
+      }
       // What is still there of a former move needs no room.
       await dialog.getByText(/(1\.0 GiB|0 bytes) of the 14 GiB that are free/).waitFor();
       await dialog.getByRole('button', { name: 'Move', exact: true }).click();

@@ -917,7 +917,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Moves all sites of a store to another one while they serve, one after the other. One that cannot move stops no other: it is named. */
+        /** Moves all sites of a store to another one while they serve: one after the other, or together in one pause. Those that stay are named. */
         post: operations["storeMoves.start"];
         delete?: never;
         options?: never;
@@ -968,7 +968,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Moves sites to another store while they serve, one after the other. A dry run tells room, time and the pause of each. */
+        /** Moves sites to another store while they serve, one after the other or together. A dry run tells room, time and the pause of each. */
         post: operations["siteMoves.moveMany"];
         delete?: never;
         options?: never;
@@ -5030,6 +5030,8 @@ export interface components {
             id: string;
             /** @description False: a filer outside has it, and nobody counts there. Then bytes and files are 0, and the times are the least. */
             isSizeKnown: boolean;
+            /** @description True: the forecast rests on pauses of this cluster between such stores. False: there was none yet, and it may be much longer. */
+            isPauseMeasured: boolean;
         };
         LeftSiteView: {
             /** @example old-shop */
@@ -5057,7 +5059,7 @@ export interface components {
             /** @description About so long all of it will take. */
             seconds: number;
         };
-        MoveSite: {
+        MoveStore: {
             /**
              * @description Name of the store where its files shall be.
              * @example fast
@@ -5073,6 +5075,8 @@ export interface components {
              * @default 30
              */
             maxPauseSeconds?: number;
+            /** @description All sites switch in one common pause, and if one fails all stay; at most 64. Otherwise they move one after the other. */
+            together?: boolean;
         };
         MoveSites: {
             /**
@@ -5090,13 +5094,32 @@ export interface components {
              * @default 30
              */
             maxPauseSeconds?: number;
-            /** @description Ids of the sites, which move one after the other. */
+            /** @description All sites switch in one common pause, and if one fails all stay; at most 64. Otherwise they move one after the other. */
+            together?: boolean;
+            /** @description Ids of the sites. */
             sites?: string[];
             /**
              * @description Instead of ids: all sites of this store that can move; the others are named.
              * @example main
              */
             from?: string;
+        };
+        MoveSite: {
+            /**
+             * @description Name of the store where its files shall be.
+             * @example fast
+             */
+            store: string;
+            /**
+             * @description Days for which the copy on the former store is kept: moving back is quick as long. 0: it is deleted at once.
+             * @default 7
+             */
+            keepDays?: number;
+            /**
+             * @description A pause that would take longer is broken off, and tried again later.
+             * @default 30
+             */
+            maxPauseSeconds?: number;
         };
         SiteCertificateView: {
             /** @description Always null: a key is never shown. */
@@ -20193,7 +20216,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["MoveSite"];
+                "application/json": components["schemas"]["MoveStore"];
             };
         };
         responses: {

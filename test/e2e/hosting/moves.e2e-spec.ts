@@ -35,6 +35,8 @@ const machines: { readonly machine: HandMachine; readonly redis: Redis }[] = [];
 /** What each machine was told last, and how the node had to serve the site, in order. */
 const told = new Map<string, MachineState>();
 const served: string[] = [];
+/** The same of all sites, a line for each document. */
+const allServed = new Set<string>();
 /** What agents say: how near copies are, and which sections they know. */
 let copying: ObservedCopy['state'] = 'near';
 /** Names of sites whose files cannot be copied. */
@@ -56,6 +58,8 @@ async function join(name: string, role: MachineRole, address: string): Promise<H
     if (type === 'machine-state.apply') {
       const { state } = payload as { state: MachineState };
       told.set(machine.id, state);
+      const all = state.sections?.sites?.served.map((one) => `${one.state} on ${one.store}`);
+      if (all !== undefined) allServed.add(all.join(', '));
       const shown = state.sections?.sites?.served.find(({ user }) => user === 'shop');
       const as = shown === undefined ? '' : `${shown.state} on ${shown.store}`;
       if (as !== '' && served.at(-1) !== as) served.push(as);
@@ -144,7 +148,7 @@ describe('a site that moves to another store', () => {
     const answer = await admin.post('/sites/move?dryRun=true', { from: 'main', store: 'fast' });
     expect(answer.body).toMatchObject({
       ...{ operation: null, neededBytes: 2 * GIB, freeBytes: 50 * GIB },
-      items: [{ name: 'shop', from: 'main', bytes: 2 * GIB, files: 1000, pauseSeconds: 1.6 }],
+      items: [{ name: 'shop', from: 'main', bytes: 2 * GIB, files: 1000, pauseSeconds: 1.6, isPauseMeasured: false }],
     });
     expect((await siteNow()).status.move).toBeNull();
   });
@@ -167,6 +171,13 @@ describe('a site that moves to another store', () => {
       ...{ spec: { store: 'fast' }, status: { move: null, copies: [{ store: 'main' }] } },
     });
   }, 120_000);
+
+  it('is forecast the pause that was measured', async () => {
+    const [{ ms }] = (await database.rows('SELECT pause_ms AS ms FROM site_move', [])) as [{ ms: number }];
+    expect((await admin.post(`/sites/${site.id}/move?dryRun=true`, { store: 'main' })).body).toMatchObject({
+      items: [{ isPauseMeasured: true, pauseSeconds: Math.round((ms / 1000) * 10) / 10 }],
+    });
+  });
 
   it('stays where it is whatever revision is restored', async () => {
     const { items } = (await admin.get('/revisions?limit=100')).body as { items: { number: number; title: string }[] };
@@ -308,4 +319,29 @@ describe('a whole store', () => {
     expect([await placeOf('shop'), await placeOf('blog')]).toEqual(['main', 'main']);
     expect(problemOf(await admin.post(`/stores/${main}/move/cancel`, {})).detail).toContain('is on its way');
   }, 180_000);
+
+  it('stays as a whole when its sites shall go together and one cannot', async () => {
+    copying = 'near';
+    broken.add('shop');
+    const ended = await endOf(await ask('', { store: 'fast', together: true }));
+    broken.clear();
+    expect(ended.error?.message).toMatch(/^blog: It stays with shop, which cannot move: The other store is full/);
+    expect([await placeOf('shop'), await placeOf('blog')]).toEqual(['main', 'main']);
+  }, 120_000);
+
+  it.each([
+    ['switches in one common pause', '', { store: 'fast', together: true }, 'main', 'fast'],
+    ['comes back in one, too', '/return', {}, 'fast', 'main'],
+  ])(
+    '%s',
+    async (_, verb, body, from, to) => {
+      allServed.clear();
+      expect(await endOf(await ask(verb, body))).toMatchObject({ state: 'succeeded', percent: 100 });
+      expect([...allServed]).toEqual(
+        [`paused on ${from}`, `paused on ${to}`, `active on ${to}`].map((as) => `${as}, ${as}`),
+      );
+      expect([await placeOf('shop'), await placeOf('blog')]).toEqual([to, to]);
+    },
+    120_000,
+  );
 });

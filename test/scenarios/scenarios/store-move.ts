@@ -31,7 +31,11 @@ interface LogLine {
 }
 
 interface Moves {
-  readonly items: readonly { readonly seconds: number; readonly pauseSeconds: number }[];
+  readonly items: readonly {
+    readonly seconds: number;
+    readonly pauseSeconds: number;
+    readonly isPauseMeasured: boolean;
+  }[];
   readonly neededBytes: number;
   readonly freeBytes: number;
 }
@@ -56,14 +60,34 @@ async function write(cluster: ScenarioCluster, end: string, { name, ipv4 }: Scen
   };
 }
 
-async function move(cluster: ScenarioCluster, site: MadeSite, store: string, keepDays: number): Promise<string> {
-  const body = { store, keepDays, maxPauseSeconds: PAUSE_SECONDS };
-  const moved = await cluster.api.finish(await cluster.api.call('POST', `/sites/${site.id}/move`, body), LIMIT_MS);
+/** `whole`: the id of its store, if all sites of that shall go together. */
+async function move(
+  cluster: ScenarioCluster,
+  site: MadeSite,
+  store: string,
+  keepDays: number,
+  whole?: string,
+): Promise<string> {
+  const body = { store, keepDays, maxPauseSeconds: PAUSE_SECONDS, ...(whole === undefined ? {} : { together: true }) };
+  const begun = await cluster.api.call(
+    'POST',
+    whole === undefined ? `/sites/${site.id}/move` : `/stores/${whole}/move`,
+    body,
+  );
+  const moved = await cluster.api.finish(begun, LIMIT_MS);
   const { result, log } = moved as unknown as { result: unknown; log: readonly LogLine[] };
   const { spec } = await cluster.api.get<{ spec: { store: string } }>(`/sites/${site.id}`);
   expectEqual(spec.store, store, 'the store of the site');
   const { sites } = result as { sites: { pauseMs: number }[] };
-  return `${((sites[0]?.pauseMs ?? 0) / 1000).toFixed(1)} s (${phasesOf(log)})`;
+  expectEqual(
+    [sites.length, new Set(sites.map(({ pauseMs }) => pauseMs)).size],
+    [whole === undefined ? 1 : 2, 1],
+    'sites and their pauses',
+  );
+  const [planned] = (begun.body as unknown as Moves).items;
+  const imminent = log.map(({ line }) => /expect a pause of about (.*)\./.exec(line)?.[1]).findLast(Boolean) ?? '';
+  const forecast = `${planned?.pauseSeconds ?? 0} s ${planned?.isPauseMeasured === true ? 'forecast' : 'assumed'}, ${imminent} just before`;
+  return `${((sites[0]?.pauseMs ?? 0) / 1000).toFixed(1)} s (${forecast}; ${phasesOf(log)})`;
 }
 
 /** How long each part of a pause took. */
@@ -102,6 +126,17 @@ async function prove(cluster: ScenarioCluster, measure: Measure): Promise<void> 
   const made = await api.call<{ object: MadeSite }>('POST', '/sites', { name: 'moving', spec });
   expect(made.status === 202, `make a site: ${made.status} ${JSON.stringify(made.body)}`);
   const site = made.body.object;
+  const second = await api.call<{ object: MadeSite }>('POST', '/sites', {
+    name: 'beside',
+    spec: { ...spec, domains: ['beside.example'] },
+  });
+  expect(second.status === 202, `make a second site: ${second.status} ${JSON.stringify(second.body)}`);
+  const asSecond = (line: string): ReturnType<typeof asUser> => asUser(node, second.body.object.uid, line);
+  await eventually(
+    'its page',
+    LIMIT_MS,
+    async () => (await asSecond('printf beside > /srv/www/beside/html/page'))[0] === 0,
+  );
   const html = '/srv/www/moving/html';
   await eventually('the folder', LIMIT_MS, async () => (await asUser(node, site.uid, `test -w ${html}`))[0] === 0);
   const fill = `for n in $(seq ${FILES}); do head -c 20000 /dev/urandom > ${html}/file-$n; done; printf page > ${html}/page`;
@@ -133,6 +168,12 @@ async function prove(cluster: ScenarioCluster, measure: Measure): Promise<void> 
     measure(`and back: paused for ${await move(cluster, site, former.name, 0)}`);
     measure(`to a filer outside: paused for ${await move(cluster, site, outside.name, 0)}`);
     measure(`and back: paused for ${await move(cluster, site, former.name, 0)}`);
+    measure(`the whole store together: paused for ${await move(cluster, site, next.name, 0, former.id)}`);
+    expectEqual(
+      await asSecond('readlink /srv/www/beside; cat /srv/www/beside/html/page'),
+      [0, `/srv/stores/${next.name}/beside\nbeside`],
+      'the second site',
+    );
   } finally {
     await cluster.client.exec(['touch', end]);
   }

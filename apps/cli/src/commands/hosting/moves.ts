@@ -14,6 +14,7 @@ export interface MoveOptions extends ChangeOptions {
   readonly to: string;
   readonly keepDays?: number;
   readonly maxPause?: number;
+  readonly together?: boolean;
 }
 
 const PLANNED: readonly Column<Schemas['PlannedMoveView']>[] = [
@@ -34,10 +35,12 @@ export const asMove = (command: Command): Command =>
       'how long the copy on the former store is kept (7; 0 deletes it at once)',
       wholeNumber,
     )
+    .option('--together', 'switch all sites in one common pause; if one fails, all stay')
     .option('--max-pause <seconds>', 'break a pause off that takes longer, and try again later (30)', wholeNumber);
 
-export const moveTerms = ({ to: store, keepDays, maxPause }: MoveOptions): Schemas['MoveSite'] => ({
+export const moveTerms = ({ to: store, keepDays, maxPause, together }: MoveOptions): Schemas['MoveStore'] => ({
   store,
+  ...(together === true ? { together } : {}),
   ...(keepDays === undefined ? {} : { keepDays }),
   ...(maxPause === undefined ? {} : { maxPauseSeconds: maxPause }),
 });
@@ -54,6 +57,11 @@ export async function tellMoves(
   }
   session.printer.list(answer, PLANNED);
   for (const { name, reason } of answer.left) session.printer.note(`${name} stays: ${reason}`);
+  session.printer.note(
+    answer.items.every(({ isPauseMeasured }) => isPauseMeasured)
+      ? 'The pause is forecast from earlier moves of this cluster.'
+      : 'No such move was measured in this cluster yet: the pause may be much longer.',
+  );
   const room = `${sizeText(answer.neededBytes)} are needed on the other store, and ${sizeText(answer.freeBytes)} are free`;
   session.printer.note(`${room}. It takes about ${answer.seconds} s. Nothing was changed.`);
 }

@@ -12,7 +12,7 @@ export function addStoreMoves(
   idOfStore: (session: Session, name: string) => Promise<string>,
 ): void {
   asMove(noun.command('move <name>'))
-    .description('move all its sites to another store while they serve; one that cannot move stops no other')
+    .description('move all its sites to another store while they serve, one after the other or together')
     .action(async (name: string, options: MoveOptions, command: Command) => {
       const session = sessionOf(command);
       const path = { id: await idOfStore(session, name) };

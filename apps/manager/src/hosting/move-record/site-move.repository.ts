@@ -3,18 +3,18 @@ import type { EntityManager } from 'typeorm';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import type { Awaited, MovePhase, SiteCopyRow, SiteMove } from './site-move.js';
+import type { Awaited, MeasuredPause, MovePhase, SiteCopyRow, SiteMove } from './site-move.js';
 
 const MOVE = `id, operation_id AS "operationId", site_id AS "siteId", name, uid, from_store AS "fromStore", to_store AS "toStore",
-  copier_id AS "copierId", kept_days AS "keptDays", max_pause_seconds AS "maxPauseSeconds", phase, attempt, awaited,
+  copier_id AS "copierId", kept_days AS "keptDays", max_pause_seconds AS "maxPauseSeconds", together, phase, attempt, awaited,
   extract(epoch FROM clock_timestamp() - phase_at)::float8 AS "phaseSeconds",
   (extract(epoch FROM clock_timestamp() - paused_at) * 1000)::float8 AS "pausedMs"`;
 const COPY = `name, uid, store_id AS "storeId", state, since, until`;
 
 export type NewMove = Pick<
   SiteMove,
-  'id' | 'siteId' | 'name' | 'uid' | 'fromStore' | 'toStore' | 'keptDays' | 'maxPauseSeconds'
->;
+  'id' | 'siteId' | 'name' | 'uid' | 'fromStore' | 'toStore' | 'keptDays' | 'maxPauseSeconds' | 'together'
+> & { readonly files: number };
 
 /** Moves and copies as they are stored; all times are the database's, so that every manager reads the same ones. */
 @Injectable()
@@ -23,11 +23,11 @@ export class SiteMoveRepository {
 
   async insert(tx: EntityManager, operationId: string, moves: readonly NewMove[]): Promise<void> {
     for (const [position, move] of moves.entries()) {
-      const { id, siteId, name, uid, fromStore, toStore, keptDays, maxPauseSeconds } = move;
+      const { id, siteId, name, uid, fromStore, toStore, keptDays, maxPauseSeconds, together, files } = move;
       await tx.query(
-        `INSERT INTO site_move (id, operation_id, position, site_id, name, uid, from_store, to_store, kept_days, max_pause_seconds)
-         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-        [id, operationId, position, siteId, name, uid, fromStore, toStore, keptDays, maxPauseSeconds],
+        `INSERT INTO site_move (id, operation_id, position, site_id, name, uid, from_store, to_store, kept_days, max_pause_seconds, together, files)
+         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)`,
+        [id, operationId, position, siteId, name, uid, fromStore, toStore, keptDays, maxPauseSeconds, together, files],
       );
     }
   }
@@ -44,14 +44,15 @@ export class SiteMoveRepository {
     return move ?? null;
   }
 
-  async enter(tx: EntityManager, { id }: Pick<SiteMove, 'id'>, phase: MovePhase): Promise<void> {
+  async enter(tx: EntityManager, moves: readonly SiteMove[], phase: MovePhase): Promise<void> {
     await tx.query(
       `UPDATE site_move SET phase = $2, phase_at = clock_timestamp(), awaited = '{}', attempt = attempt + ($2 = 'pausing')::int,
-         paused_at = CASE WHEN $2 = 'pausing' THEN clock_timestamp() WHEN $2 IN ('copying', 'failed', 'cancelled') THEN NULL ELSE paused_at END,
-         pause_ms = CASE WHEN $2 = 'moved' THEN extract(epoch FROM clock_timestamp() - paused_at) * 1000 END,
+         paused_at = CASE WHEN $2 = 'pausing' THEN statement_timestamp() WHEN $2 IN ('copying', 'failed', 'cancelled') THEN NULL ELSE paused_at END,
+         last_round_ms = CASE WHEN $2 = 'switching' THEN extract(epoch FROM clock_timestamp() - phase_at) * 1000 ELSE last_round_ms END,
+         pause_ms = CASE WHEN $2 = 'moved' THEN extract(epoch FROM statement_timestamp() - paused_at) * 1000 END,
          ended_at = CASE WHEN $2 IN ('moved', 'failed', 'cancelled') THEN clock_timestamp() END
-       WHERE id = $1`,
-      [id, phase],
+       WHERE id = ANY ($1)`,
+      [moves.map(({ id }) => id), phase],
     );
   }
 
@@ -59,8 +60,22 @@ export class SiteMoveRepository {
     await tx.query('UPDATE site_move SET copier_id = $2 WHERE id = $1', [id, copierId]);
   }
 
-  async await(tx: EntityManager, { id }: Pick<SiteMove, 'id'>, awaited: Awaited): Promise<void> {
-    await tx.query('UPDATE site_move SET awaited = $2 WHERE id = $1', [id, JSON.stringify(awaited)]);
+  async await(tx: EntityManager, moves: readonly SiteMove[], awaited: Awaited): Promise<void> {
+    const ids = moves.map(({ id }) => id);
+    await tx.query('UPDATE site_move SET awaited = $2 WHERE id = ANY ($1)', [ids, JSON.stringify(awaited)]);
+  }
+
+  /** The last twenty pauses, the newest first; one that sites had in common counts once. */
+  measuredPauses(tx: EntityManager): Promise<MeasuredPause[]> {
+    return rowsOf(
+      tx,
+      `SELECT max(m.pause_ms) AS "pauseMs", max(m.last_round_ms) AS "lastRoundMs", count(*)::int AS sites,
+         coalesce(sum(m.files), 0)::float8 AS files, bool_or('external' IN (f.kind, t.kind)) AS "isOutside"
+       FROM site_move m JOIN store f ON f.id = m.from_store JOIN store t ON t.id = m.to_store
+       WHERE m.phase = 'moved' AND m.last_round_ms IS NOT NULL
+       GROUP BY CASE WHEN m.together THEN m.operation_id ELSE m.id END ORDER BY max(m.ended_at) DESC LIMIT 20`,
+      [],
+    );
   }
 
   /** How the moves of an operation have ended, by their phases. */
@@ -75,18 +90,17 @@ export class SiteMoveRepository {
     );
   }
 
-  /** Ids of the sites that left a store when all of it was moved last, and are still where they went. */
-  async lastMovedFrom(storeId: string): Promise<string[]> {
-    const rows = await rowsOf<{ id: string }>(
+  /** The sites that left a store when all of it was moved last, and are still where they went. */
+  lastMovedFrom(storeId: string): Promise<{ id: string; together: boolean }[]> {
+    return rowsOf(
       this.transactor.reader,
-      `SELECT m.site_id AS id FROM site_move m JOIN site s ON s.id = m.site_id AND s.store_id = m.to_store
+      `SELECT m.site_id AS id, m.together FROM site_move m JOIN site s ON s.id = m.site_id AND s.store_id = m.to_store
        WHERE m.from_store = $1 AND m.phase = 'moved' AND s.state <> 'archived' AND m.operation_id =
          (SELECT o.id FROM operation o JOIN site_move l ON l.operation_id = o.id
           WHERE o.kind = 'store.move' AND l.from_store = $1 ORDER BY o.id DESC LIMIT 1)
        ORDER BY m.position`,
       [storeId],
     );
-    return rows.map(({ id }) => id);
   }
 
   /** The files are on the other store from now on, and nobody but this may say so. */

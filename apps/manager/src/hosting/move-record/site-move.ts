@@ -24,6 +24,8 @@ export interface SiteMove {
   readonly copierId: string | null;
   readonly keptDays: number;
   readonly maxPauseSeconds: number;
+  /** All sites of its operation are in the same phase at all times. */
+  readonly together: boolean;
   readonly phase: MovePhase;
   /** How often it has been paused. */
   readonly attempt: number;
@@ -31,6 +33,17 @@ export interface SiteMove {
   readonly phaseSeconds: number;
   /** Since it was paused; null: it is not. */
   readonly pausedMs: number | null;
+}
+
+/** A pause that this cluster has been through. */
+export interface MeasuredPause {
+  readonly pauseMs: number;
+  /** The part of it in which the last difference was copied. */
+  readonly lastRoundMs: number;
+  readonly sites: number;
+  readonly files: number;
+  /** One of the stores was a filer outside. */
+  readonly isOutside: boolean;
 }
 
 /** What a site has on a store that is not its own. */

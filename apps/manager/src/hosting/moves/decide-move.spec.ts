@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ObservedCopy } from '#libs/contracts';
 import { type Behind, decideMove, type MoveSight } from './decide-move.js';
+import { assertFewEnough, decideTogether } from './together.js';
 import type { MovePhase, SiteMove } from '../move-record/site-move.js';
 
 const move: SiteMove = {
   ...{ id: 'M', operationId: 'O', siteId: 'S', name: 'shop', uid: 30_001, fromStore: 'A', toStore: 'B' },
   ...{
     copierId: null,
+    together: true,
     keptDays: 7,
     maxPauseSeconds: 30,
     phase: 'copying',
@@ -81,5 +83,29 @@ describe(decideMove.name, () => {
     ['has nothing to do for a site that was deleted', 'pausing', late, { gone: 'It was deleted.' }, { kind: 'fail' }],
   ])('%s', (_, phase, part, sight, decision) => {
     expect(decideMove({ ...move, ...part, phase }, { ...calm, ...sight })).toMatchObject(decision);
+  });
+});
+
+describe(decideTogether.name, () => {
+  const far = { copy: { ...copy, state: 'copying' } } as const;
+  const done = { copy: { ...copy, lastRound: 1 } };
+
+  it.each<[string, Partial<SiteMove>, Partial<MoveSight>[], string[]]>([
+    ['pauses none before all are near', {}, [{}, far], ['wait', 'wait']],
+    ['pauses all then', {}, [{}, {}], ['go', 'go']],
+    ['bears an obstacle while one is far', {}, [{ obstacle: 'x', copySeconds: 900 }, far], ['wait', 'wait']],
+    ['switches none before all are the same', { phase: 'finishing', attempt: 1 }, [done, {}], ['wait', 'wait']],
+    ['lets all go on when one is late', { phase: 'finishing', ...late }, [done, {}], ['retreat', 'retreat']],
+    ['lets all stay when one fails', {}, [{}, { copy: { ...copy, state: 'failed' } }], ['fail', 'fail']],
+    ['does without one that was deleted', {}, [{}, { gone: 'It was deleted.' }], ['wait', 'fail']],
+  ])('%s', (_, part, sights, kinds) => {
+    const group = sights.map((sight) => ({ move: { ...move, ...part }, sight: { ...calm, ...sight } }));
+    expect(decideTogether(group).map(({ decision }) => decision.kind)).toEqual(kinds);
+  });
+
+  it('is never asked for more copies than a document holds', () => {
+    expect(() => assertFewEnough([move], 63, true)).not.toThrow();
+    expect(() => assertFewEnough([move], 300, false)).not.toThrow();
+    expect(() => assertFewEnough([move], 64, true)).toThrow('65 sites would be copied');
   });
 });

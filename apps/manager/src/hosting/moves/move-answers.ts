@@ -14,7 +14,7 @@ export class MoveAnswers {
 
   async give(
     reply: FastifyReply,
-    { operationId, moves, left, neededBytes, freeBytes }: BegunMoves,
+    { operationId, moves, left, neededBytes, freeBytes, seconds: total }: BegunMoves,
     waitSeconds: number,
   ): Promise<SiteMovesView> {
     void reply.header('x-changed', String(operationId !== null));
@@ -23,12 +23,12 @@ export class MoveAnswers {
     else announceOperation(reply, operation, { waitSeconds });
     return {
       operation: operation === null ? null : toOperationView(operation),
-      items: moves.map(({ site, from, bytes, files, isSizeKnown, seconds, pauseSeconds }) => ({
+      items: moves.map(({ site, from, bytes, files, isSizeKnown, seconds, pauseSeconds, isPauseMeasured }) => ({
         ...{ id: site.id, name: site.name, title: titleOf(site), from: from.name },
-        ...{ bytes, files, isSizeKnown, seconds, pauseSeconds },
+        ...{ bytes, files, isSizeKnown, seconds, pauseSeconds, isPauseMeasured },
       })),
       left: left.map(({ site, reason }) => ({ id: site.id, name: site.name, reason })),
-      ...{ neededBytes, freeBytes, seconds: moves.reduce((sum, { seconds }) => sum + seconds, 0) },
+      ...{ neededBytes, freeBytes, seconds: total },
     };
   }
 }

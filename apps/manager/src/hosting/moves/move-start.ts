@@ -11,6 +11,7 @@ import { conditionOf } from '../stores/store-status.js';
 import { StoreUsage } from '../stores/store-usage.js';
 import { copierBetween, isOutside } from './copier.js';
 import { forecastMove, type MoveForecast, type SiteSize } from './move-forecast.js';
+import { assertFewEnough } from './together.js';
 import { SiteMoveRepository } from '../move-record/site-move.repository.js';
 
 /** Which sites shall go where: those that are named, or all of a store. */
@@ -18,6 +19,7 @@ export interface MoveWish {
   readonly sites?: readonly string[] | undefined;
   readonly from?: string | undefined;
   readonly store: string;
+  readonly together?: boolean | undefined;
 }
 
 export interface PlannedMove extends SiteSize, MoveForecast {
@@ -40,6 +42,8 @@ export interface MovePlan {
   /** What the other store needs besides what it has of them. */
   readonly neededBytes: number;
   readonly freeBytes: number;
+  /** About so long all of it takes. */
+  readonly seconds: number;
 }
 
 /** Room that stays free on a store. */
@@ -64,13 +68,9 @@ export class MoveStart {
     for (const machine of machines) if (machine.roles.includes('app-server')) assertTakingPart(machine);
     for (const source of sources) assertCopied(source, to, machines);
     const { sites, left } = await this.free(tx, found, wish.from !== undefined);
-    const moves = sites.flatMap((site): PlannedMove[] => {
-      const from = sources.find(({ id }) => id === site.storeId);
-      const used = this.usage.of(site.storeId).get(site.name);
-      const size = { bytes: used?.usedBytes ?? 0, files: used?.usedFiles ?? 0 };
-      if (from === undefined) return [];
-      return [{ site, from, isSizeKnown: used !== undefined, ...size, ...forecastMove(size, isOutside(from, to)) }];
-    });
+    const together = wish.together === true;
+    assertFewEnough(await this.moves.open(tx), sites.length, together);
+    const { moves, seconds } = await this.forecast(tx, sites, { sources, to, together });
     const there = this.usage.of(to.id);
     const neededBytes = moves.reduce(
       (sum, { site, bytes }) => sum + Math.max(0, bytes - (there.get(site.name)?.usedBytes ?? 0)),
@@ -83,7 +83,27 @@ export class MoveStart {
         hint: 'Let it grow first, or move fewer sites.',
       });
     }
-    return { to, moves, left, neededBytes, freeBytes };
+    return { to, moves, left, neededBytes, freeBytes, seconds };
+  }
+
+  private async forecast(
+    tx: EntityManager,
+    sites: readonly SiteEntity[],
+    { sources, to, together }: { sources: readonly StoreEntity[]; to: StoreEntity; together: boolean },
+  ): Promise<Pick<MovePlan, 'moves' | 'seconds'>> {
+    const measured = await this.moves.measuredPauses(tx);
+    const sized = sites.flatMap((site) => {
+      const from = sources.find(({ id }) => id === site.storeId);
+      const used = this.usage.of(site.storeId).get(site.name);
+      const size = { bytes: used?.usedBytes ?? 0, files: used?.usedFiles ?? 0 };
+      return from === undefined ? [] : [{ site, from, isSizeKnown: used !== undefined, ...size }];
+    });
+    const common = together ? forecastMove(sized, isOutside(to, ...sources), measured) : null;
+    const moves = sized.map((one) => ({
+      ...one,
+      ...(common ?? forecastMove([one], isOutside(one.from, to), measured)),
+    }));
+    return { moves, seconds: common?.seconds ?? moves.reduce((sum, { seconds }) => sum + seconds, 0) };
   }
 
   /** Of a whole store those that cannot move are left behind; one that somebody named is refused. */

@@ -8,6 +8,7 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { hasEnded, type MovePhase, type SiteMove } from '../move-record/site-move.js';
 import { SiteMoveRepository } from '../move-record/site-move.repository.js';
 import { StoreEntity } from '../stores/store.entity.js';
+import { imminentPauseMs } from './move-forecast.js';
 
 /** Why a move ended without its site being moved. */
 export interface MoveEnd {
@@ -36,30 +37,44 @@ export class MoveSteps {
     private readonly publisher: MachineStatePublisher,
   ) {}
 
-  async enter(tx: EntityManager, move: SiteMove, phase: MovePhase): Promise<void> {
+  /** `group`: moves of one operation; machines hear of all of them in one document. */
+  async enter(tx: EntityManager, group: readonly SiteMove[], phase: MovePhase): Promise<void> {
+    const operationId = group[0]?.operationId;
+    if (operationId === undefined) return;
     await lockUntilCommit(tx, 'hosting');
-    await this.moves.enter(tx, move, phase);
-    if (phase === 'copying') await this.moves.expect(tx, move);
-    if (phase === 'resuming') await this.moves.settle(tx, move);
-    const { operationId, name } = move;
-    if (phase === 'copying') await this.operations.begin(operationId, stepOf(move), tx);
+    await this.moves.enter(tx, group, phase);
+    for (const move of group) {
+      if (phase === 'copying') {
+        await this.moves.expect(tx, move);
+        await this.operations.begin(operationId, stepOf(move), tx);
+      }
+      if (phase === 'resuming') await this.moves.settle(tx, move);
+      if (phase === 'moved') await this.conclude(tx, move);
+    }
+    if (phase === 'moved') return this.endOperation(tx, operationId);
     const line = LINES[phase];
-    if (line !== undefined) await this.operations.log(operationId, `${name} ${line}.`, tx);
-    if (phase === 'moved') return this.conclude(tx, move);
-    await this.publish(tx, move);
+    if (line !== undefined) await this.operations.log(operationId, `${subjectOf(group)} ${line}.`, tx);
+    await this.publish(tx, operationId, group);
+  }
+
+  /** Says how long the pause will be, now that a round of these very files has been timed. */
+  async foretell(tx: EntityManager, operationId: string, roundMs: number): Promise<void> {
+    const pauseMs = imminentPauseMs(roundMs, await this.moves.measuredPauses(tx));
+    const line = `A round of copying takes ${durationOf(roundMs)}: expect a pause of about ${durationOf(pauseMs)}.`;
+    await this.operations.log(operationId, line, tx);
   }
 
   /** From now on this node copies. */
   async appoint(tx: EntityManager, move: SiteMove, copierId: string): Promise<void> {
     await lockUntilCommit(tx, 'hosting');
     await this.moves.appoint(tx, move, copierId);
-    await this.publish(tx, move);
+    await this.publish(tx, move.operationId, [move]);
   }
 
   /** The site goes on where it is, and what was copied is deleted. */
   async end(tx: EntityManager, move: SiteMove, { phase, message, hint }: MoveEnd): Promise<void> {
     await lockUntilCommit(tx, 'hosting');
-    await this.moves.enter(tx, move, phase);
+    await this.moves.enter(tx, [move], phase);
     await this.moves.dropArrival(tx, move);
     await this.operations.failStep(move.operationId, stepOf(move), `${message} ${hint}`, tx);
     // One that had not begun was in nobody's document.
@@ -67,10 +82,10 @@ export class MoveSteps {
     await this.endOperation(tx, move.operationId);
   }
 
-  private async publish(tx: EntityManager, move: SiteMove): Promise<void> {
-    const published = await this.publisher.publish(tx, move.operationId);
+  private async publish(tx: EntityManager, operationId: string, group: readonly SiteMove[]): Promise<void> {
+    const published = await this.publisher.publish(tx, operationId);
     const revisions = published.map(({ machineId, revision }) => [machineId, revision] as const);
-    await this.moves.await(tx, move, Object.fromEntries(revisions));
+    await this.moves.await(tx, group, Object.fromEntries(revisions));
   }
 
   private async conclude(tx: EntityManager, move: SiteMove): Promise<void> {
@@ -82,7 +97,6 @@ export class MoveSteps {
     const detail = `Moved with a pause of ${durationOf(own?.pauseMs ?? 0)}; ${kept}.`;
     await this.operations.complete(operationId, stepOf(move), detail, tx);
     await this.operations.log(operationId, `${name}: ${detail}`, tx);
-    await this.endOperation(tx, operationId);
   }
 
   private async endOperation(tx: EntityManager, operationId: string): Promise<void> {
@@ -110,5 +124,8 @@ function stayingOf(steps: readonly OperationStep[]): string | null {
   const more = others.length === 0 ? '' : ` ${others.length} more stay, too: each step says why.`;
   return `${first.name.slice(STEP.length)} stays: ${first.detail ?? ''}${more}`;
 }
+
+const subjectOf = (group: readonly SiteMove[]): string =>
+  group.length > 1 ? `Each of ${group.length} sites` : (group[0]?.name ?? '');
 
 const durationOf = (ms: number): string => (ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : durationText(ms));

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { ObservedCopy } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
@@ -13,16 +14,16 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { SiteEntity } from '../sites/site.entity.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { StoreUsage } from '../stores/store-usage.js';
-import { decideMove, type MoveDecision, type MoveSight } from './decide-move.js';
 import { MoveSights, type Scene } from './move-sights.js';
 import { MoveSteps, stepOf } from './move-steps.js';
+import { type DecidedMove, decideTogether, groupsOf } from './together.js';
 import { hasEnded, isPaused, type SiteMove } from '../move-record/site-move.js';
 import { SiteMoveRepository } from '../move-record/site-move.repository.js';
 
 const LOOK_MS = 500;
 const RELEASES_EVERY_MS = 60_000;
 
-/** Leads sites to their other store, one after the other in each operation. All that it knows is in the database. */
+/** Leads sites to their other store, one after the other or together in each operation. All that it knows is in the database. */
 @Injectable()
 export class MoveWatch extends BackgroundLoop {
   private hasMoves = false;
@@ -55,12 +56,11 @@ export class MoveWatch extends BackgroundLoop {
     const open = await this.moves.open();
     this.hasMoves = open.length > 0;
     if (open.length === 0) return;
-    const first = new Map<string, SiteMove>();
-    for (const move of open) if (!first.has(move.operationId)) first.set(move.operationId, move);
-    const scene = await this.look([...first.values()]);
-    for (const move of first.values()) {
-      await this.advance(move, scene).catch((error: unknown) =>
-        this.logger.warn(`The move of ${move.name} waits: ${messageOf(error)}`),
+    const groups = groupsOf(open);
+    const scene = await this.look(groups.flat());
+    for (const group of groups) {
+      await this.advance(group, scene).catch((error: unknown) =>
+        this.logger.warn(`The move of ${group.map(({ name }) => name).join(', ')} waits: ${messageOf(error)}`),
       );
     }
   }
@@ -77,46 +77,62 @@ export class MoveWatch extends BackgroundLoop {
     };
   }
 
-  private async advance(known: SiteMove, scene: Scene): Promise<void> {
-    const sight = this.sights.of(known, scene);
-    const decision = decideMove(known, sight);
+  private async advance(group: readonly SiteMove[], scene: Scene): Promise<void> {
+    const decided = decideTogether(group.map((move) => ({ move, sight: this.sights.of(move, scene) })));
+    const isWaiting = decided.every(({ decision }) => decision.kind === 'wait');
+    // Nothing is told while sites are paused, for that would take time.
+    if (isWaiting && group.some(({ phase }) => isPaused(phase))) return;
     await this.transactor.run(async (tx) => {
       // In the order of those who cancel: else each could wait for the other.
-      if (decision.kind !== 'wait') await lockUntilCommit(tx, 'hosting');
-      const move = await this.moves.lock(tx, known.id);
-      // Somebody may have cancelled it meanwhile.
-      if (move?.phase !== known.phase) return;
-      await this.tell(tx, move, sight, decision);
-      switch (decision.kind) {
-        case 'wait':
-          return;
-        case 'go':
-          return this.steps.enter(tx, move, decision.to);
-        case 'appoint':
-          return this.steps.appoint(tx, move, decision.copierId);
-        case 'retreat':
-          await this.operations.log(move.operationId, `${move.name}: ${decision.reason} It goes on where it is.`, tx);
-          return this.steps.enter(tx, move, 'copying');
-        case 'fail':
-          return this.steps.end(tx, move, { phase: 'failed', message: decision.message, hint: decision.hint });
-      }
+      if (!isWaiting || group.length > 1) await lockUntilCommit(tx, 'hosting');
+      // Somebody may have cancelled one meanwhile.
+      for (const { id, phase } of group) if ((await this.moves.lock(tx, id))?.phase !== phase) return;
+      await (isWaiting ? this.tell(tx, decided) : this.act(tx, decided));
     });
-    if (decision.kind === 'go') this.runSoon();
+    if (decided.some(({ decision }) => decision.kind === 'go')) this.runSoon();
   }
 
-  /** How far it is, in words and in percent; nothing while it is paused, for that would take time. */
-  private async tell(tx: EntityManager, move: SiteMove, { copy }: MoveSight, decision: MoveDecision): Promise<void> {
-    if (decision.kind !== 'wait' || isPaused(move.phase) || copy === null) return;
-    const totalBytes = this.usage.of(move.fromStore).get(move.name)?.usedBytes;
-    const total = totalBytes === undefined ? '' : `, ${mebibytes(totalBytes)} in all`;
-    const amount = `${mebibytes(copy.copiedBytes)} copied${total}`;
-    const share =
-      copy.state === 'copying' ? copy.percent * 0.6 : copy.state === 'comparing' ? 60 + copy.percent * 0.3 : 90;
-    const { operationId } = move;
-    await this.operations.explain(operationId, stepOf(move), `${decision.detail} ${copy.percent} %, ${amount}.`, tx);
+  /** A group goes on and retreats as one, so the first such decision is that of all. */
+  private async act(tx: EntityManager, decided: readonly DecidedMove[]): Promise<void> {
+    const group = decided.map(({ move }) => move);
+    const roundMs = Math.max(...decided.map(({ sight }) => sight.copy?.roundMs ?? 0));
+    for (const { move, decision } of decided) {
+      switch (decision.kind) {
+        case 'wait':
+          break;
+        case 'go':
+          if (decision.to === 'pausing') await this.steps.foretell(tx, move.operationId, roundMs);
+          return this.steps.enter(tx, group, decision.to);
+        case 'retreat':
+          for (const { name } of group)
+            await this.operations.log(move.operationId, `${name}: ${decision.reason} It goes on where it is.`, tx);
+          return this.steps.enter(tx, group, 'copying');
+        case 'appoint':
+          await this.steps.appoint(tx, move, decision.copierId);
+          break;
+        case 'fail':
+          await this.steps.end(tx, move, { phase: 'failed', message: decision.message, hint: decision.hint });
+      }
+    }
+  }
+
+  /** How far they are, in words and in percent. */
+  private async tell(tx: EntityManager, decided: readonly DecidedMove[]): Promise<void> {
+    const operationId = decided.find(({ sight }) => sight.copy !== null)?.move.operationId;
+    if (operationId === undefined) return;
+    let shares = 0;
+    for (const { move, sight, decision } of decided) {
+      const { copy } = sight;
+      if (decision.kind !== 'wait' || copy === null) continue;
+      const totalBytes = this.usage.of(move.fromStore).get(move.name)?.usedBytes;
+      const total = totalBytes === undefined ? '' : `, ${mebibytes(totalBytes)} in all`;
+      const amount = `${mebibytes(copy.copiedBytes)} copied${total}`;
+      shares += shareOf(copy);
+      await this.operations.explain(operationId, stepOf(move), `${decision.detail} ${copy.percent} %, ${amount}.`, tx);
+    }
     const all = await this.moves.endings(tx, operationId);
     const done = all.filter(({ phase }) => hasEnded(phase)).length;
-    await this.operations.measure(operationId, ((done + share / 100) / all.length) * 100, tx);
+    await this.operations.measure(operationId, (done * 100 + shares) / all.length, tx);
   }
 
   private async releaseOld(): Promise<void> {
@@ -132,5 +148,9 @@ export class MoveWatch extends BackgroundLoop {
     });
   }
 }
+
+/** In percent of a whole move. */
+const shareOf = ({ state, percent }: ObservedCopy): number =>
+  state === 'copying' ? percent * 0.6 : state === 'comparing' ? 60 + percent * 0.3 : 90;
 
 const mebibytes = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(bytes < 1024 ** 2 ? 1 : 0)} MiB`;

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsInt, Matches, Max, Min } from 'class-validator';
+import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsBoolean, IsInt, Matches, Max, Min } from 'class-validator';
 import { ULID } from '#libs/domain';
 import { Optional } from '../../platform/http/bodies/text.js';
 import { OperationView } from '../../records/operations/operation.dto.js';
@@ -36,8 +36,16 @@ export class MoveSite {
   maxPauseSeconds: number = PAUSE_SECONDS.usual;
 }
 
-export class MoveSites extends MoveSite {
-  /** Ids of the sites, which move one after the other. */
+export class MoveStore extends MoveSite {
+  /** All sites switch in one common pause, and if one fails all stay; at most 64. Otherwise they move one after the other. */
+  @ApiPropertyOptional({ type: Boolean })
+  @Optional()
+  @IsBoolean()
+  together?: boolean;
+}
+
+export class MoveSites extends MoveStore {
+  /** Ids of the sites. */
   @ApiPropertyOptional({ type: [String], minItems: 1, maxItems: SITES_MAX })
   @Optional()
   @IsArray()
@@ -83,6 +91,9 @@ export class PlannedMoveView {
   /** About so long nobody can write to it; visitors who ask a program wait. */
   @ApiProperty({ example: 1.6 })
   pauseSeconds!: number;
+
+  /** True: the forecast rests on pauses of this cluster between such stores. False: there was none yet, and it may be much longer. */
+  isPauseMeasured!: boolean;
 }
 
 export class LeftSiteView {

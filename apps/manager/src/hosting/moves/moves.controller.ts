@@ -28,7 +28,7 @@ export class SiteMovesController {
     private readonly moveAnswers: MoveAnswers,
   ) {}
 
-  /** Moves sites to another store while they serve, one after the other. A dry run tells room, time and the pause of each. */
+  /** Moves sites to another store while they serve, one after the other or together. A dry run tells room, time and the pause of each. */
   @Post('move')
   @HttpCode(202)
   @Creates('not-found', 'capacity', 'node-unreachable')

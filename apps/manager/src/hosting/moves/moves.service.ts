@@ -122,10 +122,10 @@ export class MovesService {
       steps: [...moves, ...left].map(({ site }) => ({ name: stepOf(site), title: `Move ${titleOf(site)}` })),
     });
     for (const { site, reason } of left) await this.operations.skip(operation.id, stepOf(site), reason, tx);
-    const { keepDays: keptDays, maxPauseSeconds } = input;
-    const rows = moves.map(({ site, from }) => ({
+    const { keepDays: keptDays, maxPauseSeconds, together = false } = input;
+    const rows = moves.map(({ site, from, files }) => ({
       ...{ id: newId(this.clock.now()), siteId: site.id, name: site.name, uid: site.uid },
-      ...{ fromStore: from.id, toStore: to.id, keptDays, maxPauseSeconds },
+      ...{ fromStore: from.id, toStore: to.id, keptDays, maxPauseSeconds, together, files },
     }));
     await this.moves.insert(tx, operation.id, rows);
     return operation.id;

@@ -11,7 +11,7 @@ import { StoreView } from '../stores/store.dto.js';
 import { StoreViews } from '../stores/store-views.js';
 import { StoresService } from '../stores/stores.service.js';
 import { MoveAnswers } from './move-answers.js';
-import { MoveSite, SiteMovesView } from './move.dto.js';
+import { MoveStore, SiteMovesView } from './move.dto.js';
 import { StoreMoves } from './store-moves.service.js';
 
 @ApiTags('stores')
@@ -25,7 +25,7 @@ export class StoreMovesController {
     private readonly views: StoreViews,
   ) {}
 
-  /** Moves all sites of a store to another one while they serve, one after the other. One that cannot move stops no other: it is named. */
+  /** Moves all sites of a store to another one while they serve: one after the other, or together in one pause. Those that stay are named. */
   @Post()
   @HttpCode(202)
   @Creates('not-found', 'capacity', 'node-unreachable')
@@ -33,7 +33,7 @@ export class StoreMovesController {
   async start(
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
-    @Body() input: MoveSite,
+    @Body() input: MoveStore,
     @Query() { dryRun }: ChangeQuery,
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,

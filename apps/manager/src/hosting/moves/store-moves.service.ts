@@ -5,11 +5,11 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { SiteMoveRepository } from '../move-record/site-move.repository.js';
 import { StoresService } from '../stores/stores.service.js';
-import { type MoveSite, MoveSites } from './move.dto.js';
+import { MoveSites, type MoveStore } from './move.dto.js';
 import { MoveSteps } from './move-steps.js';
 import { type BegunMoves, MovesService } from './moves.service.js';
 
-/** Whole stores that move: each of their sites by itself, so that a trouble of one is a trouble of one. */
+/** Whole stores that move: site by site, or all sites in one pause. */
 @Injectable()
 export class StoreMoves {
   constructor(
@@ -20,7 +20,7 @@ export class StoreMoves {
     private readonly changes: ChangesService,
   ) {}
 
-  async start(actor: Actor, storeId: string, input: MoveSite, dryRun: boolean): Promise<BegunMoves> {
+  async start(actor: Actor, storeId: string, input: MoveStore, dryRun: boolean): Promise<BegunMoves> {
     const store = await this.stores.get(storeId);
     const wish = Object.assign(new MoveSites(), input, { from: store.name });
     return (await this.sites.start(actor, wish, dryRun, store)).object;
@@ -55,7 +55,11 @@ export class StoreMoves {
     if (sites.length === 0) {
       throw new DomainError('conflict', `No site that left ${store.name} with the whole store is still where it went.`);
     }
-    const wish = Object.assign(new MoveSites(), { store: store.name, sites });
+    const wish = Object.assign(new MoveSites(), {
+      store: store.name,
+      sites: sites.map(({ id }) => id),
+      together: sites.some(({ together }) => together),
+    });
     return (await this.sites.start(actor, wish, dryRun)).object;
   }
 }

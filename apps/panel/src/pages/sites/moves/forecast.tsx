@@ -22,7 +22,10 @@ export function Forecast({ plan }: { plan: Schemas['SiteMovesView'] }): ReactEle
         {isKnown ? t.roomIs(space(neededBytes), space(freeBytes)) : t.roomUnknown(space(freeBytes))}
       </Fact>
       <Fact term={t.takes}>{isKnown ? span(seconds * 1000) : t.timeUnknown}</Fact>
-      <Fact term={t.pause}>{least === most ? t.pauseIs(least) : t.pausesAre(least, most)}</Fact>
+      <Fact term={t.pause}>
+        {least === most ? t.pauseIs(least) : t.pausesAre(least, most)}
+        <div className="soft">{items.every(({ isPauseMeasured }) => isPauseMeasured) ? t.measured : t.notMeasured}</div>
+      </Fact>
       {items.length > 1 && (
         <Fact term={t.each}>
           <ul>

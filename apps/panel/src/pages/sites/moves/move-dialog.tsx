@@ -1,4 +1,4 @@
-import { FormSelect, FormSelectOption } from '@patternfly/react-core';
+import { Checkbox, FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
@@ -34,6 +34,7 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
   const [chosen, setChosen] = useState(to ?? '');
   const [keepDays, setKeepDays] = useState('7');
   const [maxPause, setMaxPause] = useState('30');
+  const [together, setTogether] = useState(false);
   const stores = useQuery(storesQuery);
   const queries = useQueryClient();
   const { follow } = useToasts();
@@ -45,13 +46,16 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
   const ask = (query: { dryRun?: boolean }, terms: Partial<Schemas['MoveSite']> = {}) => {
     const [id = ''] = 'all' in what ? [what.all.id] : ids;
     const one = { params: { path: { id }, query }, body: { store, ...terms } };
-    if ('all' in what) return answerOf(api.POST('/api/v1/stores/{id}/move', one));
+    if ('all' in what)
+      return answerOf(api.POST('/api/v1/stores/{id}/move', { ...one, body: { ...one.body, together } }));
     // At its own address, which a grant of it opens.
     if (ids.length === 1) return answerOf(api.POST('/api/v1/sites/{id}/move', one));
-    return answerOf(api.POST('/api/v1/sites/move', { params: { query }, body: { store, sites: ids, ...terms } }));
+    return answerOf(
+      api.POST('/api/v1/sites/move', { params: { query }, body: { store, sites: ids, together, ...terms } }),
+    );
   };
   const plan = useQuery({
-    queryKey: ['preview', 'site-move', store, 'all' in what ? what.all.id : ids],
+    queryKey: ['preview', 'site-move', store, together, 'all' in what ? what.all.id : ids],
     queryFn: () => ask({ dryRun: true }),
     enabled: store !== '',
     retry: false,
@@ -89,6 +93,15 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
               </FormSelect>
             )}
           </Field>
+          {('all' in what || ids.length > 1) && (
+            <Checkbox
+              id="move-together"
+              label={t.together}
+              description={t.togetherHelp}
+              isChecked={together}
+              onChange={(_event, isChecked) => setTogether(isChecked)}
+            />
+          )}
           <Loaded query={plan}>{(known) => <Forecast plan={known} />}</Loaded>
           <div className="fields">
             <TextField
