@@ -1,10 +1,11 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { loadPosixSpawn } from './posix-spawn.js';
 import { SpawnRunner } from './spawn-runner.js';
+import { startByFork } from './start-program.js';
 
-const runner = new SpawnRunner();
 const sh = (script: string) => ({ program: '/bin/sh', args: ['-c', script] });
 
 async function isAlive(pid: number): Promise<boolean> {
@@ -12,7 +13,37 @@ async function isAlive(pid: number): Promise<boolean> {
   return stat !== null && !/\) [ZX] /.test(stat);
 }
 
-describe(SpawnRunner.name, () => {
+describe.each([
+  ['posix_spawn', loadPosixSpawn() ?? expect.fail('posix_spawn cannot be called')],
+  ['fork', startByFork],
+])(`${SpawnRunner.name} by %s`, (_, start) => {
+  const runner = new SpawnRunner(start);
+
+  it('leaves no signal ignored that a program relies on', async () => {
+    await expect(runner.run(sh('kill -PIPE $$'))).rejects.toThrow('ended by SIGPIPE');
+  });
+
+  it('waits for a program that has closed its outputs', async () => {
+    await expect(runner.run(sh('exec >&- 2>&-; sleep 0.1; exit 3'))).rejects.toThrow('exit 3');
+  });
+
+  it('passes more than a pipe holds, and minds no program that leaves it unread', async () => {
+    const stdin = 'x'.repeat(1_000_000);
+    expect((await runner.run({ program: 'cat', args: [], stdin })).stdout).toHaveLength(stdin.length);
+    expect(await runner.run({ program: 'true', args: [], stdin })).toMatchObject({ exitCode: 0 });
+  });
+
+  it('cuts no argument short at a null byte', async () => {
+    await expect(runner.run({ program: 'echo', args: ['/srv\0/www'] })).rejects.toThrow('null bytes');
+  });
+
+  it('runs a script that names no interpreter', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'directorate-runner-'));
+    await writeFile(join(folder, 'check'), 'echo "$1"', { mode: 0o755 });
+    expect((await runner.run({ program: join(folder, 'check'), args: ['a b'] })).stdout).toBe('a b\n');
+    await rm(folder, { recursive: true });
+  });
+
   it('gives both outputs and what was written to standard input', async () => {
     expect(await runner.run({ ...sh('cat; echo aside >&2'), stdin: 'in' })).toEqual({
       ...{ exitCode: 0, stdout: 'in', stderr: 'aside\n' },

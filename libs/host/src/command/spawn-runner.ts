@@ -1,6 +1,7 @@
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { DomainError } from '#libs/errors';
-import { FIXED_PATH, type CommandResult, type CommandRunner, type HostCommand } from './command-runner.js';
+import { DomainError, messageOf } from '#libs/errors';
+import type { CommandResult, CommandRunner, HostCommand } from './command-runner.js';
+import { loadPosixSpawn } from './posix-spawn.js';
+import { startByFork, type StartedProgram, type StartProgram } from './start-program.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_OUTPUT_BYTES = 16 * 1024 * 1024;
@@ -8,11 +9,11 @@ const SHOWN_OF_STDERR = 800;
 
 const lineOf = (command: HostCommand): string => [command.program, ...command.args].join(' ').slice(0, 300);
 
-function killGroup(child: ChildProcessWithoutNullStreams): void {
+function killGroup(child: StartedProgram): void {
   try {
     if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
   } catch {
-    child.kill('SIGKILL');
+    // It ended in this moment.
   }
 }
 
@@ -34,54 +35,51 @@ class Collector {
   }
 }
 
-/** The real runner: `spawn` in a process group of its own, `LC_ALL=C`, a fixed PATH and nothing else of our environment. */
+let cheapest: StartProgram | undefined;
+const startCheaply: StartProgram = (program, args) => (cheapest ??= loadPosixSpawn() ?? startByFork)(program, args);
+
+/** The real runner: a process group of its own, `LC_ALL=C`, a fixed PATH and nothing else of our environment. */
 export class SpawnRunner implements CommandRunner {
-  run(command: HostCommand): Promise<CommandResult> {
-    const limit = command.maxOutputBytes ?? DEFAULT_OUTPUT_BYTES;
-    const timeoutMs = command.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-    return new Promise((resolve, reject) => {
-      const child = spawn(command.program, command.args, {
-        env: { PATH: FIXED_PATH, LC_ALL: 'C' },
-        detached: true,
-        stdio: ['pipe', 'pipe', 'pipe'],
-      });
-      const [stdout, stderr] = [new Collector(limit), new Collector(limit)];
-      let failure: DomainError | undefined;
-      const abort = (error: DomainError): void => {
-        failure ??= error;
-        killGroup(child);
-      };
-      const timer = setTimeout(
-        () => abort(new DomainError('command-timeout', `${lineOf(command)}: no end after ${timeoutMs} ms.`)),
-        timeoutMs,
-      );
-      const tooMuch = new DomainError('command-failed', `${lineOf(command)}: more than ${limit} bytes of output.`);
-      child.stdout.on('data', (chunk: Buffer) => stdout.take(chunk) || abort(tooMuch));
-      child.stderr.on('data', (chunk: Buffer) => stderr.take(chunk) || abort(tooMuch));
-      child.stdin.on('error', () => undefined);
-      child.stdin.end(command.stdin ?? '');
-      child.on('error', (cause) => {
-        clearTimeout(timer);
-        reject(
-          new DomainError('command-failed', `${lineOf(command)}: ${cause.message}.`, {
-            cause,
-            hint: `Install the program ${command.program}.`,
-          }),
-        );
-      });
-      child.on('close', (code, signal) => {
-        clearTimeout(timer);
-        const result = { exitCode: code ?? -1, stdout: stdout.text, stderr: stderr.text };
-        const expected = command.expectedExitCodes ?? [0];
-        if (failure !== undefined) reject(failure);
-        else if (expected.includes(result.exitCode)) resolve(result);
-        else reject(failed(command, result, signal));
-      });
-    });
+  constructor(private readonly start: StartProgram = startCheaply) {}
+
+  async run(command: HostCommand): Promise<CommandResult> {
+    try {
+      return await follow(command, this.start(command.program, command.args));
+    } catch (cause) {
+      if (cause instanceof DomainError || cause instanceof TypeError) throw cause;
+      const hint = `Install the program ${command.program}.`;
+      throw new DomainError('command-failed', `${lineOf(command)}: ${messageOf(cause)}.`, { cause, hint });
+    }
   }
 }
 
-function failed(command: HostCommand, result: CommandResult, signal: NodeJS.Signals | null): DomainError {
+async function follow(command: HostCommand, child: StartedProgram): Promise<CommandResult> {
+  const limit = command.maxOutputBytes ?? DEFAULT_OUTPUT_BYTES;
+  const timeoutMs = command.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+  const [stdout, stderr] = [new Collector(limit), new Collector(limit)];
+  let failure: DomainError | undefined;
+  const abort = (code: DomainError['code'], reason: string): void => {
+    failure ??= new DomainError(code, `${lineOf(command)}: ${reason}.`);
+    killGroup(child);
+  };
+  const tooMuch = (): void => abort('command-failed', `more than ${limit} bytes of output`);
+  const timer = setTimeout(() => abort('command-timeout', `no end after ${timeoutMs} ms`), timeoutMs);
+  const ended = child.ended.finally(() => clearTimeout(timer));
+  // What could not be started may have no streams.
+  if (child.pid !== undefined) {
+    child.stdout.on('data', (chunk: Buffer) => stdout.take(chunk) || tooMuch());
+    child.stderr.on('data', (chunk: Buffer) => stderr.take(chunk) || tooMuch());
+    child.stdin.on('error', () => undefined);
+    child.stdin.end(command.stdin ?? '');
+  }
+  const { code, signal } = await ended;
+  if (failure !== undefined) throw failure;
+  const result = { exitCode: code ?? -1, stdout: stdout.text, stderr: stderr.text };
+  if (!(command.expectedExitCodes ?? [0]).includes(result.exitCode)) throw failed(command, result, signal);
+  return result;
+}
+
+function failed(command: HostCommand, result: CommandResult, signal: string | null): DomainError {
   const ending = signal === null ? `exit ${result.exitCode}` : `ended by ${signal}`;
   const words = (result.stderr.trim() || result.stdout.trim()).slice(0, SHOWN_OF_STDERR);
   return new DomainError('command-failed', `${lineOf(command)}: ${ending}: ${words}`);

@@ -1,0 +1,132 @@
+import { closeSync, existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { Socket } from 'node:net';
+import { constants } from 'node:os';
+import { setTimeout as wait } from 'node:timers/promises';
+import type * as Koffi from 'koffi';
+import { systemError } from '../sockets/libc.js';
+import { FIXED_PATH } from './command-runner.js';
+import { PROGRAM_ENVIRONMENT, type Ending, type StartProgram } from './start-program.js';
+
+/** Of glibc's spawn.h: POSIX_SPAWN_SETSIGDEF, POSIX_SPAWN_SETSIGMASK, POSIX_SPAWN_SETSID. */
+const FLAGS = 0x04 | 0x08 | 0x80;
+const O_CLOEXEC = 0x8_00_00;
+const WNOHANG = 1;
+/** More than any of the opaque structures needs: the largest, posix_spawnattr_t, has 336 bytes. */
+const OPAQUE_BYTES = 512;
+const LONGEST_WAIT_MS = 100;
+const ENVIRONMENT = [...Object.entries(PROGRAM_ENVIRONMENT).map((pair) => pair.join('=')), null];
+
+const PROTOTYPES = {
+  pipe: 'int pipe2(int *fds, int flags)',
+  fillSignals: 'int sigfillset(void *set)',
+  initAttributes: 'int posix_spawnattr_init(void *attributes)',
+  setFlags: 'int posix_spawnattr_setflags(void *attributes, short flags)',
+  setDefaultSignals: 'int posix_spawnattr_setsigdefault(void *attributes, void *set)',
+  initActions: 'int posix_spawn_file_actions_init(void *actions)',
+  addDuplicate: 'int posix_spawn_file_actions_adddup2(void *actions, int fd, int as)',
+  freeActions: 'int posix_spawn_file_actions_destroy(void *actions)',
+  spawn: 'int posix_spawn(int *pid, str path, void *actions, void *attributes, const char **argv, const char **env)',
+  waitpid: 'int waitpid(int pid, int *status, int options)',
+} as const;
+
+type Calls = Record<keyof typeof PROTOTYPES | 'errno', (...args: unknown[]) => number>;
+type Pipe = readonly [read: number, write: number];
+
+/**
+ * Starts programs by posix_spawn(3); null where koffi or glibc is missing. Node forks: that copies the page tables of the
+ * whole process while its event loop stands still, and each page that is written afterwards faults once more.
+ */
+export function loadPosixSpawn(): StartProgram | null {
+  const calls = loadCalls();
+  if (calls === null) return null;
+  const [attributes, signals] = [new Uint8Array(OPAQUE_BYTES), new Uint8Array(OPAQUE_BYTES)];
+  calls.initAttributes(attributes);
+  // Node ignores SIGPIPE, and a program would inherit that.
+  calls.fillSignals(signals);
+  calls.setDefaultSignals(attributes, signals);
+  if (calls.setFlags(attributes, FLAGS) !== 0) return null;
+
+  return (program, args) => {
+    const opened: number[] = [];
+    const pipe = (): Pipe => {
+      const fds = new Int32Array(2);
+      if (calls.pipe(fds, O_CLOEXEC) !== 0) throw systemError(calls.errno(), 'pipe');
+      opened.push(...fds);
+      return [fds[0] ?? -1, fds[1] ?? -1];
+    };
+    let ours: readonly number[] = [];
+    try {
+      const [input, output, errors] = [pipe(), pipe(), pipe()];
+      const pid = spawn(calls, attributes, [program, ...args], [input[0], output[1], errors[1]]);
+      ours = [input[1], output[0], errors[0]];
+      const stdin = new Socket({ fd: input[1], readable: false });
+      const stdout = new Socket({ fd: output[0], writable: false });
+      const stderr = new Socket({ fd: errors[0], writable: false });
+      const ended = Promise.all([closed(stdout), closed(stderr)])
+        .then(() => reap(calls, pid))
+        .finally(() => stdin.destroy());
+      return { pid, stdin, stdout, stderr, ended };
+    } finally {
+      for (const fd of opened) if (!ours.includes(fd)) closeSync(fd);
+    }
+  };
+}
+
+function loadCalls(): Calls | null {
+  try {
+    const koffi = createRequire(import.meta.url)('koffi') as typeof Koffi;
+    const library = koffi.load('libc.so.6');
+    const calls = Object.entries(PROTOTYPES).map(([name, prototype]) => [name, library.func(prototype)] as const);
+    return { ...Object.fromEntries(calls), errno: () => koffi.errno() } as Calls;
+  } catch {
+    return null;
+  }
+}
+
+function spawn(calls: Calls, attributes: Uint8Array, argv: readonly [string, ...string[]], stdio: number[]): number {
+  // C would take what stands before it for the whole argument.
+  if (argv.some((word) => word.includes('\0'))) throw new TypeError('an argument has null bytes');
+  const [program, ...args] = argv;
+  const path = pathOf(program);
+  const [actions, pid] = [new Uint8Array(OPAQUE_BYTES), new Int32Array(1)];
+  calls.initActions(actions);
+  for (const [as, fd] of stdio.entries()) calls.addDuplicate(actions, fd, as);
+  const start = (file: string, words: readonly string[]): number =>
+    calls.spawn(pid, file, actions, attributes, [...words, null], ENVIRONMENT);
+  let error = path === undefined ? constants.errno.ENOENT : start(path, argv);
+  // As execvp(3) does with a script that names no interpreter.
+  if (path !== undefined && error === constants.errno.ENOEXEC) error = start('/bin/sh', ['/bin/sh', path, ...args]);
+  calls.freeActions(actions);
+  if (error !== 0) throw systemError(error, `spawn ${program}`);
+  return pid[0] ?? 0;
+}
+
+/** posix_spawnp(3) would search the PATH of this process. */
+function pathOf(program: string): string | undefined {
+  if (program.includes('/')) return program;
+  return FIXED_PATH.split(':')
+    .map((folder) => `${folder}/${program}`)
+    .find((path) => existsSync(path));
+}
+
+const closed = (socket: Socket): Promise<void> =>
+  new Promise((resolve) => {
+    socket.on('error', () => undefined).once('close', () => resolve());
+  });
+
+/** libuv waits for its own children only. Whoever has closed its output has nearly always ended. */
+async function reap(calls: Calls, pid: number): Promise<Ending> {
+  const found = new Int32Array(1);
+  for (let ms = 1; ; ms = Math.min(ms * 2, LONGEST_WAIT_MS)) {
+    const answer = calls.waitpid(pid, found, WNOHANG);
+    if (answer === pid) break;
+    if (answer < 0) throw systemError(calls.errno(), 'waitpid');
+    await wait(ms);
+  }
+  const [status = 0] = found;
+  const number = status & 0x7f;
+  if (number === 0) return { code: (status >> 8) & 0xff, signal: null };
+  const [signal = `signal ${number}`] = Object.entries(constants.signals).find(([, one]) => one === number) ?? [];
+  return { code: null, signal };
+}
