@@ -8,6 +8,7 @@ const DOMAIN = 'moving.example';
 const SERVING = [NODE_A, NODE_B] as const;
 const LIMIT_MS = 240_000;
 const FILES = 200;
+const MOVES = 5;
 /** The programs of a translated guest take their time. */
 const PAUSE_SECONDS = 120;
 /** Writes a line, waits until it is on the disk, and only then says so. */
@@ -44,7 +45,7 @@ interface Moves {
 async function ask(cluster: ScenarioCluster, end: string, url: string): Promise<string[][]> {
   const one = `curl -s -m 150 -w ' %{http_code}' -H 'Host: ${DOMAIN}' "${url}"`;
   const line = `n=0; until [ -e ${end} ]; do n=$((n+1)); answer=$(${one}); echo "$(date +%s%3N) $n $answer"; sleep 0.02; done`;
-  const { stdout } = await cluster.client.exec(['sh', '-c', line], { timeoutMs: 2 * LIMIT_MS });
+  const { stdout } = await cluster.client.exec(['sh', '-c', line], { timeoutMs: MOVES * LIMIT_MS });
   return stdout.trim().split('\n').map((text) => text.split(' ')); // prettier-ignore
 }
 
