@@ -33,6 +33,7 @@ import { SmsConfiguration1797940000000 } from './1797940000000-sms-configuration
 import { SmsJournal1797950000000 } from './1797950000000-sms-journal.js';
 import { AlarmNotification1797960000000 } from './1797960000000-alarm-notification.js';
 import { CommonPauses1798159548000 } from './1798159548000-common-pauses.js';
+import { SiteRolls1798160297000 } from './1798160297000-site-rolls.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -71,4 +72,5 @@ export const MIGRATIONS = [
   SmsJournal1797950000000,
   AlarmNotification1797960000000,
   CommonPauses1798159548000,
+  SiteRolls1798160297000,
 ];

@@ -177,7 +177,10 @@ describe('a filer outside', () => {
     await page.getByRole('radio', { name: 'A filer that exports it by NFS' }).check();
     await page.getByLabel('Addresses of the filer').fill('10.77.0.40');
     await page.getByLabel('Path that it exports').fill('/export/www');
+    await page.getByLabel('Fixed fsid').fill('7');
+    const asked = page.waitForRequest('**/stores/examine');
     await button('Ask the filer').click();
+    expect((await asked).postDataJSON()).toMatchObject({ fsid: 7 });
     await page.getByText('Sites cannot be there yet').waitFor();
     await page.getByText('The server refuses this address. Add it to the clients of the export.').waitFor();
     await expectFit(page, 'filer-asked');
@@ -201,10 +204,17 @@ describe('a site', () => {
     await page.getByText('serves it').nth(1).waitFor();
     await button('Fetch it from every node').click();
     await page.getByText('director-1 got it from 1 of 2 nodes, as visitors do.').waitFor();
+    await page.getByText('shop.example through 192.0.2.80, from the manager').waitFor();
     await expectFit(page, 'site');
     await page.getByRole('link', { name: 'All sites' }).click();
     await page.getByText('2 of 2 nodes').waitFor();
     await expectFit(page, 'sites');
+    await button('Rolling apply…').click();
+    await page.getByLabel('Healthy nodes that stay undisturbed').fill('0');
+    await expectFit(page, 'rolling-apply');
+    const saved = page.waitForResponse((answer) => answer.request().method() === 'PUT');
+    await button('Save').click();
+    expect(await (await saved).json()).toMatchObject({ object: { spec: { minHealthyNodes: 0 } } });
   });
 
   it('says which node does not serve it, and why', async () => {

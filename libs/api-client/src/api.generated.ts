@@ -1124,7 +1124,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Fetches the site from every node now, asked by a director, and tells what each answered. It changes nothing. */
+        /** Fetches the site from every node now, asked by a director, and through its virtual IP, asked by the manager; tells what each answered. It changes nothing. */
         post: operations["siteProofs.create"];
         delete?: never;
         options?: never;
@@ -3503,6 +3503,8 @@ export interface components {
             topology: components["schemas"]["Topology"] | null;
             /** @example 10.77.0.1 */
             quorumIp: string | null;
+            /** @description How many healthy nodes stay undisturbed while PHP is reloaded on others; null: half of them. */
+            minHealthyNodes: number | null;
         };
         StorageSpaceView: {
             /** @example /var/lib/directorate */
@@ -3648,6 +3650,8 @@ export interface components {
              * @example 10.77.0.1
              */
             quorumIp: string;
+            /** @description How many healthy nodes stay undisturbed while PHP is reloaded on others. Null: half of them. 0: all reload at once. Absent: as it is. */
+            minHealthyNodes?: number | null;
         };
         SetUpCluster: {
             /** @example main */
@@ -5207,6 +5211,8 @@ export interface components {
              */
             usedBytes: number | null;
             usedFiles: number | null;
+            /** @description When its own growth fills its quota, or its store if that comes first. Null: not within a year, or not known yet. */
+            forecast: components["schemas"]["StoreForecastView"] | null;
             /** @description Each node that serves sites. */
             nodes: components["schemas"]["SiteNodeView"][];
             certificate: components["schemas"]["CertificateStatusView"] | null;
@@ -5420,6 +5426,42 @@ export interface components {
              * @example shop
              */
             confirm: string;
+        };
+        SiteVisitView: {
+            /**
+             * @description `unknown`: the manager's machine has the address itself, and cannot see what visitors get.
+             * @enum {string}
+             */
+            state: "up" | "down" | "unknown";
+            /** @example shop.example through 192.0.2.80, from the manager: 200 after 4 ms. */
+            reason: string;
+        };
+        SiteProofView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /** @example director-1 */
+            directorName: string;
+            /**
+             * @description How many would pass now.
+             * @example 2
+             */
+            passing: number;
+            /** @description In the order of the request. */
+            servers: components["schemas"]["TriedServerView"][];
+            /** Format: date-time */
+            createdAt: string;
+            /**
+             * Format: date-time
+             * @description Null while servers are asked.
+             */
+            finishedAt: string | null;
+            /** @description Who asks: where the checks would run. */
+            directorId: string;
+            /** @description What the manager got through the virtual IP. */
+            visit: components["schemas"]["SiteVisitView"];
         };
         ImportSourceView: {
             /** @example backup-shop.tar.gz */
@@ -22699,7 +22741,7 @@ export interface operations {
                         /** @description Null in a dry run. */
                         operation: components["schemas"]["OperationView"] | null;
                         /** @description Null when it is gone. */
-                        object: components["schemas"]["CheckTrialView"] | null;
+                        object: components["schemas"]["SiteProofView"] | null;
                         /** @description In a dry run: what each machine would do. */
                         plan: components["schemas"]["MachinePlanView"][] | null;
                         /** @description Whom it concerns. */
@@ -22730,7 +22772,7 @@ export interface operations {
                         /** @description Null in a dry run. */
                         operation: components["schemas"]["OperationView"] | null;
                         /** @description Null when it is gone. */
-                        object: components["schemas"]["CheckTrialView"] | null;
+                        object: components["schemas"]["SiteProofView"] | null;
                         /** @description In a dry run: what each machine would do. */
                         plan: components["schemas"]["MachinePlanView"][] | null;
                         /** @description Whom it concerns. */
@@ -22761,7 +22803,7 @@ export interface operations {
                         /** @description Null in a dry run. */
                         operation: components["schemas"]["OperationView"] | null;
                         /** @description Null when it is gone. */
-                        object: components["schemas"]["CheckTrialView"] | null;
+                        object: components["schemas"]["SiteProofView"] | null;
                         /** @description In a dry run: what each machine would do. */
                         plan: components["schemas"]["MachinePlanView"][] | null;
                         /** @description Whom it concerns. */

@@ -78,6 +78,14 @@ describe('directorate stores and sites', () => {
     await done('apply', '-f', file, '--dry-run', '--exit-code');
   });
 
+  it('give an external store its fsid, and take it away', async () => {
+    await done('stores', 'add', 'nas', '--server', '10.77.0.40', '--path', '/www', '--fsid', '7');
+    expect(await done('-o', 'json', 'stores', 'show', 'nas')).toContain('"fsid": 7');
+    await done('stores', 'update', 'nas', '--fsid', 'none');
+    expect(await done('-o', 'json', 'stores', 'show', 'nas')).toContain('"fsid": null');
+    await done('stores', 'remove', 'nas');
+  });
+
   it('let a user manage one site', async () => {
     await done('users', 'add', 'webmaster', '--role', 'viewer');
     await done('users', 'grant', 'webmaster', '--site', 'Shop.example');

@@ -249,11 +249,28 @@ describe('what machines say of stores and sites', () => {
     expect(await shown(`/sites/${site.id}`)).toMatchObject({ status: { state: 'up' } });
   });
 
+  it('tells when a site will have filled its quota, or its store before that', async () => {
+    await report({ 'filer-1': kept(GIB, 70 * GIB) });
+    await database.rows('DELETE FROM site_usage');
+    await alarms();
+    expect(await shown(`/sites/${site.id}`)).toMatchObject({ status: { forecast: null } });
+    await database.rows(
+      `INSERT INTO site_usage SELECT site_id, day - interval '120 hours', used_bytes / 2 FROM site_usage`,
+    );
+    expect(await shown(`/sites/${site.id}`)).toMatchObject({ status: { forecast: { fullInDays: 20 } } });
+    await report({ 'filer-1': kept(GIB, GIB) });
+    expect(await shown(`/sites/${site.id}`)).toMatchObject({ status: { forecast: { fullInDays: 10 } } });
+  });
+
   it('can be compared with what a director gets when it fetches the site', async () => {
     await report({});
     const body = (await admin.post(`/sites/${site.id}/proof`, {}, { prefer: 'wait=20' })).body as { object: object };
     expect(body.object).toMatchObject({
       ...{ directorName: 'director-1', passing: 1 },
+      visit: {
+        state: 'down',
+        reason: expect.stringContaining('shop.example through 192.0.2.80, from the manager') as string,
+      },
       servers: [
         { name: 'node-1', state: 'would-pass', reason: 'shop.example/: 200' },
         { name: 'node-2', state: 'would-fail', reason: 'shop.example/: no answer' },

@@ -72,7 +72,7 @@ export class ChangeFollower {
   }
 
   private async tell(tx: EntityManager, id: string, machines: number): Promise<void> {
-    if (machines === 0) {
+    if (machines === 0 && !(await this.publisher.holdsBack(tx, id))) {
       await this.operations.skip(id, 'apply', 'No machine is concerned.', tx);
       await this.operations.succeed(id, null, tx);
     } else {

@@ -3,6 +3,7 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChangesModule } from '../changes/changes.module.js';
 import { ConfigurationKinds } from '../changes/kinds/configuration-kinds.js';
 import { OutboxModule } from '../fleet/commands/outbox.module.js';
+import { RelayModule } from '../fleet/commands/relay.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { MachinesModule } from '../fleet/machines/machines.module.js';
@@ -31,6 +32,10 @@ import { SiteMoveRepository } from './move-record/site-move.repository.js';
 import { SiteProofsController } from './proofs/site-proofs.controller.js';
 import { SiteProofs } from './proofs/site-proofs.service.js';
 import { Reports } from './reports.js';
+import { PoolGate } from './rolling/pool-gate.js';
+import { RollWatch } from './rolling/roll-watch.js';
+import { RollingNodes } from './rolling/rolling-nodes.js';
+import { SiteHistory } from './sites/site-history.js';
 import { NewSiteNodes } from './sites/new-nodes.js';
 import { SiteEntity } from './sites/site.entity.js';
 import { siteKind } from './sites/site.kind.js';
@@ -55,6 +60,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     DatabaseModule,
     MachineStatesModule,
     OutboxModule,
+    RelayModule,
     ChangesModule,
     MachinesModule,
     ObservationsModule,
@@ -94,6 +100,10 @@ import { StorageWatch } from './watch/storage-watch.js';
     SiteRows,
     SiteServices,
     SiteViews,
+    SiteHistory,
+    PoolGate,
+    RollingNodes,
+    RollWatch,
   ],
 })
 export class HostingModule {

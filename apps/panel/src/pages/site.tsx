@@ -97,6 +97,7 @@ function Settings({ site }: { site: Site }): ReactElement {
       <Fact term={t.virtualIp}>{spec.virtualIp}</Fact>
       <Fact term={t.user}>{t.userIs(name, uid)}</Fact>
       <Fact term={t.store}>{spec.store}</Fact>
+      {status.forecast !== null && <Fact term={texts.storage.forecast}>{status.forecast.text}</Fact>}
       <Fact term={t.php}>{spec.php ? t.phpOn : t.phpOff}</Fact>
       <Fact term={t.certificate}>
         {certificate === null ? t.noCertificate : t.certificateUntil(certificate.issuer, day(certificate.expiresAt))}

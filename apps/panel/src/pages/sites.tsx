@@ -16,6 +16,7 @@ import { space } from '../ui/space.js';
 import { StateLabel } from '../ui/state-label.js';
 import { MoveDialog } from './sites/moves/move-dialog.js';
 import { SiteDialog } from './sites/site-dialog.js';
+import { RollingApply } from './sites/rolling-apply.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sites;
@@ -62,7 +63,10 @@ function SiteRow({ site, isChosen, onChoose }: SiteRowProps): ReactElement {
         <StateLabel state={status.state} /> {status.state !== 'up' && <span className="soft">{status.reason}</span>}
       </Td>
       <Td dataLabel={t.nodes}>{t.served(served, status.nodes.length)}</Td>
-      <Td dataLabel={t.used}>{spec.quotaBytes === 0 ? used : t.of(used, space(spec.quotaBytes))}</Td>
+      <Td dataLabel={t.used}>
+        {spec.quotaBytes === 0 ? used : t.of(used, space(spec.quotaBytes))}
+        {status.forecast !== null && <span className="soft"> {status.forecast.text}</span>}
+      </Td>
       <Td dataLabel={t.virtualIp}>{spec.virtualIp}</Td>
     </Tr>
   );
@@ -152,7 +156,18 @@ export function SitesPage(): ReactElement {
     </ActionButton>
   );
   return (
-    <Page title={t.title} about={t.about} actions={isBare ? undefined : add}>
+    <Page
+      title={t.title}
+      about={t.about}
+      actions={
+        isBare ? undefined : (
+          <>
+            {add}
+            <RollingApply />
+          </>
+        )
+      }
+    >
       <Toolbar>
         <ToolbarContent>
           <ToolbarItem>

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
+import { visit } from '#libs/visit';
 import { idempotent } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import type { Session } from '../../session.js';
 import { endedTrial, tellTrial } from '../services/check-trials.js';
 import { siteOf } from './find-site.js';
-import { visit } from './visit.js';
 
 type Site = Schemas['SiteView'];
 
@@ -42,7 +42,8 @@ async function prove(session: Session, { id, spec }: Site): Promise<void> {
   try {
     tellTrial(session, trial, false);
   } finally {
-    session.printer.note(visited);
+    session.printer.note(object.visit.reason);
+    session.printer.note(visited.reason);
   }
 }
 

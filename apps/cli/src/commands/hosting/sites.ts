@@ -25,6 +25,7 @@ const COLUMNS: readonly Column<Site>[] = [
   { heading: 'QUOTA', cell: ({ spec }) => (spec.quotaBytes === 0 ? 'none' : sizeText(spec.quotaBytes)) },
   { heading: 'STORE', cell: ({ spec }) => spec.store },
   { heading: 'ADDRESS', cell: ({ spec }) => spec.virtualIp },
+  { heading: 'OUTLOOK', cell: ({ status }) => status.forecast?.text ?? '' },
 ];
 
 const more = (text: string, others: number): string => (others === 0 ? text : `${text} +${others}`);

@@ -5,7 +5,7 @@ import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
-import { asList, commaList } from '../../options.js';
+import { asList, commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
 import { tellExamination } from './filer-examination.js';
@@ -34,6 +34,7 @@ interface AddOptions extends ControlledOptions {
   readonly device?: string;
   readonly server?: string[];
   readonly path?: string;
+  readonly fsid?: number | 'none';
   readonly nfsVersion?: Schemas['NfsVersion'];
   readonly description?: string;
   readonly default?: boolean;
@@ -65,6 +66,7 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
     .option('--device <path>', 'an empty disk or volume of the node instead')
     .option('--server <addresses>', 'of an external one: where its server is (commas between them)', commaList)
     .option('--path <path>', 'of an external one: what its server exports')
+    .option('--fsid <number>', 'of an external one: the fixed fsid of its export', wholeNumber)
     .option('--nfs-version <version>', 'of an external one: 4.2, 4.1, 4.0 or 3')
     .option('--description <text>', 'what it is for')
     .option('--default', 'new sites come here unless they name another one')
@@ -87,16 +89,23 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
     .description('let every node ask a filer whether it could mount an export; nothing is mounted')
     .requiredOption('--server <addresses>', 'where its server is (commas between them)', commaList)
     .requiredOption('--path <path>', 'what its server exports')
-    .action(async ({ server, path }: { server: string[]; path: string }, command: Command) => {
+    .option('--fsid <number>', 'the fixed fsid that the export should have', wholeNumber)
+    .action(async ({ server, path, fsid }: { server: string[]; path: string; fsid?: number }, command: Command) => {
       const session = sessionOf(command);
       const params = { header: idempotent() };
-      const asked = await session.api.POST('/api/v1/stores/examine', { params, body: { servers: server, path } });
+      const asked = await session.api.POST('/api/v1/stores/examine', {
+        params,
+        body: { servers: server, path, fsid: fsid ?? null },
+      });
       tellExamination(session, unwrap(asked).body);
     });
 
   asControlledChange(noun.command('update <name>'))
     .description('let it grow while it is used, or change what is said of it')
     .option('--size <size>', 'new size of its image file, such as 200G', byteSize)
+    .option('--fsid <number>', 'of an external one: the fixed fsid of its export, or none', (text) =>
+      text === 'none' ? text : wholeNumber(text),
+    )
     .option('--server <addresses>', 'of an external one: where its server is (commas between them)', commaList)
     .option('--nfs-version <version>', 'of an external one: 4.2, 4.1, 4.0 or 3')
     .option('--description <text>', 'what it is for')
@@ -134,12 +143,14 @@ const specOf = ({
   size,
   server,
   nfsVersion,
+  fsid,
   description,
   default: isDefault,
 }: AddOptions): Schemas['StoreSpecPatch'] => ({
   ...(size === undefined ? {} : { sizeBytes: size }),
   ...(server === undefined ? {} : { servers: server }),
   ...(nfsVersion === undefined ? {} : { nfsVersion }),
+  ...(fsid === undefined ? {} : { fsid: fsid === 'none' ? null : fsid }),
   ...(description === undefined ? {} : { description }),
   ...(isDefault === undefined ? {} : { isDefault }),
 });

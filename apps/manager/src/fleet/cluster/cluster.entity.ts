@@ -14,6 +14,10 @@ export class ClusterEntity extends VersionedEntity {
   @Column('text', { nullable: true })
   quorumIp!: string | null;
 
+  /** How many healthy nodes a change of PHP pools leaves undisturbed; null: half of them. */
+  @Column('int', { nullable: true })
+  minHealthyNodes!: number | null;
+
   @Column('double precision')
   epoch!: number;
 

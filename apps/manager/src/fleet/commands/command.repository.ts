@@ -122,7 +122,8 @@ export class CommandRepository {
     const rows = await rowsOf(
       tx,
       `SELECT 1 FROM node_task WHERE operation_id = $1 UNION ALL SELECT 1 FROM drain WHERE operation_id = $1
-       UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1`,
+       UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1
+       UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1`,
       [operationId],
     );
     return rows.length > 0;

@@ -1,6 +1,7 @@
 import type { MachineState } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import type { PlannedStep } from './section-steps.js';
+import type { DocumentGate, Round } from './document-gate.js';
 
 /** One machine's document before and after a change. */
 export interface ChangedDocument {
@@ -32,10 +33,14 @@ export abstract class MachineStatePublisher {
    * change of the configuration of load balancing becomes a revision of its own. `later`: a machine was told something by this operation
    * before, and these are further steps.
    */
-  abstract publish(tx: EntityManager, operationId: string, round?: 'first' | 'later'): Promise<PublishedMachineState[]>;
+  abstract publish(tx: EntityManager, operationId: string, round?: Round): Promise<PublishedMachineState[]>;
   /**
    * What `publish` and the steps after it would bring about, in their order; writes nothing. A machine is there once for each of its
    * documents, and not at all when nothing changes for it.
    */
   abstract preview(tx: EntityManager): Promise<MachinePreview[]>;
+  /** All documents pass it from now on. */
+  abstract useGate(gate: DocumentGate): void;
+  /** Whether the gate keeps a part of this operation for later. */
+  abstract holdsBack(tx: EntityManager, operationId: string): Promise<boolean>;
 }

@@ -19,9 +19,12 @@ import { asReadBy } from './readable-document.js';
 import { foresee } from './order/foresee.js';
 import { PreparationChangeRepository } from './order/preparation-change.repository.js';
 import { rollOut, type Standing } from './order/roll-out.js';
+import type { DocumentGate, Round } from './document-gate.js';
 
 @Injectable()
 export class MachineStatesService extends MachineStatePublisher {
+  private gate: DocumentGate | undefined;
+
   constructor(
     private readonly views: ClusterViewReader,
     private readonly states: MachineStateRepository,
@@ -32,15 +35,20 @@ export class MachineStatesService extends MachineStatePublisher {
     super();
   }
 
-  async publish(
-    tx: EntityManager,
-    operationId: string,
-    round: 'first' | 'later' = 'first',
-  ): Promise<PublishedMachineState[]> {
+  useGate(gate: DocumentGate): void {
+    this.gate = gate;
+  }
+
+  async holdsBack(tx: EntityManager, operationId: string): Promise<boolean> {
+    return (await this.gate?.holds(tx, operationId)) ?? false;
+  }
+
+  async publish(tx: EntityManager, operationId: string, round: Round = 'first'): Promise<PublishedMachineState[]> {
     await this.states.takeTurn(tx);
     await this.recorder.record(tx, operationId);
     const { view, standing } = await this.read(tx);
-    const { documents, changes } = rollOut(view, standing, operationId);
+    const passage = await this.gate?.pass(tx, view, standing.documents, { operationId, round });
+    const { documents, changes } = rollOut(passage?.view ?? view, standing, operationId);
     const machines = new Map(view.machines.map((machine) => [machine.id, machine]));
     // What has to wait is refused now or never: nobody hears of it later.
     for (const { after } of documents.some(isAwaiting) ? foresee(view, standing) : []) assertDirectable(after);
@@ -63,12 +71,14 @@ export class MachineStatesService extends MachineStatePublisher {
       published.push({ machineId, revision, commandId, before, after });
     }
     await this.changes.replace(tx, standing.changes, changes);
+    await passage?.record(new Map(published.map(({ machineId, revision }) => [machineId, revision])));
     return published;
   }
 
   async preview(tx: EntityManager): Promise<MachinePreview[]> {
     const { view, standing } = await this.read(tx);
-    return foresee(view, standing).map(({ before, after }) => {
+    const foreseen = await this.gate?.foresee(tx, view, standing.documents);
+    return foresee(foreseen ?? view, standing).map(({ before, after }) => {
       assertDirectable(after);
       const { machineId, name } = after;
       return { before, after, machineId, name, steps: stepsBetween(before, after) };

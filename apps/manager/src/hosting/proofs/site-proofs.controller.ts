@@ -3,7 +3,6 @@ import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { announceOperation, type OperationAnswer } from '../../changes/change-answers.js';
 import { Operates } from '../../changes/operates.js';
-import { CheckTrialView } from '../../load-balancing/services/trials/check-trial.dto.js';
 import { TrialReports } from '../../load-balancing/services/trials/trial-reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
@@ -12,6 +11,7 @@ import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Creates } from '../../platform/http/openapi.js';
 import { toOperationView } from '../../records/operations/operation.dto.js';
 import { SiteProofs } from './site-proofs.service.js';
+import { SiteProofView } from './site-proof.dto.js';
 
 @ApiTags('sites')
 @RequireScope('sites:write')
@@ -22,21 +22,28 @@ export class SiteProofsController {
     private readonly reports: TrialReports,
   ) {}
 
-  /** Fetches the site from every node now, asked by a director, and tells what each answered. It changes nothing. */
+  /** Fetches the site from every node now, asked by a director, and through its virtual IP, asked by the manager; tells what each answered. It changes nothing. */
   @Post()
   @HttpCode(202)
   @Creates('not-found', 'node-busy', 'node-unreachable')
-  @Operates(CheckTrialView, 'creation')
+  @Operates(SiteProofView, 'creation')
   async create(
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): Promise<OperationAnswer<CheckTrialView>> {
+  ): Promise<OperationAnswer<SiteProofView>> {
     const trialId = await this.proofs.begin(actor, id);
+    const visit = await this.proofs.visit(id);
     const { operation, view } = await this.reports.after(trialId, waitSeconds);
     void reply.header('x-changed', 'false');
     announceOperation(reply, operation, { waitSeconds, isCreation: true });
-    return { operation: toOperationView(operation), object: view, plan: null, impact: null, revision: null };
+    return {
+      operation: toOperationView(operation),
+      object: Object.assign(view, { visit }),
+      plan: null,
+      impact: null,
+      revision: null,
+    };
   }
 }

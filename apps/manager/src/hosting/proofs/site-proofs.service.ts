@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
+import { visit, type Visit } from '#libs/visit';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { CheckTrials } from '../../load-balancing/services/trials/check-trials.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -19,6 +20,12 @@ export class SiteProofs {
     private readonly transactor: Transactor,
   ) {}
 
+  /** Fetches it through its virtual IP. */
+  async visit(id: string): Promise<Visit> {
+    const site = await this.sites.get(id);
+    return visit({ virtualIp: site.virtualIp, domain: hostOf(site), from: 'the manager' });
+  }
+
   /** Begins it; gives the id of its operation, which is that of a trial of checks. */
   async begin(actor: Actor, id: string): Promise<string> {
     const site = await this.sites.get(id);
@@ -34,16 +41,18 @@ export class SiteProofs {
     return this.trials.begin(actor, {
       spec: {
         ...{ protocol: 'tcp', address: site.virtualIp, port: 80 },
-        health: { checks: [visit(site)] },
+        health: { checks: [checkOf(site)] },
       },
       realServers: nodes.map((node) => ({ spec: { nodeId: node.id } })),
     });
   }
 }
 
+const hostOf = ({ domains }: SiteEntity): string => (domains[0] ?? '').replace(/^\*\./, 'www.');
+
 /** A page that is not there is an answer of the site, too; what says "unavailable" is none. */
-const visit = ({ domains }: SiteEntity) => ({
+const checkOf = (site: SiteEntity) => ({
   ...({ kind: 'http', name: 'visit', target: '/', timeoutMs: TIMEOUT_MS, intervalMs: TIMEOUT_MS } as const),
-  host: (domains[0] ?? '').replace(/^\*\./, 'www.'),
+  host: hostOf(site),
   statuses: [{ from: 200, to: 499 }],
 });

@@ -5,11 +5,13 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { SiteMoveRepository } from '../move-record/site-move.repository.js';
 import { Reports } from '../reports.js';
+import { forecastOf } from '../stores/forecast.js';
 import { StoreUsage } from '../stores/store-usage.js';
 import { statusOfCertificate } from './certificate.js';
 import type { SiteView } from './site.dto.js';
 import type { SiteEntity } from './site.entity.js';
 import { ServedSites } from './site-status.js';
+import { SiteHistory } from './site-history.js';
 
 /** Sites as the API shows them: however many, by the same number of queries. */
 @Injectable()
@@ -18,6 +20,7 @@ export class SiteViews {
     private readonly transactor: Transactor,
     private readonly reports: Reports,
     private readonly usage: StoreUsage,
+    private readonly history: SiteHistory,
     private readonly moves: SiteMoveRepository,
   ) {}
 
@@ -28,7 +31,17 @@ export class SiteViews {
   }
 
   async views(sites: readonly SiteEntity[]): Promise<SiteView[]> {
-    const served = new ServedSites(await this.reports.heard());
+    const machines = await this.reports.heard();
+    const served = new ServedSites(machines);
+    const free = new Map(
+      machines.flatMap(({ report }) => report?.stores ?? []).map(({ id, freeBytes }) => [id, freeBytes]),
+    );
+    const samples = await this.history.samples(sites.map(({ id }) => id));
+    const outlook = ({ id, storeId, quotaBytes }: SiteEntity, usedBytes: number) =>
+      forecastOf(
+        samples.get(id) ?? [],
+        Math.min(quotaBytes === 0 ? Infinity : quotaBytes - usedBytes, free.get(storeId) ?? Infinity),
+      );
     const sql = 'SELECT id, name FROM store';
     const rows = await preparedRows<{ id: string; name: string }>(this.transactor.reader, sql);
     const stores = new Map(rows.map(({ id, name }) => [id, { name, used: this.usage.of(id) }]));
@@ -51,6 +64,7 @@ export class SiteViews {
         status: {
           ...{ state: condition.state, reason: condition.reason, nodes: [...condition.nodes] },
           ...{ usedBytes, usedFiles, archivedAt },
+          forecast: usedBytes === null ? null : outlook(site, usedBytes),
           certificate: certificate === null ? null : statusOfCertificate(certificate),
           move:
             move === undefined

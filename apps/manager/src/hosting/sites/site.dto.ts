@@ -26,6 +26,7 @@ import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { OperationView } from '../../records/operations/operation.dto.js';
 import { FolderName, IsFolderName } from '../folder-name.js';
 import { MOVE_PHASES, type MovePhase } from '../move-record/site-move.js';
+import { StoreForecastView } from '../stores/store.dto.js';
 import { SITE_STATES, type SiteState } from './site.js';
 
 const DOMAINS_MAX = 100;
@@ -287,6 +288,10 @@ export class SiteStatusView {
 
   @ApiProperty({ type: 'integer', nullable: true })
   usedFiles!: number | null;
+
+  /** When its own growth fills its quota, or its store if that comes first. Null: not within a year, or not known yet. */
+  @ApiProperty({ type: StoreForecastView, nullable: true })
+  forecast!: StoreForecastView | null;
 
   /** Each node that serves sites. */
   @ApiProperty({ type: [SiteNodeView] })

@@ -10,6 +10,8 @@ export interface Forecast {
   readonly text: string;
 }
 
+/** How far a forecast looks back. */
+export const FORECAST_DAYS = 14;
 /** Less than that is no trend: one upload would be one. */
 const SPAN_MIN_HOURS = 48;
 /** Nobody buys a disk earlier. */

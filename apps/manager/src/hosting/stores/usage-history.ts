@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import type { UsageSample } from './forecast.js';
+import { FORECAST_DAYS, type UsageSample } from './forecast.js';
 import type { StoreRoom } from './store-status.js';
 
 const KEPT_DAYS = 90;
-const FORECAST_DAYS = 14;
 
 /** How full stores were, hour by hour. */
 @Injectable()

@@ -8,6 +8,7 @@ import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Reports } from '../reports.js';
 import { SiteEntity } from '../sites/site.entity.js';
+import { SiteHistory } from '../sites/site-history.js';
 import { forecastOf } from '../stores/forecast.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { conditionOf, type StoreCondition } from '../stores/store-status.js';
@@ -32,6 +33,7 @@ export class StorageWatch extends BackgroundLoop {
   constructor(
     private readonly reports: Reports,
     private readonly history: UsageHistory,
+    private readonly siteHistory: SiteHistory,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
@@ -44,6 +46,11 @@ export class StorageWatch extends BackgroundLoop {
     const machines = stores.length === 0 ? [] : await this.reports.heard();
     const seen = stores.map((store) => ({ store, condition: conditionOf(store, machines) }));
     await this.history.note(seen.map(({ store, condition }) => ({ storeId: store.id, room: condition.room })));
+    await this.siteHistory.note(
+      seen.flatMap(({ store, condition }) =>
+        (condition.observed?.folders ?? []).map((folder) => ({ ...folder, storeId: store.id })),
+      ),
+    );
     const raised = new Map<Code, ReadonlyMap<string, Alarm>>();
     for (const code of CODES) raised.set(code, await this.alarms.raised(code));
     const isRaised = (code: Code, id: string): boolean => raised.get(code)?.has(id) === true;

@@ -77,7 +77,7 @@ export class ClusterController {
       revision,
       createdAt,
       updatedAt,
-      spec: { topology, quorumIp },
+      spec: { topology, quorumIp, minHealthyNodes: cluster.minHealthyNodes },
       status: {
         isSetUp: setUpAt !== null,
         setUpAt,

@@ -1,10 +1,10 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsDefined, IsIn, IsObject, ValidateNested } from 'class-validator';
+import { IsDefined, IsIn, IsInt, IsObject, Max, Min, ValidateNested } from 'class-validator';
 import { ADDRESS_FAMILIES, type AddressFamily } from '#libs/domain';
 import { IsAddress } from '../../load-balancing/addresses/is-address.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
-import { Name } from '../../platform/http/bodies/text.js';
+import { Name, Nullable } from '../../platform/http/bodies/text.js';
 import { TOPOLOGIES, type Topology } from '../../fleet/cluster/cluster.js';
 
 export class ClusterSpec {
@@ -17,6 +17,14 @@ export class ClusterSpec {
   @ApiProperty({ example: '10.77.0.1' })
   @IsAddress()
   quorumIp!: string;
+
+  /** How many healthy nodes stay undisturbed while PHP is reloaded on others. Null: half of them. 0: all reload at once. Absent: as it is. */
+  @ApiPropertyOptional({ type: 'integer', nullable: true, minimum: 0, maximum: 1000 })
+  @Nullable()
+  @IsInt()
+  @Min(0)
+  @Max(1000)
+  minHealthyNodes?: number | null;
 }
 
 export class SetUpCluster {
@@ -36,6 +44,10 @@ export class ClusterSpecView {
 
   @ApiProperty({ type: 'string', nullable: true, example: '10.77.0.1' })
   quorumIp!: string | null;
+
+  /** How many healthy nodes stay undisturbed while PHP is reloaded on others; null: half of them. */
+  @ApiProperty({ type: 'integer', nullable: true })
+  minHealthyNodes!: number | null;
 }
 
 export class StorageSpaceView {

@@ -60,6 +60,7 @@ export class ClusterService {
         const before = cluster.setUpAt === null ? null : audited(cluster);
         const isMoved = await this.placeQuorumIp(tx, cluster, input);
         Object.assign(cluster, { name: input.name, topology: input.spec.topology });
+        if (input.spec.minHealthyNodes !== undefined) cluster.minHealthyNodes = input.spec.minHealthyNodes;
         cluster.setUpAt ??= this.clock.now();
         const object = await tx.save(cluster);
         if (isMoved) moved = object;
@@ -86,6 +87,6 @@ export class ClusterService {
   }
 }
 
-const audited = ({ name, topology, quorumIp, endpointsSequence }: ClusterEntity): object => ({
-  ...{ name, topology, quorumIp, endpointsSequence },
+const audited = ({ name, topology, quorumIp, endpointsSequence, minHealthyNodes }: ClusterEntity): object => ({
+  ...{ name, topology, quorumIp, endpointsSequence, minHealthyNodes },
 });

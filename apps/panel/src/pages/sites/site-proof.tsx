@@ -16,6 +16,7 @@ export function SiteProof({ siteId: id }: { siteId: string }): ReactElement {
     mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/proof', { params: { path: { id } } })),
   });
   const trial = useTrialNow(begin.data?.object ?? null);
+  const visit = begin.data?.object?.visit;
   const isRunning = begin.isPending || (trial !== null && trial.finishedAt === null);
   return (
     <div className="stack">
@@ -43,6 +44,12 @@ export function SiteProof({ siteId: id }: { siteId: string }): ReactElement {
               <span className="soft">{reason}</span>
             </li>
           ))}
+          {visit !== undefined && (
+            <li>
+              <strong>{t.virtualIp}</strong> <StateLabel state={visit.state} />{' '}
+              <span className="soft">{visit.reason}</span>
+            </li>
+          )}
         </ul>
       )}
     </div>

@@ -42,9 +42,9 @@ function Told({ node }: { node: Node }): ReactElement {
 }
 
 /** Lets all nodes ask the filer of the form. */
-export function FilerExamination({ servers, path }: Schemas['ExamineFiler']): ReactElement {
+export function FilerExamination({ servers, path, fsid = null }: Schemas['ExamineFiler']): ReactElement {
   const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => answerOf(api.POST('/api/v1/stores/examine', { body: { servers, path } })),
+    mutationFn: () => answerOf(api.POST('/api/v1/stores/examine', { body: { servers, path, fsid } })),
   });
   return (
     <>

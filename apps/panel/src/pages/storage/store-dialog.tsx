@@ -22,6 +22,7 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
   const [device, setDevice] = useState('');
   const [servers, setServers] = useState('');
   const [path, setPath] = useState('');
+  const [fsid, setFsid] = useState('');
   const { data } = useQuery(nodesQuery);
   const queries = useQueryClient();
   const { follow } = useToasts();
@@ -30,7 +31,11 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
   );
   const nodeId = chosen === '' ? (keepers[0]?.id ?? '') : chosen;
   const disk = device.trim();
-  const filer = { servers: servers.split(/[\s,]+/).filter((one) => one !== ''), path: path.trim() };
+  const filer = {
+    servers: servers.split(/[\s,]+/).filter((one) => one !== ''),
+    path: path.trim(),
+    fsid: fsid.trim() === '' ? null : Number(fsid),
+  };
   const spec =
     kind === 'external'
       ? { kind, ...filer }
@@ -39,7 +44,8 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
           nodeId,
           ...(disk === '' ? { sizeBytes: Math.round(Number(sizeGib.replace(',', '.')) * GIB) } : { device: disk }),
         };
-  const isFit = kind === 'external' ? servers.trim() !== '' && path.trim() !== '' : nodeId !== '';
+  const isFit =
+    kind === 'external' ? servers.trim() !== '' && path.trim() !== '' && /^\d*$/.test(fsid.trim()) : nodeId !== '';
   return (
     <FormDialog
       title={t.addTitle}
@@ -126,6 +132,7 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
             placeholder="/export/sites"
             isRequired
           />
+          <TextField label={t.fsid} help={t.fsidHelp} value={fsid} onChange={setFsid} pointer="/spec/fsid" />
           <FilerExamination {...filer} />
         </>
       )}

@@ -4,7 +4,16 @@ import { messageOf } from '#libs/errors';
 
 const TIMEOUT_MS = 5000;
 
-export interface VisitedSite {
+export const VISIT_STATES = ['up', 'down', 'unknown'] as const;
+
+export interface Visit {
+  readonly state: (typeof VISIT_STATES)[number];
+  readonly reason: string;
+}
+
+interface VisitedSite {
+  /** What the reader calls the machine that asks. */
+  readonly from?: string;
   readonly virtualIp: string;
   readonly domain: string;
   /** Of HTTP; specs have another one. */
@@ -17,10 +26,14 @@ export async function visit({
   virtualIp,
   domain,
   port = 80,
+  from = 'this machine',
   ownAddresses = addressesHere(),
-}: VisitedSite): Promise<string> {
+}: VisitedSite): Promise<Visit> {
   if (ownAddresses.includes(virtualIp)) {
-    return `This machine carries ${virtualIp}, so it cannot see what visitors get there: ask from another one, too.`;
+    return {
+      state: 'unknown',
+      reason: `${virtualIp} is on ${from}, which therefore cannot see what visitors get there: ask from another one, too.`,
+    };
   }
   const begunMs = performance.now();
   const status = await new Promise<number | string>((resolve) => {
@@ -29,17 +42,20 @@ export async function visit({
       headers: { host: domain, connection: 'close' },
     });
     asked.once('response', (answer) => {
-      answer.resume();
+      answer.destroy();
       resolve(answer.statusCode ?? 0);
     });
     asked.once('timeout', () => asked.destroy(new Error(`no answer within ${TIMEOUT_MS / 1000} s`)));
     asked.once('error', (error) => resolve(messageOf(error)));
     asked.end();
   });
-  const what = `${domain} through ${virtualIp}, from this machine`;
+  const what = `${domain} through ${virtualIp}, from ${from}`;
   return typeof status === 'number'
-    ? `${what}: ${status} after ${Math.round(performance.now() - begunMs)} ms.`
-    : `${what}: ${status}. Can this machine reach that address at all?`;
+    ? {
+        state: status < 500 ? 'up' : 'down',
+        reason: `${what}: ${status} after ${Math.round(performance.now() - begunMs)} ms.`,
+      }
+    : { state: 'down', reason: `${what}: ${status}. Can ${from} reach that address at all?` };
 }
 
 const addressesHere = (): string[] =>

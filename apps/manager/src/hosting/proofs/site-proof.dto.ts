@@ -1,0 +1,17 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { VISIT_STATES } from '#libs/visit';
+import { CheckTrialView } from '../../load-balancing/services/trials/check-trial.dto.js';
+
+export class SiteVisitView {
+  /** `unknown`: the manager's machine has the address itself, and cannot see what visitors get. */
+  @ApiProperty({ enum: VISIT_STATES })
+  state!: (typeof VISIT_STATES)[number];
+
+  @ApiProperty({ example: 'shop.example through 192.0.2.80, from the manager: 200 after 4 ms.' })
+  reason!: string;
+}
+
+export class SiteProofView extends CheckTrialView {
+  /** What the manager got through the virtual IP. */
+  visit!: SiteVisitView;
+}

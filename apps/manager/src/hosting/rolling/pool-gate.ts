@@ -1,0 +1,116 @@
+import { Injectable } from '@nestjs/common';
+import type { DocumentSections, ServedSite } from '#libs/contracts';
+import type { EntityManager } from 'typeorm';
+import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
+import type { DocumentGate, Passage, Round } from '../../fleet/machine-documents/document-gate.js';
+import type { Documents } from '../../fleet/machine-documents/order/readiness.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { nextWave, type RollingNode, type Turn } from './next-wave.js';
+import { changedPools, hasPool, markOf, withFormerPools } from './pools.js';
+import { readMinimum, readTurns, ROLL_STEP, rollingOperations, writeTurns } from './roll-record.js';
+import { RollingNodes } from './rolling-nodes.js';
+
+/** A change of the pools of a node that runs PHP. */
+interface Disturbance {
+  readonly machineId: string;
+  readonly mark: string;
+  readonly sites: readonly string[];
+  /** What it serves while it waits. */
+  readonly meanwhile: readonly ServedSite[];
+}
+
+/** Lets changes of PHP pools through to some nodes at a time, and everything else to all at once. */
+@Injectable()
+export class PoolGate implements DocumentGate {
+  /** False: nothing rolls, and nobody needs to look. */
+  mayRoll = true;
+
+  constructor(
+    private readonly nodes: RollingNodes,
+    private readonly operations: OperationsService,
+  ) {}
+
+  async pass(
+    tx: EntityManager,
+    view: ClusterView,
+    told: Documents,
+    { operationId, round }: { operationId: string; round: Round },
+  ): Promise<Passage> {
+    const disturbances = disturbancesOf(view, told);
+    if (disturbances.length === 0 && !this.mayRoll) return { view, record: () => Promise.resolve() };
+    this.mayRoll = true;
+    const of = (node: Turn): Disturbance | undefined =>
+      disturbances.find(({ machineId }) => machineId === node.machineId);
+    const known = await this.nodes.of(tx, await readTurns(tx));
+    const nodes = known.map((node) => ({ ...node, waiting: waitingOf(node, of(node), operationId) }));
+    const isNews = nodes.some(({ waiting }, index) => waiting !== null && waiting !== known[index]?.waiting);
+    // No wave rides on another change, such as the pause of a move: that would have to wait for the reload.
+    const admitted = isNews || round === 'wave' ? nextWave(nodes, await readMinimum(tx)).admitted : [];
+    const held = disturbances.filter(({ machineId }) => !admitted.includes(machineId));
+    return {
+      view: holdingBack(view, held),
+      record: async (revisions) => {
+        const turns = nodes.map((node) =>
+          admitted.includes(node.machineId)
+            ? begun(node, revisions.get(node.machineId) ?? 0, of(node)?.sites ?? [])
+            : node,
+        );
+        await writeTurns(tx, turns);
+        if (!isNews || held.length === 0) return;
+        await tx.query('INSERT INTO site_roll_operation VALUES ($1) ON CONFLICT DO NOTHING', [operationId]);
+        await this.operations.addStep(tx, operationId, ROLL_STEP);
+        await this.operations.begin(operationId, ROLL_STEP.name, tx);
+      },
+    };
+  }
+
+  async foresee(tx: EntityManager, view: ClusterView, told: Documents): Promise<ClusterView> {
+    if (!this.mayRoll) return view;
+    const marks = new Map((await readTurns(tx)).map(({ machineId, waiting }) => [machineId, waiting?.mark]));
+    return holdingBack(
+      view,
+      disturbancesOf(view, told).filter(({ machineId, mark }) => marks.get(machineId) === mark),
+    );
+  }
+
+  async holds(tx: EntityManager, operationId: string): Promise<boolean> {
+    return this.mayRoll && (await rollingOperations(tx)).includes(operationId);
+  }
+}
+
+const disturbancesOf = (view: ClusterView, told: Documents): Disturbance[] =>
+  view.machines.flatMap(({ id: machineId }) => {
+    const { sites: wanted, mounts = [] } = (view.sections?.get(machineId) ?? {}) as DocumentSections;
+    const former = told.get(machineId)?.sections?.sites?.served ?? [];
+    if (wanted === undefined || !former.some(hasPool)) return [];
+    const sites = changedPools(former, wanted.served);
+    if (sites.length === 0) return [];
+    const meanwhile = withFormerPools(
+      former,
+      wanted.served,
+      mounts.map(({ name }) => name),
+    );
+    if (changedPools(meanwhile, wanted.served).length === 0) return [];
+    return [{ machineId, mark: markOf(wanted.served), sites, meanwhile }];
+  });
+
+function holdingBack(view: ClusterView, held: readonly Disturbance[]): ClusterView {
+  const sections = new Map(view.sections);
+  for (const { machineId, meanwhile } of held) {
+    sections.set(machineId, { ...sections.get(machineId), sites: { served: meanwhile } });
+  }
+  return { ...view, sections };
+}
+
+function waitingOf({ waiting }: Turn, disturbance: Disturbance | undefined, operationId: string): Turn['waiting'] {
+  if (disturbance === undefined) return null;
+  const { mark } = disturbance;
+  return waiting?.mark === mark ? waiting : { mark, operations: [...(waiting?.operations ?? []), operationId] };
+}
+
+/** Nobody waits for a node that is out; one that has failed is judged by what it failed at. */
+function begun(node: RollingNode, revision: number, sites: readonly string[]): Turn {
+  const { machineId, waiting, taking, health } = node;
+  const next = health === 'out' ? null : { revision, sites, operations: waiting?.operations ?? [] };
+  return { machineId, waiting: null, taking: taking ?? next };
+}

@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import type { ServedSite } from '#libs/contracts';
+
+/** A paused site keeps its pool. */
+export const hasPool = ({ php, state }: ServedSite): boolean => php && state !== 'suspended';
+
+const poolsOf = (sites: readonly ServedSite[]): Set<string> => new Set(sites.filter(hasPool).map(({ user }) => user));
+
+/** Equal for sites that need the same pools. */
+export const markOf = (sites: readonly ServedSite[]): string =>
+  createHash('sha256')
+    .update([...poolsOf(sites)].sort().join())
+    .digest('hex');
+
+/** Ids of the sites whose PHP pool comes or goes. */
+export function changedPools(told: readonly ServedSite[], wanted: readonly ServedSite[]): string[] {
+  const [before, after] = [poolsOf(told), poolsOf(wanted)];
+  const changed = [...told, ...wanted].filter(({ user }) => before.has(user) !== after.has(user));
+  return [...new Set(changed.map(({ id }) => id))];
+}
+
+/**
+ * As much of what is wanted as a node can do with the pools that it has. A suspended or deleted site is paused, so that it writes nothing.
+ * `stores`: those that the node mounts; a site on another one would make it unhealthy.
+ */
+export function withFormerPools(
+  told: readonly ServedSite[],
+  wanted: readonly ServedSite[],
+  stores: readonly string[],
+): ServedSite[] {
+  const former = new Map(told.map((site) => [site.user, site]));
+  const users = new Set(wanted.map(({ user }) => user));
+  const staying = wanted.flatMap((site): ServedSite[] => {
+    const was = former.get(site.user);
+    if (was === undefined) return hasPool(site) ? [] : [site];
+    if (hasPool(was) === hasPool(site)) return [site];
+    if (hasPool(was)) return [{ ...site, php: true, state: site.state === 'suspended' ? 'paused' : site.state }];
+    return [was.state === 'suspended' ? { ...site, state: 'suspended' } : { ...site, php: false }];
+  });
+  const leaving = told.filter((site) => hasPool(site) && !users.has(site.user) && stores.includes(site.store));
+  // Pools in another order would be another configuration of PHP-FPM.
+  return [...staying, ...leaving.map(poolAlone)].sort((one, other) => (one.id < other.id ? -1 : 1));
+}
+
+/** Its domains are free at once; nobody can own one below `invalid` (RFC 2606). */
+const poolAlone = ({ id, user, uid, store }: ServedSite): ServedSite => ({
+  id,
+  user,
+  uid,
+  store,
+  domains: [`${id.toLowerCase()}.invalid`],
+  state: 'paused',
+  php: true,
+  tls: null,
+});

@@ -1,0 +1,54 @@
+import type { CommandOutcome } from '#libs/contracts';
+import type { EntityManager } from 'typeorm';
+import { preparedRows } from '../../platform/database/prepared.js';
+import type { Turn } from './next-wave.js';
+
+/** The step of an operation that lasts until every node has had its turn. */
+export const ROLL_STEP = { name: 'roll', title: 'Reload PHP on the nodes in waves' };
+
+export interface AnsweredTurn extends Turn {
+  /** What the node answered to the document that it is taking. */
+  readonly outcome: CommandOutcome | null;
+  /** A newer document has replaced it: the answer may be about that one alone. */
+  readonly isSuperseded: boolean | null;
+}
+
+export const readTurns = (tx: EntityManager): Promise<AnsweredTurn[]> =>
+  preparedRows(
+    tx,
+    `SELECT machine_id AS "machineId", waiting, taking, outcome, state = 'superseded' AS "isSuperseded"
+     FROM site_roll r LEFT JOIN LATERAL (
+       SELECT outcome, state FROM command c WHERE r.taking IS NOT NULL AND c.machine_id = r.machine_id
+          AND c.state_revision = (r.taking->>'revision')::int ORDER BY c.id DESC LIMIT 1) answer ON true`,
+  );
+
+/** Replaces all. Whoever writes has taken the publishers' turn. */
+export async function writeTurns(tx: EntityManager, turns: readonly Turn[]): Promise<void> {
+  await tx.query('DELETE FROM site_roll');
+  await tx.query(
+    `INSERT INTO site_roll SELECT * FROM jsonb_to_recordset($1) t ("machineId" text, waiting jsonb, taking jsonb)
+     WHERE waiting IS NOT NULL OR taking IS NOT NULL`,
+    [JSON.stringify(turns)],
+  );
+}
+
+/** Operations that the roll ends, the oldest first. */
+export async function rollingOperations(tx: EntityManager): Promise<string[]> {
+  const rows = await preparedRows<{ id: string }>(tx, 'SELECT operation_id AS id FROM site_roll_operation ORDER BY 1');
+  return rows.map(({ id }) => id);
+}
+
+export async function readMinimum(tx: EntityManager): Promise<number | null> {
+  const [row] = await preparedRows<{ minimum: number | null }>(tx, 'SELECT min_healthy_nodes AS minimum FROM cluster');
+  return row?.minimum ?? null;
+}
+
+/** Lets answers to documents wait. False: some are being taken, in any order, so that waiting for them could deadlock. */
+export async function holdAnswers(tx: EntityManager): Promise<boolean> {
+  const open = `FROM command WHERE type = 'machine-state.apply' AND finished_at IS NULL`;
+  const [row] = await preparedRows<{ isHeld: boolean }>(
+    tx,
+    `SELECT count(*) = (SELECT count(*) ${open}) AS "isHeld" FROM (SELECT id ${open} FOR UPDATE SKIP LOCKED) held`,
+  );
+  return row?.isHeld === true;
+}

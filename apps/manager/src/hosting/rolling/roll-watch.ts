@@ -1,0 +1,103 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { CommandAnswers } from '../../fleet/commands/command-answers.js';
+import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
+import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
+import { SYSTEM } from '../../platform/actor/system-actor.js';
+import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { Notifications } from '../../platform/database/notifications.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { isFinished, type OperationFailure } from '../../records/operations/operation.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { namesOf, nextWave, type RollingNode } from './next-wave.js';
+import { PoolGate } from './pool-gate.js';
+import { holdAnswers, readMinimum, readTurns, ROLL_STEP, rollingOperations, writeTurns } from './roll-record.js';
+import { RollingNodes } from './rolling-nodes.js';
+
+const POLL_MS = 1000;
+
+/** Sends the next wave when the last one is through. All that it knows is in the database, so that the next manager goes on. */
+@Injectable()
+export class RollWatch extends BackgroundLoop {
+  constructor(
+    private readonly gate: PoolGate,
+    private readonly nodes: RollingNodes,
+    private readonly states: MachineStateRepository,
+    private readonly publisher: MachineStatePublisher,
+    private readonly answers: CommandAnswers,
+    private readonly operations: OperationsService,
+    private readonly notifications: Notifications,
+    private readonly transactor: Transactor,
+  ) {
+    super(POLL_MS, 0, 'The next wave of a change of sites waits');
+    publisher.useGate(gate);
+  }
+
+  override onApplicationBootstrap(): void {
+    this.notifications.listen('directorate_operation', () => this.runSoon());
+    super.onApplicationBootstrap();
+  }
+
+  async work(): Promise<void> {
+    if (this.gate.mayRoll) await this.transactor.run((tx) => this.goOn(tx));
+  }
+
+  private async goOn(tx: EntityManager): Promise<void> {
+    await this.states.takeTurn(tx);
+    if (!(await holdAnswers(tx))) return;
+    const [turns, open] = [await readTurns(tx), await rollingOperations(tx)];
+    this.gate.mayRoll = turns.length + open.length > 0;
+    if (!this.gate.mayRoll) return;
+    const nodes = await this.nodes.of(tx, turns);
+    const { admitted, reason } = nextWave(nodes, await readMinimum(tx));
+    if (admitted.length > 0)
+      return this.send(
+        tx,
+        nodes.filter(({ machineId }) => admitted.includes(machineId)),
+      );
+    for (const id of open) await this.tell(tx, id, nodes, reason);
+    // A failure with nobody behind it has nothing to halt.
+    const isOver = nodes.every(
+      ({ waiting, taking, failure }) => waiting === null && (taking === null || failure !== null),
+    );
+    if (isOver) await writeTurns(tx, []);
+  }
+
+  private async send(tx: EntityManager, wave: readonly RollingNode[]): Promise<void> {
+    const open = await rollingOperations(tx);
+    const asker = open.find((id) => wave.some(({ waiting }) => waiting?.operations.includes(id) === true));
+    const own = { kind: 'node.follow', title: 'Go on with a change of sites that waited', actor: SYSTEM, steps: [] };
+    const isRunning = asker !== undefined && !isFinished((await this.operations.get(asker, tx)).state);
+    const id = isRunning ? asker : (await this.operations.create(tx, own)).id;
+    await this.publisher.publish(tx, id, 'wave');
+    await this.answers.endOperation(tx, id);
+  }
+
+  /** Ends an operation, or says what it waits for. */
+  private async tell(tx: EntityManager, id: string, nodes: readonly RollingNode[], reason: string): Promise<void> {
+    const isOpen = nodes.some(({ waiting, taking }) =>
+      [waiting, taking].some((one) => one?.operations.includes(id) === true),
+    );
+    const halt = isOpen ? haltOf(nodes) : null;
+    if (isOpen && halt === null) return this.operations.explain(id, ROLL_STEP.name, reason, tx);
+    await tx.query('DELETE FROM site_roll_operation WHERE operation_id = $1', [id]);
+    if (halt !== null) {
+      await this.operations.failStep(id, ROLL_STEP.name, halt.message, tx);
+      return this.operations.fail(id, halt, tx);
+    }
+    await this.operations.complete(id, ROLL_STEP.name, 'No node waits any more.', tx);
+    await this.answers.endOperation(tx, id);
+  }
+}
+
+function haltOf(nodes: readonly RollingNode[]): OperationFailure | null {
+  const failed = nodes.find(({ failure }) => failure !== null);
+  if (failed === undefined) return null;
+  const spared = nodes.filter(({ waiting }) => waiting !== null);
+  const halted = spared.length === 0 ? '' : `The change was halted before ${namesOf(spared)}. `;
+  return {
+    code: 'command-failed',
+    message: `${halted}${failed.name}: ${failed.failure ?? ''}`,
+    hint: `Repair ${failed.name} or put it into maintenance, and the change goes on by itself. Or undo the change.`,
+  };
+}

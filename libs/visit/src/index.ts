@@ -1,0 +1,1 @@
+export { visit, VISIT_STATES, type Visit } from './visit.js';
