@@ -216,7 +216,14 @@ ${listen.join('\n')}
     expires $directorate_expires;
     try_files $uri $uri/ $directorate_front;
   }
+  # try_files would open each file twice, which costs on NFS: it is left to what cannot be served at once.
   location / {
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    log_not_found off;
+    error_page 403 404 405 = @directorate_other;
+  }
+  location @directorate_other {
     default_type application/octet-stream;
     expires $directorate_expires;
     try_files $uri $uri/ $directorate_front;

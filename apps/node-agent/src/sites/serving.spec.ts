@@ -81,9 +81,9 @@ function get(host: string, path = '/', secure = false, headers: Record<string, s
 }
 
 /** A request whose body comes in two parts. */
-function upload(host: string): { readonly end: () => Promise<Answer> } {
+function upload(host: string, method = 'POST', path = '/'): { readonly end: () => Promise<Answer> } {
   const headers = { host, 'content-length': 6 };
-  const sent = ask({ host: '127.0.0.1', port: ports.http, method: 'POST', path: '/', headers, agent: false });
+  const sent = ask({ host: '127.0.0.1', port: ports.http, method, path, headers, agent: false });
   const answer = new Promise<Answer>((resolve, reject) => {
     sent.on('error', reject).on('response', (response) => {
       let body = '';
@@ -168,7 +168,8 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     const reach = ` @file_get_contents("${root}/stores/s1/plain/html/index.html") === false]);`;
     await fill('s1', shop, { 'index.php': page + reach, '.env': 'SECRET=1', 'style.css': 'body{}' });
     await fill('s1', plain, { 'index.html': 'plain', 'old.php': '<?php "source";' });
-    await fill('s1', blog, { 'index.php': '<?php usleep(1500000); echo "blog";' });
+    const mirror = 'if ($_GET) exit("$_SERVER[REQUEST_METHOD] $_SERVER[REQUEST_URI] " . file_get_contents("php://input"));';
+    await fill('s1', blog, { 'index.php': `<?php ${mirror} usleep(1500000); echo "blog";` });
     const stolen = join(root, 'stores/s1/shop/html/stolen.txt');
     await symlink(join(root, 'stores/s1/plain/html/index.html'), stolen);
     await lchown(stolen, shop.uid, shop.uid);
@@ -191,6 +192,15 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     });
     expect(part.report().sites).toMatchObject([{ state: 'serving' }, { state: 'serving' }, { state: 'serving' }]);
   }, 30_000);
+
+  it.each(['POST', 'PUT', 'DELETE'])('hands a %s that names no file to the front page, whole', async (method) => {
+    for (const path of ['/api/posts?a=1', '/api/posts/?a=1']) {
+      const answer = await upload('blog.example', method, path).end();
+      expect(answer).toMatchObject({ status: 200, body: `${method} ${path} abcdef` });
+    }
+    expect((await upload('shop.example', method, '/style.css').end()).status).toBe(405);
+    expect((await get('plain.example', '/nothing', true)).status).toBe(404);
+  });
 
   it("gives out no hidden file, no program's text and no file of another site", async () => {
     expect((await get('shop.example', '/.env')).status).toBe(404);
