@@ -168,7 +168,8 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     const reach = ` @file_get_contents("${root}/stores/s1/plain/html/index.html") === false]);`;
     await fill('s1', shop, { 'index.php': page + reach, '.env': 'SECRET=1', 'style.css': 'body{}' });
     await fill('s1', plain, { 'index.html': 'plain', 'old.php': '<?php "source";' });
-    const mirror = 'if ($_GET) exit("$_SERVER[REQUEST_METHOD] $_SERVER[REQUEST_URI] " . file_get_contents("php://input"));';
+    const mirror =
+      'if ($_GET) exit("$_SERVER[REQUEST_METHOD] $_SERVER[REQUEST_URI] " . file_get_contents("php://input"));';
     await fill('s1', blog, { 'index.php': `<?php ${mirror} usleep(1500000); echo "blog";` });
     const stolen = join(root, 'stores/s1/shop/html/stolen.txt');
     await symlink(join(root, 'stores/s1/plain/html/index.html'), stolen);

@@ -1,6 +1,6 @@
 import type { MachineState, ServedSite, SitesSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { SitePort } from '#libs/host';
+import type { Accounts, SitePort } from '#libs/host';
 import { WEB_USER, type WebPlaces } from '#libs/sites';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
@@ -67,6 +67,7 @@ export class SitesPart implements MachinePart {
   private readonly doors: ProgramDoors;
   private readonly reports = new SiteReports();
   private last: Look | null = null;
+  private preparedAtMs = Number.NEGATIVE_INFINITY;
   /** By store: since when it is in trouble. */
   private troubledSinceMs: ReadonlyMap<string, number> = new Map();
 
@@ -126,12 +127,20 @@ export class SitesPart implements MachinePart {
     servers.use(programs);
     const accounts = await port.accounts();
     const group = accounts.groups.get(WEB_USER);
-    await this.prepareFolders(group);
+    // A change does not wait for folders that were seen to within the last minute.
+    const isPrepared =
+      this.last?.failures.length === 0 &&
+      this.last.sites.served !== served &&
+      clock.monotonicMs() - this.preparedAtMs < LOOK_MS;
+    if (!isPrepared) {
+      await this.prepareFolders(group);
+      this.preparedAtMs = clock.monotonicMs();
+    }
     await this.health.tell(troubles.size === 0 ? null : inWords(troubles));
     await servers.renew();
     if (!(await servers.isRunning('nginx'))) await freePorts(places, port, records, steps);
 
-    const plan = await this.plan(served);
+    const plan = await this.plan(served, accounts);
     const reachable = served.filter(({ id, store }) => !plan.faults.has(id) && !troubles.has(store));
     const homeless = await this.outside.bring(reachable, steps);
     const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.do(plan.links, steps))]);
@@ -213,9 +222,9 @@ export class SitesPart implements MachinePart {
     return [...former].some(([store, sinceMs]) => !troubles.has(store) && nowMs - sinceMs >= LONG_TROUBLE_MS);
   }
 
-  private async plan(served: readonly ServedSite[]): Promise<SitePlan> {
+  private async plan(served: readonly ServedSite[], accounts: Accounts): Promise<SitePlan> {
     const { port, places, storesFolder } = this.options;
-    const observed = { accounts: await port.accounts(), links: await port.entries(places.www) };
+    const observed = { accounts, links: await port.entries(places.www) };
     return planSites(served, observed, { www: places.www, stores: storesFolder }, this.made());
   }
 
@@ -262,7 +271,7 @@ export class SitesPart implements MachinePart {
       await servers.stop();
       await this.options.waitingRoom.keep([]);
       await this.endWriters([], [...this.made().values()]);
-      await this.steps.do((await this.plan([])).removals, steps);
+      await this.steps.do((await this.plan([], await port.accounts())).removals, steps);
       await this.certificates.clear();
       if (managed.hasEndedNginx) {
         await port.setPackagedNginx(true);

@@ -1,18 +1,5 @@
-import { closeSync, openSync, readSync } from 'node:fs';
-import {
-  access,
-  chmod,
-  chown,
-  lstat,
-  mkdir,
-  readdir,
-  readFile,
-  readlink,
-  rename,
-  rm,
-  symlink,
-  writeFile,
-} from 'node:fs/promises';
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
+import { chmod, chown, lstat, mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
@@ -39,9 +26,8 @@ export class LinuxSites implements SitePort {
 
   constructor(private readonly commands: CommandRunner) {}
 
-  async accounts(): Promise<Accounts> {
-    const [users, groups] = await Promise.all(['/etc/passwd', '/etc/group'].map(numbersIn));
-    return { users: users ?? new Map(), groups: groups ?? new Map() };
+  accounts(): Promise<Accounts> {
+    return atOnce(() => ({ users: numbersIn('/etc/passwd'), groups: numbersIn('/etc/group') }));
   }
 
   async addUser({ name, uid, home }: Parameters<SitePort['addUser']>[0]): Promise<void> {
@@ -66,16 +52,11 @@ export class LinuxSites implements SitePort {
     });
   }
 
-  async entries(folder: string): Promise<ReadonlyMap<string, string | null>> {
-    const found = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-      throw error;
+  entries(folder: string): Promise<ReadonlyMap<string, string | null>> {
+    return atOnce(() => {
+      const found = existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [];
+      return new Map(found.map((one) => [one.name, one.isSymbolicLink() ? targetOf(join(folder, one.name)) : null]));
     });
-    const entries = found.map(async (entry) => {
-      const target = entry.isSymbolicLink() ? await readlink(join(folder, entry.name)).catch(() => null) : null;
-      return [entry.name, target] as const;
-    });
-    return new Map(await Promise.all(entries));
   }
 
   async setLink(path: string, target: string): Promise<void> {
@@ -122,8 +103,7 @@ export class LinuxSites implements SitePort {
       .filter((name) => /^php-fpm\d+\.\d+$/.test(name))
       .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
       .at(-1);
-    const hasNginx = await access(NGINX).then(() => true, () => false); // prettier-ignore
-    return { nginx: hasNginx ? NGINX : null, phpFpm: newest === undefined ? null : `/usr/sbin/${newest}` };
+    return { nginx: existsSync(NGINX) ? NGINX : null, phpFpm: newest === undefined ? null : `/usr/sbin/${newest}` };
   }
 
   async objection(program: string, args: readonly string[]): Promise<string | null> {
@@ -233,7 +213,20 @@ function tell(pid: number, signal: 'SIGQUIT' | 'SIGKILL'): void {
 }
 
 /** Name and number of each line: the first and the third field. */
-async function numbersIn(file: string): Promise<ReadonlyMap<string, number>> {
-  const lines = (await readFile(file, 'utf8')).split('\n').map((line) => line.split(':'));
+function numbersIn(file: string): ReadonlyMap<string, number> {
+  const lines = readFileSync(file, 'utf8')
+    .split('\n')
+    .map((line) => line.split(':'));
   return new Map(lines.flatMap(([name, , number]) => (name && number ? [[name, Number(number)] as const] : [])));
 }
+
+function targetOf(link: string): string | null {
+  try {
+    return readlinkSync(link);
+  } catch {
+    return null;
+  }
+}
+
+/** For small reads of the machine's own disk: the way through the thread pool costs more than they do. */
+const atOnce = <T>(read: () => T): Promise<T> => Promise.resolve().then(read);
