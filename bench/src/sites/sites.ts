@@ -1,14 +1,16 @@
 import { keptAt, usedAt } from '#libs/storage';
 import { ScenarioCluster } from '../../../test/scenarios/support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, type ScenarioMember, virtualIp } from '../../../test/scenarios/support/machines.js';
-import { eventually } from '../../../test/scenarios/support/scenario.js';
+import { sleep } from '../../../test/scenarios/support/scenario.js';
 import { asUser, SharedStorage } from '../../../test/scenarios/support/shared-storage.js';
-import type { Bench, BenchPlace, Comparison } from '../bench.js';
+import { median, ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { HandMadeSites } from './hand-made.js';
 
-const ROUNDS = 3;
+/** What one side does after its site is live shall not count against the other. */
+const REST_MS = 3000;
 const LIMIT_SECONDS = 300;
-const PAGES = 2000;
+const PAGES = 500;
+const TURNS = 5;
 const FILES = 50;
 const HTTP = 80;
 /** The third that the guest's kernel lets mount a store. */
@@ -50,13 +52,10 @@ class SiteTrial {
       const { status, body } = await this.cluster.api.call<MadeSite>('POST', '/sites', { name, spec });
       if (status !== 202) throw new Error(`make ${name}: ${status} ${JSON.stringify(body)}`);
       this.uids.set(name, body.object.uid);
-      const page = `${usedAt(this.storage.name)}/${name}/html/index.html`;
-      const node = this.cluster.lab.machine(NODE_A.name);
-      await eventually(`a page of ${name}`, LIMIT_SECONDS * 1000, async () => {
-        const [code, text] = await asUser(node, body.object.uid, `echo hello > ${page}`);
-        if (code !== 0) throw new Error(text);
-        return true;
-      });
+      // Where the script writes its page, too.
+      const html = `${keptAt(this.storage.name)}/${name}/html`;
+      const write = `until [ -d ${html} ]; do sleep 0.1; done; echo hello > ${html}/index.html`;
+      await this.cluster.lab.machine(KEEPER.name).exec(['sh', '-c', write], { timeoutMs: LIMIT_SECONDS * 1000 });
     });
   }
 
@@ -74,37 +73,23 @@ class SiteTrial {
     const [code, text] = await asUser(node, uid, fill(`${usedAt(this.storage.name)}/${name}/html`));
     if (code !== 0) throw new Error(`pages of ${name}: ${text}`);
     const port = await this.byHand.serveFolder(node, 'disk.example', fill);
-    return {
-      store: await this.fetchAll(`${name}.example`, HTTP),
-      disk: await this.fetchAll('disk.example', port),
-    };
+    const [store, disk]: [number[], number[]] = [[], []];
+    // In short turns, so that a busy moment of the machine hits both; the first one reads the files.
+    for (let turn = 0; turn <= TURNS; turn += 1) {
+      store.push(await this.fetchAll(`${name}.example`, HTTP));
+      disk.push(await this.fetchAll('disk.example', port));
+    }
+    return { store: median(store.slice(1)), disk: median(disk.slice(1)) };
   }
 
   private async fetchAll(domain: string, port: number): Promise<number> {
     const url = `http://${NODE_A.ipv4}:${port}/[1-${FILES}].html?[1-${PAGES / FILES}]`;
-    const argv = [
-      'curl',
-      '-s',
-      '-f',
-      '--retry',
-      '20',
-      '--retry-connrefused',
-      '--retry-delay',
-      '1',
-      '-H',
-      `Host: ${domain}`,
-      '-o',
-      '/dev/null',
-      url,
-    ];
-    let ms = Number.NaN;
-    for (const _ of ['files are read', 'files are known']) {
-      const began = performance.now();
-      const { exitCode } = await this.cluster.client.exec(argv, { timeoutMs: LIMIT_SECONDS * 1000 });
-      if (exitCode !== 0) throw new Error(`pages of ${domain}: curl ended with ${exitCode}`);
-      ms = (performance.now() - began) / PAGES;
-    }
-    return ms;
+    const retries = ['--retry', '20', '--retry-connrefused', '--retry-delay', '1'];
+    const argv = ['curl', '-s', '-f', '--fail-early', ...retries, '-H', `Host: ${domain}`, '-o', '/dev/null', url];
+    const began = performance.now();
+    const { exitCode } = await this.cluster.client.exec(argv, { timeoutMs: LIMIT_SECONDS * 1000 });
+    if (exitCode !== 0) throw new Error(`pages of ${domain}: curl ended with ${exitCode}`);
+    return (performance.now() - began) / PAGES;
   }
 
   private async timed(domain: string, port: number, work: () => Promise<void>): Promise<number> {
@@ -118,7 +103,9 @@ class SiteTrial {
     await work();
     const { stdout } = await watching;
     if (stdout.trim() !== 'live') throw new Error(`${domain} was not served by all nodes`);
-    return (performance.now() - began) / 1000;
+    const seconds = (performance.now() - began) / 1000;
+    await sleep(REST_MS);
+    return seconds;
   }
 }
 
