@@ -1,11 +1,10 @@
 import type { SmsNotice } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { Complaints } from '#libs/nest-kit';
+import { type Complaints, sendMail } from '#libs/nest-kit';
 import type { Settled } from '../configuration/configuration.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import { waitMs } from '../shared/backoff.js';
 import type { SmppDoor } from '../smpp/smpp-door.js';
-import { mailMessage } from './mail.js';
 import { postSigned } from './post.js';
 
 export interface NoticesOptions {
@@ -78,7 +77,13 @@ export class Notices {
       const { mail } = section.settings;
       if (action?.kind !== 'mail' || content.kind !== 'message') return;
       if (mail === null) throw new Error('the settings name no mail server');
-      await mailMessage(mail, action.to, content);
+      const subject = `SMS from +${content.from} to ${content.to}`;
+      await sendMail(mail, {
+        to: action.to,
+        subject,
+        text: content.text,
+        messageId: `<${content.messageId}@directorate>`,
+      });
       return;
     }
     const target = action?.kind === 'post' ? action : accountsById.get(accountId ?? '')?.callback;

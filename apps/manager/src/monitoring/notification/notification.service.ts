@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
+import { sendMail } from '#libs/nest-kit';
 import { readPhoneNumber, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
@@ -12,7 +13,6 @@ import { assertMatches, type Precondition } from '../../platform/http/headers/et
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { readSmsSettings } from '../../sms/configuration/settings/read-settings.js';
 import { OutgoingMessages } from '../../sms/messages/outgoing.js';
-import { sendMail } from './alarm-mail.js';
 import type { NotificationSpecPatch, NotifiedView } from './notification.dto.js';
 import { type MailServer, NOTIFICATION_ID, NotificationEntity } from './notification.entity.js';
 

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
+import { type Mail, sendMail } from '#libs/nest-kit';
 import { readCluster } from '../../fleet/cluster/read-cluster.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -9,7 +10,6 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { RecordedEvent } from '../../records/events/event.js';
 import { readSmsSettings } from '../../sms/configuration/settings/read-settings.js';
 import { OutgoingMessages } from '../../sms/messages/outgoing.js';
-import { type AlarmMail, sendMail } from './alarm-mail.js';
 import { NotificationService } from './notification.service.js';
 import { wordingOf } from './wording.js';
 
@@ -67,7 +67,7 @@ export class AlarmNotifier extends BackgroundLoop {
   }
 
   private async sendMails(): Promise<void> {
-    const due = await rowsOf<AlarmMail & { id: string; attempts: number }>(
+    const due = await rowsOf<Mail & { id: string; attempts: number }>(
       this.transactor.reader,
       `SELECT id, recipient AS "to", subject, body AS text, attempts FROM alarm_mail WHERE due_at <= now() ORDER BY id LIMIT 20`,
     );
