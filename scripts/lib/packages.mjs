@@ -51,6 +51,7 @@ const SERVICES = [
   'nfs-kernel-server.service',
   'rpcbind.service',
   'quota.service',
+  'gammu-smsd.service',
 ];
 
 /** What tests of the panel look at it with. */
@@ -68,6 +69,9 @@ export const SITES = [
   { package: 'php-fpm', anyOf: ['8.2', '8.3', '8.4', '8.5'].map((version) => `/usr/sbin/php-fpm${version}`) },
   { package: 'restic', anyOf: ['/usr/bin/restic'] },
 ];
+
+/** What the specs of modems need: the driver that is not ours. */
+export const MODEMS = [{ package: 'gammu-smsd', anyOf: ['/usr/bin/gammu-smsd'] }];
 
 const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived'] };
 

@@ -153,6 +153,27 @@ describe('SMS dispatch', () => {
     await expectFit(page, 'sms-block-lists');
   });
 
+  it('has links with receipts by HTTP, and modems with a daily limit', async () => {
+    await page.getByRole('link', { name: 'Links', exact: true }).click();
+    await button('Add link').click();
+    await field('Name').fill('spare');
+    await field('Modems on a node').check();
+    await field('Devices').fill('/dev/ttyUSB0');
+    await field('Driver').selectOption('gammu');
+    await field('Daily limit of each SIM').fill('200');
+    await expectFit(page, 'sms-link-modems');
+    await field('Provider by HTTP').check();
+    await field('URL').fill('https://sms.example/?to={to}&ref={id}');
+    await field('The provider sends receipts').check();
+    await dialog().getByRole('button', { name: 'Save' }).click();
+    await dialog().getByText('anybody could tell receipts').first().waitFor();
+    await field('Key for receipts').fill('a-key-for-receipts');
+    await expectFit(page, 'sms-link-receipts');
+    await save();
+    const link = await cluster.admin.get(`/sms/links/${await idOf('links', 'spare')}`);
+    expect(link.body).toMatchObject({ spec: { transport: { receipts: { idField: 'id' }, receiptKey: null } } });
+  });
+
   it('tells of alarms by SMS, when somebody wants that', async () => {
     await page.goto('/panel/alarms');
     await button('Notifications').click();

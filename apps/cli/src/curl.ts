@@ -11,7 +11,7 @@ export interface CurlPlace {
 }
 
 /** Names of fields whose values are nobody's business. */
-const SECRET = /password|secret|(^|[a-z])key$|^joinKey$|^code$|^token$/i;
+const SECRET = /password|secret|(^|[a-z])key$|^joinKey$|^pin$|^code$|^token$/i;
 const HEADERS = ['accept', 'content-type', 'if-match', 'idempotency-key', 'prefer', 'last-event-id'];
 
 /** Prints a request as the curl command that does the same; throws `NotSent` when it would change something. */

@@ -1,6 +1,7 @@
 import { Logger, type LoggerService } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
 import type { ObservedSmsGateway } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { Complaints } from '#libs/nest-kit';
@@ -70,6 +71,7 @@ export class Gateway {
         openTransport(
           link,
           this.received.eventsOf(link, () => this.dispatcher.lookForWays()),
+          join(dirname(path), 'modems'),
         ),
     });
     const { journal, links, allowances } = this;
@@ -97,8 +99,12 @@ export class Gateway {
   async start(logger: LoggerService | false): Promise<void> {
     await this.configuration.start();
     const { ports, certificatePem: cert, keyPem: key } = this.configuration.now.file;
-    const { credentials, intake, journal } = this;
-    this.http = await openHttp({ credentials, intake, journal, health: () => this.refusal }, ports.http, logger);
+    const { credentials, intake, journal, configuration, received } = this;
+    this.http = await openHttp(
+      { credentials, intake, journal, configuration, received, health: () => this.refusal },
+      ports.http,
+      logger,
+    );
     this.ports = {
       http: (this.http.getHttpServer().address() as AddressInfo).port,
       smpp: await this.door.listen(ports.smpp, null),

@@ -9924,10 +9924,26 @@ export interface components {
             }[];
             body: string;
             idPointer: string | null;
+            receipts?: {
+                idField: string;
+                stateField: string;
+                delivered: string[];
+                failed: string[];
+                expired: string[];
+            } | null;
+            /** @description Always null: a secret is never shown. */
+            receiptKey?: string | null;
             window: number;
         } | {
             /** @constant */
             kind: "modem";
+            /**
+             * @description Who speaks to the modems: the gateway (at, the default) or gammu-smsd.
+             * @enum {string}
+             */
+            driver?: "at" | "gammu";
+            /** @description What each SIM may send in a day (UTC); null: any number. */
+            partsPerSimDay?: number | null;
             devices: {
                 /** Format: starts_with */
                 path: string & (unknown & unknown);
@@ -9971,10 +9987,27 @@ export interface components {
             }[];
             body?: string;
             idPointer?: string | null;
+            /** @description The fields and words of receipts that come to /receipts/LINK/KEY of a gateway; null: none come. */
+            receipts?: {
+                idField?: string;
+                stateField?: string;
+                delivered?: string[];
+                failed?: string[];
+                expired?: string[];
+            } | null;
+            /** @description KEY in the URL for receipts. Written, never shown. Absent or null: kept. */
+            receiptKey?: string | null;
             window?: number;
         } | {
             /** @constant */
             kind: "modem";
+            /**
+             * @description Who speaks to the modems: the gateway (at, the default) or gammu-smsd.
+             * @enum {string}
+             */
+            driver?: "at" | "gammu";
+            /** @description What each SIM may send in a day (UTC); null: any number. */
+            partsPerSimDay?: number | null;
             devices?: {
                 /** Format: starts_with */
                 path: string & (unknown & unknown);

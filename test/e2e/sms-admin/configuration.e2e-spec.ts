@@ -80,6 +80,13 @@ describe('the SMS configuration', () => {
     expect(await opened(before)).toBe('pa55word');
     await cluster.admin.patch(`/sms/links/${id}`, { spec: { transport: { kind: 'smpp', window: 20 } } });
     expect(await seen()).toMatchObject({ transport: { host: 'smsc.example', window: 20, password: before } });
+    const receiptKey = 'a-key-for-receipts';
+    const web = await create('links', 'with-receipts', {
+      transport: { kind: 'http', url: 'https://sms.example/{to}/{id}', receipts: {}, receiptKey },
+    });
+    const told = (await sectionOf(FIRST))?.links.find((link) => link.id === web.id)?.transport;
+    const sealedKey = told?.kind === 'http' ? (told.receiptKey ?? '') : '';
+    expect(await opened(sealedKey)).toBe(receiptKey);
     const hash = (await sectionOf(FIRST))?.accounts[0]?.passwordHash ?? '';
     expect(await isPasswordOf('a secret', (await opened(hash)) ?? '')).toBe(true);
     for (const path of [
@@ -93,7 +100,9 @@ describe('the SMS configuration', () => {
       expect(text).not.toContain('pa55word');
       expect(text).not.toContain('scrypt$');
       expect(text).not.toContain(before);
+      for (const key of [receiptKey, sealedKey]) expect(text).not.toContain(key);
     }
+    await cluster.admin.delete(`/sms/links/${web.id}`);
   });
 
   it('tells gateways where an account sends e-mail, on no port that they have already', async () => {

@@ -25,7 +25,14 @@ async function done(...args: string[]): Promise<string> {
     streams: { out: (text) => void (out += text), err: (text) => void (err += text) },
     prompt: {
       isInteractive: false,
-      secret: (question) => Promise.resolve(question.includes('provider') ? 'pa55word' : 'a password for tests only'),
+      secret: (question) =>
+        Promise.resolve(
+          question.includes('receipts')
+            ? 'a-key-for-receipts'
+            : question.includes('provider')
+              ? 'pa55word'
+              : 'a password for tests only',
+        ),
       confirm: () => Promise.resolve(false),
     },
     sleep: async (ms) => sleep(ms),
@@ -81,6 +88,18 @@ describe('directorate sms', () => {
     await done('sms', 'links', 'move', 'provider', 'sms-1');
     expect(await done('-o', 'json', 'sms', 'links', 'show', 'provider')).toContain(`"heldBy": "${GATEWAY}"`);
     await done('sms', 'links', 'give-back', 'provider');
+  });
+
+  it('gives links receipts, a driver and limits for SIMs', async () => {
+    const shown = async (name: string): Promise<unknown> =>
+      JSON.parse(await done('-o', 'json', 'sms', 'links', 'show', name));
+    await done('sms', 'links', 'update', 'web', '--id-pointer', '/sid', '--receipts', '--receipt-id', 'Sid');
+    await done('sms', 'links', 'update', 'web', '--delivered', '1');
+    const receipts = { idField: 'Sid', stateField: 'status', delivered: ['1'] };
+    expect(await shown('web')).toMatchObject({ spec: { transport: { receipts, receiptKey: null } } });
+    await done('sms', 'links', 'add', 'sims', '--modem', '/dev/ttyUSB0', '--driver', 'gammu');
+    await done('sms', 'links', 'update', 'sims', '--per-sim-day', '200');
+    expect(await shown('sims')).toMatchObject({ spec: { transport: { driver: 'gammu', partsPerSimDay: 200 } } });
   });
 
   it('takes numbers out of files of spreadsheets', async () => {

@@ -8,6 +8,7 @@ import type { LinkSet } from '../links/link-set.js';
 import type { SendOutcome } from '../links/transport.js';
 import { Batches } from '../shared/batches.js';
 import { waitMs } from '../shared/backoff.js';
+import { oneLine } from '../shared/one-line.js';
 
 /** A message that is ready but for its way. */
 export type NewMessage = Omit<AcceptedMessage, 'routeId' | 'linkId' | 'state'>;
@@ -90,8 +91,9 @@ export class Dispatcher {
   async accept(message: NewMessage, wanted: string | null = null): Promise<Exception | null> {
     const { journal, links, now } = this.options;
     if (journal.fault !== null) throw new JournalAway(journal.fault);
-    const { route, linkId } =
-      wanted === null ? now().router.choose(message, links.all) : { route: null, linkId: wanted };
+    const choice =
+      wanted === null ? now().router.choose(message, links.all) : { route: null, linkId: wanted, isDetour: false };
+    const { route, linkId } = choice;
     if (route === null && wanted === null) throw new NoRoute();
     const link = message.dueInMs > 0 ? undefined : links.all.get(linkId ?? '');
     const isTaken =
@@ -106,6 +108,7 @@ export class Dispatcher {
       linkId: way,
       state: isTaken ? ('sending' as const) : ('queued' as const),
     });
+    if (choice.isDetour && way !== null) stored.why = oneLine(now().router.why(message, links.all, choice));
     const storing = this.accepting.add(stored).then(
       (told) => {
         const exception = 'is' in told ? told : null;
@@ -245,15 +248,17 @@ export class Dispatcher {
   private route(message: ClaimedMessage): boolean {
     const { links, now } = this.options;
     const { id, epoch, attempts, avoidLinkId } = message;
-    const { route, linkId } = now().router.choose(message, links.all);
+    const choice = now().router.choose(message, links.all);
+    const { route, linkId } = choice;
     if (route === null) {
       void this.step({ id, epoch, state: 'failed', linkId: null, reason: 'no route is for it any more' });
       return true;
     }
+    const way = { routeId: route.id, reason: oneLine(now().router.why(message, links.all, choice)) };
     const link = links.all.get(linkId ?? '');
     if (link !== undefined && link.room(message.class) >= 1) {
       link.reserve(1);
-      void this.step({ id, epoch, state: 'sending', linkId: link.id, reason: null }).then((isOurs) => {
+      void this.step({ id, epoch, state: 'sending', linkId: link.id, ...way }).then((isOurs) => {
         if (isOurs) void this.send(link, { message, epoch, attempts: attempts + 1 });
         else link.leave();
       });
@@ -265,7 +270,7 @@ export class Dispatcher {
       epoch,
       state: 'queued',
       linkId: next,
-      reason: linkId === null ? 'none of its links works' : null,
+      ...way,
     });
     return linkId !== null && linkId !== avoidLinkId;
   }
@@ -321,12 +326,12 @@ function stepOf(
     case 'sent':
       return { state: 'sent', linkId, providerId: outcome.providerId, reason: null };
     case 'refused':
-      return { state: 'failed', linkId, reason: outcome.reason.slice(0, 300) };
+      return { state: 'failed', linkId, reason: oneLine(outcome.reason) };
     case 'uncertain':
-      return { state: 'uncertain', linkId, reason: outcome.reason.slice(0, 300) };
+      return { state: 'uncertain', linkId, reason: oneLine(outcome.reason) };
     case 'postponed': {
       const dueInMs = outcome.isThrottled ? THROTTLED_MS : waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS);
-      return { state: 'queued', linkId: null, reason: outcome.reason.slice(0, 300), dueInMs: Math.round(dueInMs) };
+      return { state: 'queued', linkId: null, reason: oneLine(outcome.reason), dueInMs: Math.round(dueInMs) };
     }
   }
 }

@@ -3,16 +3,21 @@ import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { randomUUID } from 'node:crypto';
 import { Credentials } from '../accounts/credentials.js';
+import { Configuration } from '../configuration/configuration.js';
 import { Intake } from '../intake/intake.js';
 import { JournalClient } from '../journal/journal-client.js';
+import { Received } from '../received/received.js';
 import { HEALTH, type Health, HealthController } from './health.controller.js';
 import { MessagesController } from './messages.controller.js';
 import { ProblemFilter } from './problem.filter.js';
+import { ReceiptsController } from './receipts.controller.js';
 
 export interface HttpParts {
   readonly credentials: Credentials;
   readonly intake: Intake;
   readonly journal: JournalClient;
+  readonly configuration: Configuration;
+  readonly received: Received;
   readonly health: Health;
 }
 
@@ -22,14 +27,16 @@ const KEEP_ALIVE_MS = 65_000;
 
 @Module({})
 class HttpModule {
-  static with({ credentials, intake, journal, health }: HttpParts): DynamicModule {
+  static with({ credentials, intake, journal, configuration, received, health }: HttpParts): DynamicModule {
     return {
       module: HttpModule,
-      controllers: [MessagesController, HealthController],
+      controllers: [MessagesController, ReceiptsController, HealthController],
       providers: [
         { provide: Credentials, useValue: credentials },
         { provide: Intake, useValue: intake },
         { provide: JournalClient, useValue: journal },
+        { provide: Configuration, useValue: configuration },
+        { provide: Received, useValue: received },
         { provide: HEALTH, useValue: health },
       ],
     };

@@ -1,10 +1,18 @@
-/** So many faults in a row, and a link rests. */
-const FAULTS = 5;
+/** So many of a class without a success between them, over at least so long, and a link rests. */
+const RULES = {
+  fault: { count: 5, forMs: 0, verb: 'failed' },
+  /** Each of these may reach its phone twice. */
+  silence: { count: 3, forMs: 0, verb: 'left open' },
+  /** A moment of it is the business of the window. */
+  throttle: { count: 5, forMs: 15_000, verb: 'had no room for' },
+} as const;
 const [FIRST_REST_MS, LONGEST_REST_MS] = [5000, 60_000];
+
+type ErrorClass = keyof typeof RULES;
 
 /** Keeps messages from a link that fails them one after the other; after a rest a single one tries whether it works again. */
 export class Breaker {
-  private faults = 0;
+  private streaks: Partial<Record<ErrorClass, { count: number; readonly sinceMs: number }>> | null = null;
   private rests = 0;
   private restsUntilMs = 0;
   private reason = '';
@@ -13,7 +21,7 @@ export class Breaker {
 
   /** Why nothing is to be sent now; null: it may be tried. */
   get trouble(): string | null {
-    return this.nowMs() < this.restsUntilMs ? `it failed ${this.faults} messages in a row: ${this.reason}` : null;
+    return this.rests > 0 && this.nowMs() < this.restsUntilMs ? this.reason : null;
   }
 
   /** The next message decides. */
@@ -22,16 +30,20 @@ export class Breaker {
   }
 
   worked(): void {
-    this.faults = 0;
+    this.streaks = null;
     this.rests = 0;
-    this.restsUntilMs = 0;
   }
 
-  failed(reason: string): void {
-    this.faults += 1;
-    this.reason = reason;
-    if (this.faults < FAULTS || this.trouble !== null) return;
-    this.restsUntilMs = this.nowMs() + Math.min(LONGEST_REST_MS, FIRST_REST_MS * 2 ** this.rests);
+  failed(of: ErrorClass, reason: string): void {
+    const nowMs = this.nowMs();
+    this.streaks ??= {};
+    const streak = (this.streaks[of] ??= { count: 0, sinceMs: nowMs });
+    streak.count += 1;
+    const { count, forMs, verb } = RULES[of];
+    const isEnough = streak.count >= count && nowMs - streak.sinceMs >= forMs;
+    if (this.trouble !== null || !(isEnough || this.isOnTrial)) return;
+    this.reason = `${isEnough ? `it ${verb} ${streak.count} messages in a row` : 'it still does not work'}: ${reason}`;
+    this.restsUntilMs = nowMs + Math.min(LONGEST_REST_MS, FIRST_REST_MS * 2 ** this.rests);
     this.rests += 1;
   }
 }

@@ -1,5 +1,6 @@
 import type { ObservedSmsLink, SmsClass, SmsLink } from '#libs/contracts';
 import type { LinkState } from '#libs/sms';
+import { oneLine } from '../shared/one-line.js';
 import { Rate } from '../shared/rate.js';
 import { Breaker } from './breaker.js';
 import type { OutgoingMessage, SendOutcome, Transport } from './transport.js';
@@ -117,7 +118,8 @@ export class GatewayLink implements LinkState {
       this.sentToday += 1;
     }
     if (outcome.kind === 'sent' || outcome.kind === 'refused') this.breaker.worked();
-    else if (outcome.kind === 'uncertain' || !outcome.isThrottled) this.breaker.failed(outcome.reason);
+    else if (outcome.kind === 'uncertain') this.breaker.failed('silence', outcome.reason);
+    else this.breaker.failed(outcome.isThrottled ? 'throttle' : 'fault', outcome.reason);
     return outcome;
   }
 
@@ -143,11 +145,10 @@ export class GatewayLink implements LinkState {
         detail: this.elsewhere === null ? 'no gateway holds it yet' : 'another gateway holds it',
       };
     }
-    const detail = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, ' ').slice(0, 300);
     const { trouble } = this.transport;
     if (trouble !== null)
-      return { state: trouble === 'it is connecting' ? 'connecting' : 'failed', detail: detail(trouble) };
+      return { state: trouble === 'it is connecting' ? 'connecting' : 'failed', detail: oneLine(trouble) };
     const paused = this.breaker.trouble ?? this.exhaustion();
-    return paused === null ? { state: 'connected', detail: 'it works' } : { state: 'paused', detail: detail(paused) };
+    return paused === null ? { state: 'connected', detail: 'it works' } : { state: 'paused', detail: oneLine(paused) };
   }
 }

@@ -75,8 +75,8 @@ export class LinkSet {
       link.sentToday = sent.find(({ id }) => id === link.id)?.count ?? 0;
       link.queued = queued.find(({ linkId }) => linkId === link.id)?.count ?? 0;
       if (link.queued > 0) link.hasBacklog = true;
-      if (link.isShared) continue;
-      const isOurs = holders.get(link.id) === own;
+      if (link.isShared && link.isHeld) continue;
+      const isOurs = !link.isShared && holders.get(link.id) === own;
       if (!isOurs) {
         if (link.isHeld) link.drop();
         const other = others.get(link.id);

@@ -45,7 +45,7 @@ describe(Breaker.name, () => {
     const rests: number[] = [];
     const isResting = (): boolean => breaker.trouble !== null;
     for (let round = 0; round < 6; round += 1) {
-      while (!isResting()) breaker.failed('no answer');
+      while (!isResting()) breaker.failed('fault', 'system error');
       const beganMs = nowMs;
       while (isResting()) nowMs += 1000;
       rests.push((nowMs - beganMs) / 1000);
@@ -53,8 +53,19 @@ describe(Breaker.name, () => {
     }
     expect(rests).toEqual([5, 10, 20, 40, 60, 60]);
     breaker.worked();
-    for (let fault = 0; fault < 4; fault += 1) breaker.failed('no answer');
+    for (let fault = 0; fault < 4; fault += 1) breaker.failed('fault', 'system error');
     expect([breaker.trouble, breaker.isOnTrial]).toEqual([null, false]);
+  });
+
+  it.each([
+    ['silence', 3],
+    ['fault', 5],
+    ['throttle', 16],
+  ] as const)('bears a %s each second %i times', (of, expected) => {
+    let seconds = 0;
+    const breaker = new Breaker(() => seconds * 1000);
+    for (; breaker.trouble === null; seconds += 1) breaker.failed(of, 'no');
+    expect(seconds).toBe(expected);
   });
 });
 

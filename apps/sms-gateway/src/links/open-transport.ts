@@ -9,7 +9,8 @@ import type { Transport, TransportEvents } from './transport.js';
 export const isSharedKind = ({ transport }: SmsLink): boolean =>
   transport.kind === 'http' || transport.kind === 'loopback';
 
-export function openTransport({ transport }: SmsLink, events: TransportEvents): Transport {
+/** `modemFolder`: for what modems keep on this node. */
+export function openTransport({ transport }: SmsLink, events: TransportEvents, modemFolder: string): Transport {
   switch (transport.kind) {
     case 'smpp':
       return new SmppTransport(transport, events);
@@ -18,6 +19,6 @@ export function openTransport({ transport }: SmsLink, events: TransportEvents): 
     case 'loopback':
       return new LoopbackTransport(transport.delayMs, events);
     case 'modem':
-      return new ModemTransport(transport, events);
+      return new ModemTransport(transport, events, modemFolder);
   }
 }

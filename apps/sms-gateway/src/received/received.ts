@@ -8,6 +8,7 @@ import type { Dispatcher, NewMessage } from '../dispatch/dispatcher.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { TransportEvents } from '../links/transport.js';
 import { Batches } from '../shared/batches.js';
+import { oneLine } from '../shared/one-line.js';
 import { wholeCharacters } from '../shared/whole-characters.js';
 
 export interface ReceivedOptions {
@@ -44,7 +45,9 @@ export class Received {
     };
   }
 
-  private async takeReceipt(receipt: MessageReceipt): Promise<void> {
+  /** Resolves when it is written down, or fits no message yet. */
+  async takeReceipt(told: MessageReceipt): Promise<void> {
+    const receipt = { ...told, to: oneLine(told.to, 20), reason: told.reason === null ? null : oneLine(told.reason) };
     if (!(await this.receipts.add(receipt))) void this.takeLater(receipt);
   }
 
@@ -66,8 +69,8 @@ export class Received {
         ...{
           id,
           linkId,
-          from: message.from.slice(0, 20),
-          to: message.to.slice(0, 20),
+          from: oneLine(message.from, 20),
+          to: oneLine(message.to, 20),
           text,
           keywordId: keyword?.id ?? null,
         },

@@ -39,6 +39,18 @@ const provider = {
   port: port.min(1),
 };
 
+const words = z.array(line(50).min(1)).max(30);
+
+/** How the receipts of an HTTP provider are read. A field is a name, or a JSON Pointer with `*` for each of a list. */
+const httpReceipts = z.object({
+  idField: line(300).min(1),
+  stateField: line(300).min(1),
+  /** The provider's words for each end, whatever their letter case; any other says that the message is on its way. */
+  delivered: words.min(1),
+  failed: words,
+  expired: words,
+});
+
 /** How messages reach a provider. */
 export const smsTransport = z.discriminatedUnion('kind', [
   z.object({
@@ -69,6 +81,10 @@ export const smsTransport = z.discriminatedUnion('kind', [
     body: z.string().max(10_000),
     /** JSON Pointer of the provider's id in its answer; null: it gives none. */
     idPointer: line(300).nullable(),
+    /** Null or absent: it tells none. */
+    receipts: httpReceipts.nullable().optional(),
+    /** In the URL that the provider tells receipts to. */
+    receiptKey: line(64).nullable().optional(),
     window: z.int().min(1).max(1000),
   }),
   z.object({
@@ -78,6 +94,10 @@ export const smsTransport = z.discriminatedUnion('kind', [
       .array(z.object({ path: line(200).startsWith('/dev/'), pin: line(8).nullable() }))
       .min(1)
       .max(64),
+    /** Who speaks to the modems: the gateway itself (`at`, also when absent), or a gammu-smsd for each. */
+    driver: z.enum(['at', 'gammu']).optional(),
+    /** What each SIM may send in a day (UTC); each part of a long text counts. Null or absent: any number. */
+    partsPerSimDay: z.int().min(1).max(1_000_000).nullable().optional(),
   }),
   /** Delivers to itself: for trials. */
   z.object({ kind: z.literal('loopback'), delayMs: z.int().min(0).max(60_000) }),

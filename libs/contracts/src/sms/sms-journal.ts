@@ -50,6 +50,8 @@ export const acceptedMessage = z.object({
   via: z.enum(['http', 'smpp', 'mail', 'keyword']),
   doubt: z.enum(SMS_DOUBT_RULES),
   routeId: id.nullable(),
+  /** Why it takes this way; absent: no link was passed over. */
+  why: line(300).optional(),
   /** Null: a way is looked for when it is due. */
   linkId: id.nullable(),
   /** `sending`: the gateway sends it as soon as it is stored. */
@@ -80,6 +82,8 @@ export const messageStep = z.object({
   epoch,
   state: z.enum(['queued', 'sending', 'sent', 'uncertain', 'failed', 'cancelled']),
   linkId: id.nullable(),
+  /** Only when a way was looked for. */
+  routeId: id.optional(),
   providerId: line(70).nullable(),
   reason,
   dueInMs: milliseconds,

@@ -32,6 +32,8 @@ export interface RouteTrial {
 export interface RouteChoice {
   readonly route: SmsRoute | null;
   readonly linkId: string | null;
+  /** A link of a route that fits was passed over. */
+  readonly isDetour: boolean;
 }
 
 type Part = Pick<SmsSection, 'routes' | 'links'>;
@@ -62,11 +64,39 @@ export class SmsRouter {
     let waiting: SmsRoute | null = null;
     for (const route of this.candidates(message.to)) {
       if (misfit(route, message) !== null) continue;
-      const linkId = this.link(route, message, states);
-      if (linkId !== null) return { route, linkId };
+      const usable = this.usable(route, states);
+      const linkId = this.link(route, usable, message, states);
+      if (linkId !== null)
+        return { route, linkId, isDetour: waiting !== null || this.passesOver(route, usable, linkId) };
       waiting ??= route;
     }
-    return { route: waiting, linkId: null };
+    return { route: waiting, linkId: null, isDetour: waiting !== null };
+  }
+
+  /** A choice that was just made, in one line for the record of its message. */
+  why(message: RoutedMessage, states: ReadonlyMap<string, LinkState>, { route, linkId }: RouteChoice): string {
+    if (route === null) return 'no route is for it';
+    const fitting = this.candidates(message.to).filter((one) => misfit(one, message) === null);
+    const tried = linkId === null ? fitting : fitting.slice(0, fitting.indexOf(route) + 1);
+    const ids = new Set(
+      tried.flatMap(({ links }) => links.filter(({ weight }) => weight > 0).map((one) => one.linkId)),
+    );
+    const passed = [...ids].flatMap((id) => {
+      const trouble =
+        states.get(id)?.trouble ?? (id === message.avoidLinkId ? 'it has just failed this message' : null);
+      return id === linkId || trouble === null ? [] : [`not ${this.links.get(id)?.name ?? id}: ${trouble}`];
+    });
+    const taken =
+      linkId === null
+        ? 'none of its links works'
+        : `route ${route.name}, link ${this.links.get(linkId)?.name ?? linkId}: ${CHOICES[route.choice]}`;
+    return [taken, ...passed].join('; ');
+  }
+
+  private passesOver({ links, choice }: SmsRoute, usable: SmsRoute['links'], linkId: string): boolean {
+    if (usable.length === links.length) return false;
+    const wanted = links.filter(({ weight }) => weight > 0);
+    return choice === 'order' ? wanted[0]?.linkId !== linkId : usable.length < wanted.length;
   }
 
   /** The same choice with what spoke for and against each route. */
@@ -116,8 +146,12 @@ export class SmsRouter {
     );
   }
 
-  private link(route: SmsRoute, { avoidLinkId }: RoutedMessage, states: ReadonlyMap<string, LinkState>): string | null {
-    const usable = this.usable(route, states);
+  private link(
+    route: SmsRoute,
+    usable: SmsRoute['links'],
+    { avoidLinkId }: RoutedMessage,
+    states: ReadonlyMap<string, LinkState>,
+  ): string | null {
     const others = usable.filter(({ linkId }) => linkId !== avoidLinkId);
     const links = others.length > 0 ? others : usable;
     const [first] = links;

@@ -43,7 +43,11 @@ describe(SmsRouter.name, () => {
       'rest: it fits, and takes the link b: it is the first that works',
     ]);
     expect(router.choose(message, new Map()).route?.id).toBe('british');
-    expect(new SmsRouter({ links: [], routes: [] }).choose(message, states)).toEqual({ route: null, linkId: null });
+    expect(new SmsRouter({ links: [], routes: [] }).choose(message, states)).toEqual({
+      route: null,
+      linkId: null,
+      isDetour: false,
+    });
   });
 
   it.each([

@@ -47,7 +47,15 @@ interface LinkOptions extends ControlledOptions {
   readonly header?: string[];
   readonly body?: string;
   readonly idPointer?: string;
+  readonly receipts?: boolean;
+  readonly receiptId?: string;
+  readonly receiptState?: string;
+  readonly delivered?: string[];
+  readonly failed?: string[];
+  readonly expired?: string[];
   readonly modem?: string[];
+  readonly driver?: 'at' | 'gammu';
+  readonly perSimDay?: number;
   readonly loopback?: boolean;
   readonly secret?: boolean;
   readonly nodes?: string[];
@@ -76,9 +84,18 @@ const asLink = (command: Command): Command =>
     .option('--header <line>', 'of HTTP: as "Authorization: Bearer {secret}"; may be repeated', many)
     .option('--body <text>', 'of HTTP: what is posted, with the same places')
     .option('--id-pointer <pointer>', 'of HTTP: where its answer has the id, as /messages/0/id')
+    .option('--receipts', 'of HTTP: take receipts at /receipts/LINK/KEY of the gateways; the key is asked for')
+    .option('--no-receipts', 'of HTTP: take none any more')
+    .option('--receipt-id <field>', 'where a receipt has the id: a name, or as /results/*/id (at first: id)')
+    .option('--receipt-state <field>', 'where a receipt has the state (at first: status)')
+    .option('--delivered <words>', 'states of receipts that mean delivered (commas between them)', commaList)
+    .option('--failed <words>', 'states that mean failed', commaList)
+    .option('--expired <words>', 'states that mean expired', commaList)
     .option('--modem <devices>', 'modems of the node, as /dev/ttyUSB0 (commas between them)', commaList)
+    .addOption(new Option('--driver <name>', 'of modems: our own, or gammu-smsd').choices(['at', 'gammu']))
+    .option('--per-sim-day <count>', 'of modems: parts that each SIM may send in a day; 0: any number', wholeNumber)
     .option('--loopback', 'delivers to itself: for trials')
-    .option('--secret', 'ask for the password or the secret')
+    .option('--secret', 'ask for the password, the secret, or the PIN of the modems named')
     .option('--nodes <names>', 'nodes that may hold it, best first (commas between them)', commaList)
     .addOption(
       new Option('--takeover <how>', 'whether another node takes it over by itself').choices(['automatic', 'manual']),
@@ -180,11 +197,38 @@ async function transportOf(
   const named = [smpp, http, modem, loopback].filter((one) => one !== undefined);
   if (named.length > 1) throw new UsageError('A link leads to one place: --smpp, --http, --modem or --loopback.');
   if (loopback === true) return { kind: 'loopback' };
-  if (modem !== undefined) return { kind: 'modem', devices: modem.map((path) => ({ path })) };
+  if (modem !== undefined || (named.length === 0 && present === 'modem')) return modemsOf(options, prompt);
   const size = window === undefined ? {} : { window };
   if (http !== undefined || (smpp === undefined && present === 'http')) return httpOf(options, size, prompt);
   if (smpp !== undefined || present === 'smpp') return smppOf(options, size, present, prompt);
   return null;
+}
+
+async function modemsOf({ modem, driver, perSimDay, secret }: LinkOptions, prompt: Prompt): Promise<Transport | null> {
+  if (secret === true && modem === undefined) throw new UsageError('Name the devices of the link with --modem, too.');
+  const pin = secret === true ? { pin: await prompt.secret('PIN of the SIMs: ') } : {};
+  const said = {
+    ...(modem === undefined ? {} : { devices: modem.map((path) => ({ path, ...pin })) }),
+    ...(driver === undefined ? {} : { driver }),
+    ...(perSimDay === undefined ? {} : { partsPerSimDay: perSimDay === 0 ? null : perSimDay }),
+  };
+  return Object.keys(said).length === 0 ? null : { kind: 'modem', ...said };
+}
+
+async function receiptsOf(
+  { receipts, receiptId, receiptState, delivered, failed, expired }: LinkOptions,
+  prompt: Prompt,
+): Promise<Pick<Extract<Transport, { kind: 'http' }>, 'receipts' | 'receiptKey'>> {
+  if (receipts === false) return { receipts: null };
+  const said = {
+    ...(receiptId === undefined ? {} : { idField: receiptId }),
+    ...(receiptState === undefined ? {} : { stateField: receiptState }),
+    ...(delivered === undefined ? {} : { delivered }),
+    ...(failed === undefined ? {} : { failed }),
+    ...(expired === undefined ? {} : { expired }),
+  };
+  if (receipts === true) return { receipts: said, receiptKey: await prompt.secret('Key in the URL for receipts: ') };
+  return Object.keys(said).length === 0 ? {} : { receipts: said };
 }
 
 async function smppOf(
@@ -207,10 +251,11 @@ async function smppOf(
 }
 
 async function httpOf(
-  { http, method, header, body, idPointer, secret }: LinkOptions,
+  options: LinkOptions,
   size: { readonly window?: number },
   prompt: Prompt,
 ): Promise<Transport | null> {
+  const { http, method, header, body, idPointer, secret } = options;
   const needsSecret =
     secret === true || [http, body, ...(header ?? [])].some((text) => text?.includes('{secret}') === true);
   const said = {
@@ -220,6 +265,7 @@ async function httpOf(
     ...(body === undefined ? {} : { body }),
     ...(idPointer === undefined ? {} : { idPointer }),
     ...(needsSecret ? { secret: await prompt.secret('What {secret} stands for: ') } : {}),
+    ...(await receiptsOf(options, prompt)),
     ...size,
   };
   return Object.keys(said).length === 0 ? null : { kind: 'http', ...said };

@@ -3,7 +3,7 @@ import { fieldsOf } from '../revisions/revision.view.js';
 import type { AppliedChangeSet, ChangeSet } from './change-set.js';
 import type { AppliedChangeSetView, ChangeSetView } from './change-set.dto.js';
 
-const SECRET_FIELDS: ReadonlySet<string> = new Set([...SECRET_CHECK_FIELDS, 'pin']);
+const SECRET_FIELDS: ReadonlySet<string> = new Set([...SECRET_CHECK_FIELDS, 'pin', 'receiptKey']);
 
 /** The value without the texts that checks and SMS links keep secret. */
 function withoutSecrets(value: unknown): unknown {

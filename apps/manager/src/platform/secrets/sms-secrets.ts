@@ -24,7 +24,12 @@ export function inSms(sms: Sms, change: (secret: string) => string): Sms {
 function inTransport(transport: SmsTransport, change: (secret: string) => string): SmsTransport {
   if (transport.kind === 'smpp') return { ...transport, password: change(transport.password) };
   if (transport.kind === 'http') {
-    return typeof transport.secret === 'string' ? { ...transport, secret: change(transport.secret) } : transport;
+    const { secret, receiptKey } = transport;
+    return {
+      ...transport,
+      ...(typeof secret === 'string' ? { secret: change(secret) } : {}),
+      ...(typeof receiptKey === 'string' ? { receiptKey: change(receiptKey) } : {}),
+    };
   }
   if (transport.kind !== 'modem') return transport;
   const devices = transport.devices.map(({ path, pin }) => ({ path, pin: pin === null ? null : change(pin) }));

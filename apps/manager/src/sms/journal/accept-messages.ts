@@ -1,5 +1,6 @@
 import type pg from 'pg';
 import type { AcceptedMessage, JournalAnswer } from '#libs/contracts';
+import { sparse } from './message-rows.js';
 
 /** Whose batch it is. */
 export interface Writer {
@@ -29,7 +30,7 @@ const STORE = `WITH ${GIVEN}, done AS (
     SELECT id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
       key, route_id, link_id, CASE WHEN state = 'sending' THEN $2::bigint END, (state = 'sending')::int,
       now() + due_ms * interval '1 ms', now() + valid_ms * interval '1 ms',
-      ARRAY[ROW(state, now(), $1, link_id, NULL)::sms.transition]
+      ARRAY[ROW(state, now(), $1, link_id, $21::jsonb ->> id)::sms.transition]
     FROM given
     WHERE EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)
       AND (via = 'keyword' OR NOT EXISTS (SELECT FROM sms.opt_out WHERE number = given.recipient))
@@ -104,7 +105,7 @@ async function store(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessag
       ...[all.map((one) => one.encoding), all.map(({ part }) => partText(part)), all.map((one) => one.parts)],
       ...[all.map((one) => one.via), all.map((one) => one.doubt), all.map(({ tells }) => tells.join(','))],
       ...[all.map(({ key }) => key?.text ?? null), all.map((one) => one.routeId), all.map((one) => one.linkId)],
-      ...[all.map((one) => one.dueInMs), all.map((one) => one.validForMs)],
+      ...[all.map((one) => one.dueInMs), all.map((one) => one.validForMs), sparse(all, (one) => one.why)],
     ],
   });
   const [{ stored, ids } = { stored: 0, ids: null }] = rows;

@@ -1,6 +1,7 @@
 import type pg from 'pg';
 import type { MessageStep } from '#libs/contracts';
 import type { Writer } from './accept-messages.js';
+import { sparse } from './message-rows.js';
 import { TOLD_ENDS } from './told-ends.js';
 
 export interface Advanced {
@@ -20,6 +21,7 @@ const ADVANCE = `WITH ${GIVEN}, done AS (
       state = CASE WHEN ${IS_RESENT} THEN 'queued' ELSE given.state END,
       link_id = CASE WHEN ${IS_RESENT} THEN NULL WHEN given.state = 'queued' THEN given.link_id
         ELSE coalesce(given.link_id, message.link_id) END,
+      route_id = coalesce($9::jsonb ->> given.id, message.route_id),
       provider_id = coalesce(given.provider_id, message.provider_id),
       epoch = CASE WHEN given.state IN ('sending', 'uncertain') AND NOT ${IS_RESENT} THEN message.epoch END,
       attempts = message.attempts + (given.state = 'sending')::int,
@@ -64,7 +66,7 @@ export async function advanceMessages(pool: pg.Pool, writer: Writer, steps: read
     some.map(({ dueInMs }) => dueInMs),
   ];
   const { rows } = await pool.query<{ hasNotices: boolean; ids: string[] | null; done: number }>({
-    ...{ name: 'sms-advance', text: ADVANCE, values: valuesOf(steps) },
+    ...{ name: 'sms-advance', text: ADVANCE, values: [...valuesOf(steps), sparse(steps, ({ routeId }) => routeId)] },
   });
   const [{ hasNotices, ids, done } = { hasNotices: false, ids: null, done: 0 }] = rows;
   if (done === steps.length) return { refused: [], hasNotices };

@@ -93,13 +93,13 @@ export class GatewaySessions {
     return [...counts].map(([id, count]) => ({ id, count }));
   }
 
-  /** Each link as the one tells it who holds it. */
+  /** Each link as the one tells it who holds it; one without a lease, as those tell for whom it works. */
   linksBeside(machineId: string, holderOf: (linkId: string) => string | null): JournalAnswer<'beat'>['links'] {
     return this.list().flatMap((session) =>
       session.machineId === machineId
         ? []
         : (session.status?.links ?? []).flatMap(({ id, state, detail, queued, inFlight }) =>
-            holderOf(id) === session.machineId
+            holderOf(id) === session.machineId || (holderOf(id) === null && state === 'connected')
               ? [{ linkId: id, trouble: state === 'connected' ? null : detail, outstanding: queued + inFlight }]
               : [],
           ),

@@ -41,11 +41,16 @@ const COLUMNS = `message.id, state, history[cardinality(history)].reason AS reas
   body AS text, parts::int AS parts, class, ${named('account_id', 'sms_account')} AS account,
   ${named('link_id', 'sms_link')} AS link, accepted_at AS "acceptedAt", is_doubled AS doubled`;
 
+/** Gateways write down only the ways that are not the plain one. */
+const REASON = `coalesce(step.reason, CASE WHEN step.ordinality = 1 AND step.link_id IS NOT NULL THEN
+  CASE WHEN via = 'keyword' THEN 'an answer takes the link that its question came by'
+    ELSE 'chosen by the first route that fits and has a working link' END END)`;
+
 const STORY = `SELECT ${COLUMNS}, ${named('route_id', 'sms_route')} AS route, provider_id AS "providerId",
     expires_at AS "expiresAt", attempts::int AS attempts,
-    (SELECT json_agg(json_build_object('state', step.state, 'at', step.at, 'reason', step.reason,
+    (SELECT json_agg(json_build_object('state', step.state, 'at', step.at, 'reason', ${REASON},
       'node', ${named('step.machine_id', 'machine')}, 'link', ${named('step.link_id', 'sms_link')}))
-     FROM unnest(history) AS step) AS timeline
+     FROM unnest(history) WITH ORDINALITY AS step) AS timeline
   FROM sms.message WHERE message.id = $1`;
 
 /** Ids begin with the time of the gateway's clock, which may differ by so much from that of the database. */

@@ -1,135 +1,21 @@
-import { Checkbox, FormGroup, Radio, TextArea } from '@patternfly/react-core';
+import { Checkbox, FormGroup, Radio } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
-import { Field, TextField } from '../../ui/dialogs/field.js';
-import { Choice, Ticks } from './fields.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { Ticks } from './fields.js';
 import { countIn, textOf } from '../../ui/typed.js';
 import { paramsOf, PartForm } from './part-form.js';
 import { draftOf, isFitTransport, transportOf, type TransportDraft } from './transport-draft.js';
+import { HttpFields, ModemFields, ReceiptFields, SmppFields } from './transport-fields.js';
 
 type Link = Schemas['SmsLinkView'];
 const t = texts.smsLinks;
 const KINDS = ['smpp', 'http', 'modem', 'loopback'] as const;
-const METHODS = [
-  ['POST', 'POST'],
-  ['GET', 'GET'],
-] as const;
 const AT = '/spec/transport';
-
-interface TransportFieldsProps {
-  readonly draft: TransportDraft;
-  readonly isNew: boolean;
-  readonly set: (change: Partial<TransportDraft>) => void;
-}
-
-function SmppFields({ draft, isNew, set }: TransportFieldsProps): ReactElement {
-  return (
-    <>
-      <TextField
-        label={t.host}
-        value={draft.host}
-        onChange={(host) => set({ host })}
-        pointer={`${AT}/host`}
-        placeholder="smsc.provider.example"
-        isRequired
-      />
-      <TextField
-        label={t.port}
-        type="number"
-        min={1}
-        max={65_535}
-        value={draft.port}
-        onChange={(port) => set({ port })}
-        pointer={`${AT}/port`}
-      />
-      <Checkbox
-        id="sms-link-tls"
-        label={t.tls}
-        isChecked={draft.isEncrypted}
-        onChange={(_event, isEncrypted) => set({ isEncrypted })}
-      />
-      <TextField
-        label={t.systemId}
-        value={draft.systemId}
-        onChange={(systemId) => set({ systemId })}
-        pointer={`${AT}/systemId`}
-        isRequired
-      />
-      <TextField
-        label={t.password}
-        type="password"
-        autoComplete="new-password"
-        value={draft.secret}
-        onChange={(secret) => set({ secret })}
-        pointer={`${AT}/password`}
-        {...(isNew ? {} : { help: t.keep })}
-      />
-    </>
-  );
-}
-
-function HttpFields({ draft, isNew, set }: TransportFieldsProps): ReactElement {
-  return (
-    <>
-      <TextField
-        label={t.url}
-        help={t.urlHelp}
-        value={draft.url}
-        onChange={(url) => set({ url })}
-        pointer={`${AT}/url`}
-        placeholder="https://sms.provider.example/send"
-        isRequired
-      />
-      <Choice label={t.method} value={draft.method} options={METHODS} onChange={(method) => set({ method })} />
-      <Field label={t.headers} help={t.headersHelp} pointer={`${AT}/headers/0/value`}>
-        {({ id, describedBy }) => (
-          <TextArea
-            id={id}
-            aria-describedby={describedBy}
-            rows={2}
-            resizeOrientation="vertical"
-            value={draft.headers}
-            onChange={(_event, headers) => set({ headers })}
-          />
-        )}
-      </Field>
-      {draft.method === 'POST' && (
-        <Field label={t.body} pointer={`${AT}/body`}>
-          {({ id }) => (
-            <TextArea
-              id={id}
-              rows={3}
-              resizeOrientation="vertical"
-              placeholder='{"to": "{to}", "from": "{from}", "text": "{text}"}'
-              value={draft.body}
-              onChange={(_event, body) => set({ body })}
-            />
-          )}
-        </Field>
-      )}
-      <TextField
-        label={t.secret}
-        type="password"
-        autoComplete="new-password"
-        value={draft.secret}
-        onChange={(secret) => set({ secret })}
-        pointer={`${AT}/secret`}
-        {...(isNew ? {} : { help: t.keep })}
-      />
-      <TextField
-        label={t.idPointer}
-        help={t.idPointerHelp}
-        value={draft.idPointer}
-        onChange={(idPointer) => set({ idPointer })}
-        pointer={`${AT}/idPointer`}
-      />
-    </>
-  );
-}
 
 /** A way out: where it leads, and which nodes may hold it. */
 export function LinkForm({ present, onClose }: { present: Link | null; onClose: () => void }): ReactElement {
@@ -245,17 +131,8 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
       </FormGroup>
       {draft.kind === 'smpp' && <SmppFields draft={draft} isNew={isNew} set={set} />}
       {draft.kind === 'http' && <HttpFields draft={draft} isNew={isNew} set={set} />}
-      {draft.kind === 'modem' && (
-        <TextField
-          label={t.devices}
-          help={t.devicesHelp}
-          value={draft.devices}
-          onChange={(devices) => set({ devices })}
-          pointer={`${AT}/devices/0/path`}
-          placeholder="/dev/ttyUSB0"
-          isRequired
-        />
-      )}
+      {draft.kind === 'http' && <ReceiptFields draft={draft} isNew={!draftOf(spec?.transport).hasReceipts} set={set} />}
+      {draft.kind === 'modem' && <ModemFields draft={draft} isNew={isNew} set={set} />}
     </PartForm>
   );
 }

@@ -6,6 +6,7 @@ describe(transportOf.name, () => {
     const transport = {
       ...({ kind: 'http', url: 'https://sms.example/', method: 'POST', body: '{"to":"{to}"}', window: 10 } as const),
       ...{ headers: [{ name: 'Authorization', value: 'Bearer {secret}' }], idPointer: null, secret: null },
+      receipts: { idField: 'id', stateField: 'state', delivered: ['1'], failed: ['not sent', '2'], expired: [] },
     };
     const { secret: _hidden, ...shown } = transport;
     expect(transportOf(draftOf(transport))).toEqual(shown);

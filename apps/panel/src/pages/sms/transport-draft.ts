@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client/browser';
-import { countIn, wordsIn } from '../../ui/typed.js';
+import { countIn, textOf, wordsIn } from '../../ui/typed.js';
 
 type Shown = Schemas['SmsTransport'];
 type Written = Schemas['SmsTransportSpec'];
@@ -18,14 +18,26 @@ export interface TransportDraft {
   readonly headers: string;
   readonly body: string;
   readonly idPointer: string;
+  readonly hasReceipts: boolean;
+  /** Empty: it stays. */
+  readonly receiptKey: string;
+  readonly idField: string;
+  readonly stateField: string;
+  readonly delivered: string;
+  readonly failed: string;
+  readonly expired: string;
   readonly devices: string;
+  readonly driver: 'at' | 'gammu';
+  readonly perSimDay: string;
   /** Password, secret or PIN; empty: it stays. */
   readonly secret: string;
 }
 
 const EMPTY: TransportDraft = {
   ...{ kind: 'smpp', host: '', port: '2775', isEncrypted: false, systemId: '', binds: '1', window: '10', url: '' },
-  ...{ method: 'POST', headers: '', body: '', idPointer: '', devices: '', secret: '' },
+  ...{ method: 'POST', headers: '', body: '', idPointer: '', devices: '', secret: '', driver: 'at', perSimDay: '' },
+  ...{ hasReceipts: false, receiptKey: '', idField: 'id', stateField: 'status' },
+  ...{ delivered: 'delivered', failed: 'failed, undelivered, rejected', expired: 'expired' },
 };
 
 export function draftOf(transport: Shown | undefined): TransportDraft {
@@ -39,10 +51,45 @@ export function draftOf(transport: Shown | undefined): TransportDraft {
   if (kind === 'http') {
     const { url, method, headers, body, idPointer, window } = transport;
     const lines = headers.map(({ name, value }) => `${name}: ${value}`).join('\n');
-    return { ...EMPTY, kind, url, method, headers: lines, body, idPointer: idPointer ?? '', window: String(window) };
+    return {
+      ...EMPTY,
+      kind,
+      url,
+      method,
+      headers: lines,
+      body,
+      idPointer: idPointer ?? '',
+      window: String(window),
+      ...receiptsDraft(transport),
+    };
   }
-  if (kind === 'modem') return { ...EMPTY, kind, devices: transport.devices.map(({ path }) => path).join(', ') };
+  if (kind === 'modem') {
+    const devices = transport.devices.map(({ path }) => path).join(', ');
+    return { ...EMPTY, kind, devices, driver: transport.driver ?? 'at', perSimDay: textOf(transport.partsPerSimDay) };
+  }
   return { ...EMPTY, kind };
+}
+
+function receiptsDraft({ receipts }: Extract<Shown, { kind: 'http' }>): Partial<TransportDraft> {
+  if (!receipts) return {};
+  const { delivered, failed, expired, ...fields } = receipts;
+  const words = { delivered: delivered.join(', '), failed: failed.join(', '), expired: expired.join(', ') };
+  return { hasReceipts: true, ...fields, ...words };
+}
+
+/** A state may have spaces in it. */
+const statesIn = (text: string): string[] => text.split(',').flatMap((state) => state.trim() || []);
+
+function receiptsOf(draft: TransportDraft): Pick<Extract<Written, { kind: 'http' }>, 'receipts' | 'receiptKey'> {
+  if (!draft.hasReceipts) return { receipts: null };
+  const receiptKey = draft.receiptKey.trim();
+  return {
+    receipts: {
+      ...{ idField: draft.idField.trim(), stateField: draft.stateField.trim() },
+      ...{ delivered: statesIn(draft.delivered), failed: statesIn(draft.failed), expired: statesIn(draft.expired) },
+    },
+    ...(receiptKey === '' ? {} : { receiptKey }),
+  };
 }
 
 /** As the API takes it. */
@@ -61,11 +108,12 @@ export function transportOf(draft: TransportDraft): Written {
       ...{ kind, url: draft.url.trim(), method: draft.method, body: draft.body, headers: headersIn(draft.headers) },
       ...{ idPointer: idPointer === '' ? null : idPointer, window: countIn(draft.window) ?? 10 },
       ...(secret === '' ? {} : { secret }),
+      ...receiptsOf(draft),
     };
   }
   if (kind === 'modem') {
     const devices = wordsIn(draft.devices).map((path) => ({ path, ...(secret === '' ? {} : { pin: secret }) }));
-    return { kind, devices };
+    return { kind, devices, driver: draft.driver, partsPerSimDay: countIn(draft.perSimDay) };
   }
   return { kind };
 }

@@ -1,7 +1,8 @@
 import type { SmsTransport } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { OutgoingMessage, SendOutcome, Transport } from '../transport.js';
-import { filled, valueAt, type Values, writingOf } from './template.js';
+import { keptId } from './receipts.js';
+import { filled, typeOf, valueAt, type Values, writingOf } from './template.js';
 
 type Provider = Extract<SmsTransport, { kind: 'http' }>;
 
@@ -16,6 +17,8 @@ const UNSENT = new Set([
   'ENETUNREACH',
   'UND_ERR_CONNECT_TIMEOUT',
 ]);
+/** Nor when the provider's certificate is not accepted. */
+const UNTRUSTED = /CERT|^UNABLE_TO_VERIFY/;
 /** The link's fault, and no message's. */
 const POSTPONING = new Set([401, 402, 403, 404, 405, 407, 408, 425]);
 
@@ -47,19 +50,30 @@ export class HttpTransport implements Transport {
   }
 
   private async post({ id, from, to, text }: OutgoingMessage): Promise<SendOutcome> {
-    const { method, url, headers, body, secret, idPointer } = this.provider;
+    const { method, url, headers, body, secret, idPointer, receipts } = this.provider;
     const values: Values = { id, from, to, text, secret: secret ?? '' };
-    const sent = new Headers(
-      headers.map(({ name, value }) => [name, filled(value, values, 'plain')] as [string, string]),
-    );
+    let request: Request;
     try {
-      const answer = await fetch(filled(url, values, 'url'), {
+      const sent = new Headers(
+        headers.map(({ name, value }): [string, string] => [name, filled(value, values, 'plain')]),
+      );
+      const type = method === 'POST' ? (sent.get('content-type') ?? typeOf(body)) : null;
+      if (type !== null) sent.set('content-type', type);
+      request = new Request(filled(url, values, 'url'), {
         ...{ method, headers: sent, redirect: 'error' },
-        ...(method === 'POST' ? { body: filled(body, values, writingOf(sent.get('content-type') ?? '')) } : {}),
-        signal: AbortSignal.any([this.stopping.signal, AbortSignal.timeout(TIMEOUT_MS)]),
+        ...(type === null ? {} : { body: filled(body, values, writingOf(type)) }),
       });
+    } catch {
+      // The words of the error would show the secret.
+      return { kind: 'postponed', reason: 'the URL or a header of the link cannot carry it', isThrottled: false };
+    }
+    try {
+      const signal = AbortSignal.any([this.stopping.signal, AbortSignal.timeout(TIMEOUT_MS)]);
+      const answer = await fetch(request, { signal });
       const told = (await answer.text()).slice(0, ANSWER_MAX);
-      if (answer.ok) return { kind: 'sent', providerId: idPointer === null ? null : idIn(told, idPointer) };
+      // A provider that gives no id can only name ours in its receipts.
+      if (answer.ok && idPointer === null) return { kind: 'sent', providerId: receipts ? keptId(id) : null };
+      if (answer.ok) return { kind: 'sent', providerId: idIn(told, idPointer ?? '') };
       const reason = `the provider answers ${answer.status}: ${told.replace(/\s+/g, ' ').slice(0, 150)}`;
       if (answer.status === 429 || answer.status === 503) return { kind: 'postponed', reason, isThrottled: true };
       if (POSTPONING.has(answer.status)) return { kind: 'postponed', reason, isThrottled: false };
@@ -68,14 +82,17 @@ export class HttpTransport implements Transport {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
       const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
       const reason = `the provider cannot be asked: ${messageOf(cause)}`;
-      return UNSENT.has(code) ? { kind: 'postponed', reason, isThrottled: false } : { kind: 'uncertain', reason };
+      return UNSENT.has(code) || UNTRUSTED.test(code)
+        ? { kind: 'postponed', reason, isThrottled: false }
+        : { kind: 'uncertain', reason };
     }
   }
 }
 
 function idIn(text: string, pointer: string): string | null {
   try {
-    return valueAt(JSON.parse(text), pointer)?.slice(0, 70).toLowerCase() ?? null;
+    const id = valueAt(JSON.parse(text), pointer);
+    return id === null ? null : keptId(id);
   } catch {
     return null;
   }

@@ -24,12 +24,25 @@ export function writingOf(contentType: string): Writing {
   return /xml/i.test(contentType) ? 'xml' : 'plain';
 }
 
+/** Of a body whose link names no type: without one a quote or an ampersand in a text would end its place. */
+export function typeOf(body: string): string {
+  if (/^\s*(\[\s*)?\{\s*"/.test(body)) return 'application/json';
+  if (/^\s*</.test(body)) return 'application/xml';
+  return /^[\w.[\]-]+=\S*\s*$/.test(body) ? 'application/x-www-form-urlencoded' : 'text/plain;charset=UTF-8';
+}
+
 /** What a JSON Pointer (RFC 6901) finds as text; null: nothing. */
-export function valueAt(document: unknown, pointer: string): string | null {
-  let value = document;
+export const valueAt = (document: unknown, pointer: string): string | null => valuesAt(document, pointer)[0] ?? null;
+
+/** The same with `*` for each member of a list. */
+export function valuesAt(document: unknown, pointer: string): (string | null)[] {
+  let values = [document];
   for (const step of pointer.split('/').slice(1)) {
     const name = step.replaceAll('~1', '/').replaceAll('~0', '~');
-    value = typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
+    values = values.flatMap((value): unknown[] => {
+      if (name === '*' && Array.isArray(value)) return value;
+      return [typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined];
+    });
   }
-  return typeof value === 'string' || typeof value === 'number' ? String(value) : null;
+  return values.map((value) => (typeof value === 'string' || typeof value === 'number' ? String(value) : null));
 }

@@ -1,4 +1,4 @@
-import { constants, openSync } from 'node:fs';
+import { closeSync, constants, openSync } from 'node:fs';
 import { ReadStream, WriteStream } from 'node:tty';
 
 interface Asked {
@@ -28,6 +28,19 @@ const END = '\x1a';
 const LONG_NEWS = /^\+(CDS|CMT):/;
 const NEWS = /^\+(CMTI|CDSI):|^RING$/;
 
+/** libuv opens a terminal once more where it can, and then never closes the descriptor that it was given. */
+function opened<T extends object>(path: string, Stream: new (fd: number) => T): T {
+  const fd = openSync(path, constants.O_RDWR | constants.O_NOCTTY | constants.O_NONBLOCK);
+  let used = -1;
+  try {
+    const stream = new Stream(fd);
+    used = (Reflect.get(stream, '_handle') as { readonly fd?: number } | undefined)?.fd ?? fd;
+    return stream;
+  } finally {
+    if (used !== fd) closeSync(fd);
+  }
+}
+
 /** Commands to a modem, one after the other, and what it says by itself. */
 export class AtLine {
   private readonly input: ReadStream;
@@ -46,10 +59,9 @@ export class AtLine {
       readonly onEnd: (reason: string) => void;
     },
   ) {
-    const flags = constants.O_RDWR | constants.O_NOCTTY | constants.O_NONBLOCK;
-    this.input = new ReadStream(openSync(path, flags));
+    this.input = opened(path, ReadStream);
     this.input.setRawMode(true);
-    this.output = new WriteStream(openSync(path, flags));
+    this.output = opened(path, WriteStream);
     const end = (reason: string) => (): void => this.end(reason);
     for (const stream of [this.input, this.output]) {
       stream.on('error', (error: Error) => this.end(error.message));

@@ -1,22 +1,25 @@
+import { join } from 'node:path';
 import type { SmsTransport } from '#libs/contracts';
-import { decodeText } from '#libs/smpp';
+import { decodeText, segmentText } from '#libs/smpp';
 import { ReceivedParts } from '../received-parts.js';
 import type { OutgoingMessage, SendOutcome, Transport, TransportEvents } from '../transport.js';
 import { Modem } from './modem.js';
 import type { ReceivedPdu } from './tpdu.js';
 
-/** The modems of this node as one link: each message takes one that is free. */
+/** The modems of this node as one link: those that are free take messages by turns. */
 export class ModemTransport implements Transport {
-  private readonly modems: readonly Modem[];
+  private modems: readonly Modem[];
   private readonly parts: ReceivedParts;
 
   constructor(
-    { devices }: Extract<SmsTransport, { kind: 'modem' }>,
+    { devices, driver = 'at', partsPerSimDay: partsPerDay = null }: Extract<SmsTransport, { kind: 'modem' }>,
     private readonly events: TransportEvents,
+    folder: string,
   ) {
     this.parts = new ReceivedParts(([from, to], text) => events.onMessage({ from, to, text }));
     this.modems = devices.map(({ path, pin }) => {
-      const modem: Modem = new Modem(path, pin, {
+      const modem: Modem = new Modem({
+        ...{ path, pin, driver, partsPerDay, folder: join(folder, encodeURIComponent(path)) },
         ...{ onPdu: (pdu) => this.take(modem, pdu), onChange: events.onChange },
       });
       return modem;
@@ -37,16 +40,28 @@ export class ModemTransport implements Transport {
     return this.modems.filter(({ trouble }) => trouble === null).length;
   }
 
-  send(message: OutgoingMessage): Promise<SendOutcome> {
-    const modem = this.modems.find(({ isFree }) => isFree) ?? this.modems.find(({ trouble }) => trouble === null);
-    return (
-      modem?.send(message) ??
-      Promise.resolve({ kind: 'postponed', reason: this.trouble ?? 'no modem works', isThrottled: false })
-    );
+  async send(given: OutgoingMessage): Promise<SendOutcome> {
+    // Phones know no Latin-1.
+    const message: OutgoingMessage =
+      given.encoding === 'latin1' && given.part === null ? { ...given, encoding: 'ucs2' } : given;
+    const parts = message.part === null ? segmentText(message.text, message.encoding).segments.length : 1;
+    for (;;) {
+      const able = this.modems.filter(({ trouble, left }) => trouble === null && left >= parts);
+      if (able.length === 0) {
+        const reason = this.trouble ?? `no SIM may send ${parts} more parts today`;
+        return { kind: 'postponed', reason, isThrottled: false };
+      }
+      const modem = able.find(({ isBusy }) => !isBusy);
+      if (modem !== undefined) {
+        this.modems = [...this.modems.filter((other) => other !== modem), modem];
+        return modem.send(message, parts);
+      }
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }
   }
 
   async close(): Promise<void> {
-    while (this.modems.some(({ isFree, trouble }) => trouble === null && !isFree)) {
+    while (this.modems.some(({ isBusy }) => isBusy)) {
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
     this.destroy();

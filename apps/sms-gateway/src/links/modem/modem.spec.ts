@@ -1,9 +1,10 @@
-import { constants, openSync, write } from 'node:fs';
-import { ReadStream } from 'node:tty';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import koffi from 'koffi';
+import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { OutgoingMessage, TransportEvents } from '../transport.js';
 import { ModemTransport } from './modem-transport.js';
+import { FakeModem } from './testing/fake-modem.js';
 import { pack, readPdu, submitPdus, unpack } from './tpdu.js';
 
 const message = (text: string, more: Partial<OutgoingMessage> = {}): OutgoingMessage => ({
@@ -36,114 +37,112 @@ describe('the PDUs of modems', () => {
   });
 });
 
-/** A modem on a terminal of its own (pty(7)): it takes what is sent, and says that phones have it. */
-class FakeModem {
-  readonly heard: string[] = [];
-  readonly path: string;
-  stored: string | null = null;
-  refusal = '';
-  private readonly master: number;
-  private readonly input: ReadStream;
-  private awaitsPdu = false;
-  private reference = 0;
+const LONG = { timeout: 30_000 };
 
-  constructor() {
-    const libc = koffi.load('libc.so.6');
-    this.master = openSync('/dev/ptmx', constants.O_RDWR | constants.O_NOCTTY | constants.O_NONBLOCK);
-    libc.func('int grantpt(int)')(this.master);
-    libc.func('int unlockpt(int)')(this.master);
-    this.path = String(libc.func('str ptsname(int)')(this.master));
-    this.input = new ReadStream(this.master);
-    this.input.on('error', () => undefined);
-    this.input.on('data', (chunk: Buffer) => {
-      for (const word of chunk.toString('latin1').replaceAll('\x1a', '\r').split('\r'))
-        if (word !== '') this.take(word);
-    });
-  }
-
-  say(...lines: string[]): void {
-    write(this.master, lines.map((line) => `\r\n${line}\r\n`).join(''), () => undefined);
-  }
-
-  end(): void {
-    this.input.destroy();
-  }
-
-  private take(word: string): void {
-    this.heard.push(word);
-    if (this.awaitsPdu) {
-      this.awaitsPdu = false;
-      if (this.refusal !== '') {
-        this.say(this.refusal);
-        return;
-      }
-      this.reference += 1;
-      this.say(`+CMGS: ${this.reference}`, 'OK');
-      const reference = this.reference.toString(16).padStart(2, '0');
-      this.say(`+CDS: 25\r\n0006${reference}0C91447700091032622112210000006221122110000000`);
-    } else if (word.startsWith('AT+CMGS')) {
-      this.awaitsPdu = true;
-      write(this.master, '\r\n> ', () => undefined);
-    } else if (word === 'AT+CPIN?') this.say('+CPIN: READY', 'OK');
-    else if (word === 'AT+CREG?') this.say('+CREG: 0,1', 'OK');
-    else if (word === 'AT+CNUM') this.say('+CNUM: "","+447700900999",145', 'OK');
-    else if (word === 'AT+CMGL=4' && this.stored !== null) this.say(`+CMGL: 3,0,,30\r\n${this.stored}`, 'OK');
-    else {
-      if (word === 'AT+CMGD=3') this.stored = null;
-      this.say('OK');
-    }
-  }
+function place() {
+  const modems = [new FakeModem(), new FakeModem()] as const;
+  const folder = mkdtempSync(join(tmpdir(), 'modems-'));
+  const told: unknown[] = [];
+  const keep = (one: unknown): Promise<void> => Promise.resolve(void told.push(one));
+  const events: TransportEvents = { onReceipt: keep, onMessage: keep, onChange: () => undefined };
+  const opened: ModemTransport[] = [];
+  onTestFinished(() => {
+    vi.useRealTimers();
+    for (const transport of opened) transport.destroy();
+    for (const modem of modems) modem.end();
+    rmSync(folder, { recursive: true, maxRetries: 3 });
+  });
+  const open = (more: Partial<ConstructorParameters<typeof ModemTransport>[0]>): ModemTransport => {
+    const transport = new ModemTransport(
+      { kind: 'modem', devices: [{ path: modems[0].path, pin: '1234' }], ...more },
+      events,
+      folder,
+    );
+    opened.push(transport);
+    return transport;
+  };
+  return { modem: modems[0], modems, told, open };
 }
 
-describe(ModemTransport.name, () => {
-  let modem: FakeModem;
-  let transport: ModemTransport;
-  const receipts: unknown[] = [];
-  const messages: unknown[] = [];
-  const events: TransportEvents = {
-    onReceipt: (receipt) => Promise.resolve(void receipts.push(receipt)),
-    onMessage: (one) => Promise.resolve(void messages.push(one)),
-    onChange: () => undefined,
-  };
+const ready = (transport: ModemTransport): Promise<void> =>
+  vi.waitFor(() => expect(transport.trouble).toBeNull(), LONG);
 
-  beforeEach(async () => {
-    receipts.length = 0;
-    messages.length = 0;
-    modem = new FakeModem();
-    transport = new ModemTransport({ kind: 'modem', devices: [{ path: modem.path, pin: null }] }, events);
-    await expect.poll(() => transport.trouble).toBeNull();
-  });
-  afterEach(() => {
-    transport.destroy();
-    modem.end();
-  });
-
-  it('sends a long message in parts, and hears that the phone has it', async () => {
-    const outcome = await transport.send(message('x'.repeat(200)));
-    const providerId = `2 447700900123 ${modem.path}`;
-    expect(outcome).toEqual({ kind: 'sent', providerId });
+describe.each(['at', 'gammu'] as const)('modems by the driver %s', { timeout: 60_000 }, (driver) => {
+  it('send texts in parts, hear that the phone has them, and join what it answers', async () => {
+    const { modem, told, open } = place();
+    const transport = open({ driver });
+    await ready(transport);
+    const [long, wide] = [message(`€${'x'.repeat(200)}\nError sending SMS`), message('Да 👍', { encoding: 'ucs2' })];
+    await transport.send(wide);
+    const providerId = `3 447700900123 ${modem.path}`;
+    expect(await transport.send(long)).toEqual({ kind: 'sent', providerId });
+    // Number, alphabet and text; between them is the validity.
+    const content = (hex: string): string[] | undefined => /(0C91447700091032....)..(.*)/.exec(hex)?.slice(1);
+    expect(modem.pdus.map(content)).toEqual([wide, long].flatMap(submitPdus).map(({ hex }) => content(hex)));
+    modem.report();
     await expect
-      .poll(() => receipts)
-      .toContainEqual({ forms: [providerId], to: '447700900123', state: 'delivered', reason: null });
+      .poll(() => told, LONG)
+      .toEqual([{ forms: [providerId], to: '447700900123', state: 'delivered', reason: null }]);
+    for (const rest of ['0100480069', '020021263A'])
+      modem.receive(`00440C914477000910320008622112210000000A0500030702${rest}`);
+    await expect.poll(() => modem.stored.size, LONG).toBe(0);
+    await expect.poll(() => told.slice(1), LONG).toEqual([{ from: '447700900123', to: '447700900999', text: 'Hi!☺' }]);
   });
 
-  it('tells a wrong number from a network that does not want now', async () => {
-    modem.refusal = '+CMS ERROR: 1';
-    expect(await transport.send(message('x'))).toMatchObject({ kind: 'refused' });
-    modem.refusal = '+CMS ERROR: 38';
-    expect(await transport.send(message('x'))).toMatchObject({ kind: 'postponed' });
+  it('tell a wrong number from a busy network and from silence, and repeat nothing', async () => {
+    const { modem, open } = place();
+    const transport = open({ driver });
+    for (const [code, kind] of [
+      [1, 'refused'],
+      [38, 'postponed'],
+    ] as const) {
+      await ready(transport);
+      modem.refusal = `+CMS ERROR: ${code}`;
+      expect(await transport.send(message('x'))).toMatchObject({ kind });
+    }
+    await ready(transport);
+    modem.refusal = null;
+    const sending = transport.send(message('x'));
+    await expect.poll(() => modem.pdus, LONG).toHaveLength(3);
+    transport.destroy();
+    expect(await sending).toMatchObject({ kind: 'uncertain' });
+  });
+});
+
+describe(ModemTransport.name, () => {
+  it('keeps each SIM to its parts of a day, also after a restart', async () => {
+    vi.setSystemTime('2027-01-01T12:00:00Z');
+    const { modems, open } = place();
+    const pool = { partsPerSimDay: 2, devices: modems.map(({ path }) => ({ path, pin: null })) };
+    const first = open(pool);
+    await expect.poll(() => first.binds).toBe(2);
+    for (const text of ['x'.repeat(200), 'x']) await first.send(message(text));
+    first.destroy();
+    const second = open(pool);
+    await ready(second);
+    expect(await second.send(message('x'.repeat(200)))).toMatchObject({ kind: 'postponed' });
+    expect(await second.send(message('x'))).toMatchObject({ kind: 'sent' });
+    expect(modems.map(({ pdus }) => pdus.length)).toEqual([2, 2]);
+    expect(second.trouble).toContain('its 2 parts for today');
+    vi.setSystemTime('2027-01-02T00:00:00Z');
+    expect(second.trouble).toBeNull();
   });
 
-  it('takes what phones write, and removes it from the SIM when it is written down', async () => {
-    modem.stored = '07919730071111F1000B919746121611F10000811170021222230DC8329BFD6681EE6F399B1C02';
-    modem.say('+CMTI: "SM",3');
-    await expect.poll(() => messages).toEqual([{ from: '79642161111', to: '447700900999', text: 'Hello, world!' }]);
-    await expect.poll(() => modem.stored).toBeNull();
+  it('tries a wrong PIN once, and leaves the device closed', async () => {
+    const { modem, open } = place();
+    modem.isLocked = true;
+    const transport = open({});
+    await expect.poll(() => transport.trouble, LONG).toContain('the right one');
+    expect(modem.heard.filter((word) => word.startsWith('AT+CPIN='))).toHaveLength(1);
+    const files = (): string[] => readdirSync('/proc/self/fd').map((fd) => `/proc/self/fd/${fd}`);
+    // One is the simulator's.
+    await expect
+      .poll(() => files().filter((file) => existsSync(file) && readlinkSync(file) === modem.path))
+      .toHaveLength(1);
   });
 
   it('says why a device cannot be used', async () => {
-    const lost = new ModemTransport({ kind: 'modem', devices: [{ path: '/dev/no-such-modem', pin: null }] }, events);
+    const lost = place().open({ devices: [{ path: '/dev/no-such-modem', pin: null }] });
     await expect.poll(() => lost.trouble).toContain('ENOENT');
-    lost.destroy();
   });
 });

@@ -1,65 +1,76 @@
+import { join } from 'node:path';
 import { messageOf } from '#libs/errors';
 import { waitMs } from '../../shared/backoff.js';
 import type { OutgoingMessage, SendOutcome } from '../transport.js';
-import { AtLine, ModemFault, ModemSilent } from './at-line.js';
-import { readPdu, type ReceivedPdu, submitPdus } from './tpdu.js';
+import { AtDriver, WrongPin } from './at-driver.js';
+import { ModemFault, ModemSilent } from './at-line.js';
+import type { Driver, OnPdu } from './driver.js';
+import { GammuDriver } from './gammu-driver.js';
+import { SimDays } from './sim-days.js';
 
-export interface ModemEvents {
-  /** Resolves when it is written down; only then the SIM forgets it. */
-  readonly onPdu: (pdu: ReceivedPdu) => Promise<void>;
+export interface ModemOptions {
+  readonly path: string;
+  readonly pin: string | null;
+  readonly driver: 'at' | 'gammu';
+  readonly partsPerDay: number | null;
+  /** Its own; it outlasts the gateway. */
+  readonly folder: string;
+  readonly onPdu: OnPdu;
   readonly onChange: () => void;
 }
 
 const [FIRST_WAIT_MS, LONGEST_WAIT_MS] = [1000, 60_000];
-const LOOK_MS = 20_000;
 /** 3GPP TS 27.005, section 3.2.5, and TS 24.011: the network or the modem cannot now, whatever the message. */
 const TEMPORARY = new Set([
   17, 22, 38, 41, 42, 47, 310, 313, 314, 315, 320, 322, 330, 331, 332, 500, 512, 513, 514, 515,
 ]);
-const REGISTERED = /\+CREG: \d,(1|5)\b/;
+/** Devices with the PIN that their SIM has refused: it is not tried again, also when the link is opened anew. */
+const wrongPins = new Set<string>();
 
 /** One modem with its SIM: it comes back by itself after it was pulled out or stood still. */
 export class Modem {
   /** Of its SIM, as far as that knows it. */
   number = '';
-  private line: AtLine | null = null;
+  isBusy = false;
+  private readonly days: SimDays;
+  private driver: Driver | null = null;
   private isClosing = false;
-  private isBusy = false;
   private fault = 'it is connecting';
   private wake: () => void = () => undefined;
 
-  constructor(
-    readonly path: string,
-    private readonly pin: string | null,
-    private readonly events: ModemEvents,
-  ) {
+  constructor(private readonly options: ModemOptions) {
+    this.days = new SimDays(join(options.folder, 'sent.json'));
     void this.run();
   }
 
   get trouble(): string | null {
-    return this.line === null ? `${this.path}: ${this.fault}` : null;
+    const { path, partsPerDay } = this.options;
+    if (this.driver === null) return `${path}: ${this.fault}`;
+    return this.left > 0 ? null : `${path}: its SIM has sent its ${partsPerDay} parts for today`;
   }
 
-  get isFree(): boolean {
-    return this.line !== null && !this.isBusy;
+  /** Parts that it may still send today. */
+  get left(): number {
+    const { partsPerDay } = this.options;
+    return partsPerDay === null ? Infinity : partsPerDay - this.days.today;
   }
 
-  async send(message: OutgoingMessage): Promise<SendOutcome> {
-    const { line } = this;
-    if (line === null) return { kind: 'postponed', reason: this.trouble ?? '', isThrottled: false };
+  async send(message: OutgoingMessage, parts: number): Promise<SendOutcome> {
+    const { driver } = this;
+    if (driver === null) return { kind: 'postponed', reason: this.trouble ?? '', isThrottled: false };
+    // Before it leaves: a crash may count too many, but never too few.
+    const fault = this.count(parts);
+    if (fault !== null) return { kind: 'postponed', reason: fault, isThrottled: false };
     this.isBusy = true;
-    let sent = 0;
+    const references: (number | null)[] = [];
     try {
-      let reference = '';
-      for (const { hex, length } of submitPdus(message)) {
-        const answer = await line.ask(`AT+CMGS=${length}`, hex);
-        reference = answer.map((text) => /^\+CMGS: (\d+)/.exec(text)?.[1]).find((text) => text !== undefined) ?? '';
-        sent += 1;
-      }
-      return { kind: 'sent', providerId: reference === '' ? null : this.idOf(Number(reference), message.to) };
+      for await (const reference of driver.submit(message)) references.push(reference);
+      const last = references.at(-1) ?? null;
+      return { kind: 'sent', providerId: last === null ? null : this.idOf(last, message.to) };
     } catch (error) {
       const reason = messageOf(error);
-      if (sent > 0 || error instanceof ModemSilent) return { kind: 'uncertain', reason };
+      if (references.length > 0 || error instanceof ModemSilent) return { kind: 'uncertain', reason };
+      this.count(-parts);
       const isTemporary = !(error instanceof ModemFault) || error.code === null || TEMPORARY.has(error.code);
       return isTemporary ? { kind: 'postponed', reason, isThrottled: false } : { kind: 'refused', reason };
     } finally {
@@ -67,15 +78,25 @@ export class Modem {
     }
   }
 
+  /** Why it could not; null: it is counted, or need not be. */
+  private count(parts: number): string | null {
+    try {
+      if (this.options.partsPerDay !== null) this.days.add(parts);
+      return null;
+    } catch (error) {
+      return `what its SIM sends cannot be counted: ${messageOf(error)}`;
+    }
+  }
+
   /** A network numbers the messages of a SIM from 0 to 255; to one phone that is long enough. */
   idOf(reference: number, to: string): string {
-    return `${reference} ${to} ${this.path}`.slice(0, 70);
+    return `${reference} ${to} ${this.options.path}`.slice(0, 70);
   }
 
   close(): void {
     this.isClosing = true;
     this.wake();
-    this.line?.close();
+    this.driver?.close();
   }
 
   private get hasEnded(): boolean {
@@ -85,28 +106,17 @@ export class Modem {
   private async run(): Promise<void> {
     for (let attempt = 0; !this.isClosing; attempt += 1) {
       try {
-        let tellEnd: (reason: string) => void = () => undefined;
-        const ended = new Promise<string>((resolve) => (tellEnd = resolve));
-        const line: AtLine = new AtLine(this.path, {
-          onNews: (news, data) => void this.hear(line, news, data).catch(() => undefined),
-          onEnd: tellEnd,
-        });
-        await this.prepare(line).catch((error: unknown) => {
-          line.close();
-          throw error;
-        });
-        this.line = line;
+        this.driver = await this.open();
+        if (this.hasEnded) this.driver.close();
         attempt = 0;
-        this.events.onChange();
-        const timer = setInterval(() => void this.look(line), LOOK_MS);
-        this.fault = await ended;
-        clearInterval(timer);
+        this.options.onChange();
+        this.fault = await this.driver.ended;
       } catch (error) {
         this.fault = messageOf(error);
       }
-      this.line = null;
+      this.driver = null;
       if (this.hasEnded) return;
-      this.events.onChange();
+      this.options.onChange();
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, waitMs(attempt, FIRST_WAIT_MS, LONGEST_WAIT_MS));
         this.wake = () => {
@@ -117,46 +127,20 @@ export class Modem {
     }
   }
 
-  private async prepare(line: AtLine): Promise<void> {
-    await line.ask('ATE0');
-    await line.ask('AT+CMEE=1');
-    const state = (await line.ask('AT+CPIN?')).join(' ');
-    if (state.includes('SIM PIN')) {
-      if (this.pin === null) throw new Error('its SIM wants a PIN: give the link one');
-      await line.ask(`AT+CPIN="${this.pin.replace(/\D/g, '')}"`);
-    } else if (!state.includes('READY')) throw new Error(`its SIM cannot be used: ${state.replace('+CPIN: ', '')}`);
-    if (!REGISTERED.test((await line.ask('AT+CREG?')).join(' '))) throw new Error('it is in no network yet');
-    const own = await line.ask('AT+CNUM').catch(() => []);
-    this.number = /"\+?(\d+)"/.exec(own.join(' '))?.[1] ?? '';
-    await line.ask('AT+CMGF=0');
-    // Messages stay on the SIM until they are written down; reports come at once.
-    await line.ask('AT+CNMI=2,1,0,1,0');
-    await this.readStored(line);
-  }
-
-  private async look(line: AtLine): Promise<void> {
-    const answer = await line.ask('AT+CREG?').catch(() => []);
-    if (!REGISTERED.test(answer.join(' '))) line.close();
-  }
-
-  private async hear(line: AtLine, news: string, data: string): Promise<void> {
-    if (news.startsWith('+CMTI')) await this.readStored(line);
-    else if (data !== '') await this.pass(data);
-  }
-
-  /** Everything that lies on the SIM, whoever was told of it. */
-  private async readStored(line: AtLine): Promise<void> {
-    const lines = await line.ask('AT+CMGL=4');
-    for (const [place, head] of lines.entries()) {
-      const index = /^\+CMGL: (\d+)/.exec(head)?.[1];
-      if (index === undefined) continue;
-      await this.pass(lines[place + 1] ?? '');
-      await line.ask(`AT+CMGD=${index}`);
+  /** The SIM is unlocked here for either driver: no PIN is written into a file of gammu. */
+  private async open(): Promise<Driver> {
+    const { path, pin, driver, folder, onPdu } = this.options;
+    const own = new AtDriver(path, onPdu);
+    try {
+      this.number = await own.unlock(wrongPins.has(`${path} ${pin}`) ? null : pin);
+      if (driver === 'at') await own.listen();
+    } catch (error) {
+      if (error instanceof WrongPin) wrongPins.add(`${path} ${pin}`);
+      own.close();
+      throw error;
     }
-  }
-
-  private async pass(hex: string): Promise<void> {
-    const pdu = /^[\dA-F]+$/i.test(hex) ? readPdu(hex) : null;
-    if (pdu !== null) await this.events.onPdu(pdu);
+    if (driver === 'at') return own;
+    own.close();
+    return new GammuDriver(path, folder, onPdu);
   }
 }

@@ -6,6 +6,7 @@ type IdForm = Extract<SmsTransport, { kind: 'smpp' }>['idForm'];
 /** How the id of an answer is kept. */
 export const keptId = (id: string): string =>
   id
+    .replace(/[\p{Cc}\p{Cf}]/gu, '')
     .trim()
     .toLowerCase()
     .replace(/^0+(?=.)/, '')

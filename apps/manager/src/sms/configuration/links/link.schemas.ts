@@ -15,14 +15,34 @@ const devices = <Pin extends z.ZodType<string | null | undefined>>(pin: Pin) =>
     .min(1)
     .max(64);
 
+const modems = {
+  kind: modem.shape.kind,
+  driver: modem.shape.driver.describe('Who speaks to the modems: the gateway (at, the default) or gammu-smsd.'),
+  partsPerSimDay: modem.shape.partsPerSimDay.describe('What each SIM may send in a day (UTC); null: any number.'),
+};
+const receipts = z.strictObject(http.shape.receipts.unwrap().unwrap().shape);
+const writtenReceipts = {
+  receipts: receipts
+    .partial()
+    .nullable()
+    .optional()
+    .describe('The fields and words of receipts that come to /receipts/LINK/KEY of a gateway; null: none come.'),
+  receiptKey: z
+    .string()
+    .regex(/^[\w-]{16,64}$/, 'must be 16 to 64 letters, digits, - or _')
+    .nullable()
+    .optional()
+    .describe('KEY in the URL for receipts. Written, never shown. Absent or null: kept.'),
+};
+
 /** Of a transport of the same kind, what is absent stays; else it has its default. */
 const writtenTransport = named(
   'input',
   'SmsTransportSpec',
   z.discriminatedUnion('kind', [
     z.strictObject({ ...smpp.partial().shape, kind: smpp.shape.kind, password: writtenSecret(8) }),
-    z.strictObject({ ...http.partial().shape, kind: http.shape.kind, secret: writtenSecret(4000) }),
-    z.strictObject({ kind: modem.shape.kind, devices: devices(writtenSecret(8)).optional() }),
+    z.strictObject({ ...http.partial().shape, kind: http.shape.kind, secret: writtenSecret(4000), ...writtenReceipts }),
+    z.strictObject({ ...modems, devices: devices(writtenSecret(8)).optional() }),
     z.strictObject({ ...loopback.partial().shape, kind: loopback.shape.kind }),
   ]),
 );
@@ -33,8 +53,13 @@ const shownTransport = named(
   'SmsTransport',
   z.discriminatedUnion('kind', [
     z.strictObject({ ...smpp.shape, password: hiddenSecret }),
-    z.strictObject({ ...http.shape, secret: hiddenSecret }),
-    z.strictObject({ kind: modem.shape.kind, devices: devices(hiddenSecret) }),
+    z.strictObject({
+      ...http.shape,
+      secret: hiddenSecret,
+      receipts: receipts.nullable().optional(),
+      receiptKey: hiddenSecret.optional(),
+    }),
+    z.strictObject({ ...modems, devices: devices(hiddenSecret) }),
     z.strictObject({ ...loopback.shape }),
   ]),
 );

@@ -77,6 +77,11 @@ export class SmsLinks extends SmsObjects<SmsLinkSpec, WrittenLink, SmsLinkEntity
       if (secret !== null) secrets.set(place, secret === '' ? null : await this.parts.seal(secret));
     }
     const sealed = withSecrets(whole, (place) => secrets.get(place) ?? null);
+    if (sealed.kind === 'http' && sealed.receiptKey === null) {
+      throw invalidInput([
+        { pointer: '/spec/transport/receiptKey', message: 'is missing: without it anybody could tell receipts' },
+      ]);
+    }
     const wantsSecret = sealed.kind === 'http' && JSON.stringify(sealed).includes('{secret}');
     if (!wantsSecret || sealed.secret !== null) return sealed;
     throw invalidInput([{ pointer: '/spec/transport/secret', message: 'is missing: {secret} stands for it' }]);

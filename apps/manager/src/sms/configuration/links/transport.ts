@@ -16,6 +16,11 @@ const DEFAULTS: { readonly [K in SmsTransport['kind']]: Partial<Of<K>> } = {
   loopback: { delayMs: 0 },
 };
 
+const RECEIPTS: NonNullable<Of<'http'>['receipts']> = {
+  ...{ idField: 'id', stateField: 'status', delivered: ['delivered', 'delivrd'], expired: ['expired'] },
+  failed: ['failed', 'undelivered', 'undeliverable', 'undeliv', 'rejected', 'rejectd'],
+};
+
 const AT = '/spec/transport';
 const PLACES = ['to', 'from', 'text', 'id', 'secret'];
 /** Headers that are there to keep a secret. */
@@ -24,11 +29,23 @@ const SECRETIVE = /^(authorization|cookie)$|key|token|secret|password/i;
 /** A whole transport without its secrets, from what was written and one of the same kind that is there; or what is wrong with it. */
 export function wholeTransport(written: WrittenTransport, before: SmsTransport | null): SmsTransport | FieldFault[] {
   const present = before?.kind === written.kind ? before : {};
-  const draft = withoutSecrets({ ...DEFAULTS[written.kind], ...present, ...given(written) } as SmsTransport);
+  const draft = withoutSecrets({
+    ...DEFAULTS[written.kind],
+    ...present,
+    ...given(written),
+    ...receiptsOf(written, before),
+  } as SmsTransport);
   const result = smsTransport.safeParse(draft);
   if (!result.success) return schemaFaults(result.error.issues, AT, draft);
   const faults = result.data.kind === 'http' ? httpFaults(result.data) : [];
   return faults.length > 0 ? faults : result.data;
+}
+
+function receiptsOf(written: WrittenTransport, before: SmsTransport | null): Pick<Of<'http'>, 'receipts'> {
+  if (written.kind !== 'http' || !written.receipts) return {};
+  return {
+    receipts: { ...RECEIPTS, ...(before?.kind === 'http' ? before.receipts : null), ...given(written.receipts) },
+  };
 }
 
 const withoutSecrets = (transport: SmsTransport): SmsTransport => withSecrets(transport, () => null);
@@ -36,7 +53,11 @@ const withoutSecrets = (transport: SmsTransport): SmsTransport => withSecrets(tr
 /** Its secrets, each under the name of its place. */
 export function secretsIn(transport: SmsTransport | WrittenTransport): Map<string, string | null> {
   if (transport.kind === 'smpp') return new Map([['password', transport.password ?? null]]);
-  if (transport.kind === 'http') return new Map([['secret', transport.secret ?? null]]);
+  if (transport.kind === 'http')
+    return new Map([
+      ['secret', transport.secret ?? null],
+      ['receiptKey', transport.receiptKey ?? null],
+    ]);
   if (transport.kind !== 'modem') return new Map();
   const devices: readonly { readonly path: string; readonly pin?: string | null | undefined }[] =
     transport.devices ?? [];
@@ -46,7 +67,10 @@ export function secretsIn(transport: SmsTransport | WrittenTransport): Map<strin
 /** The transport with these secrets in their places. */
 export function withSecrets(transport: SmsTransport, secretAt: (place: string) => string | null): SmsTransport {
   if (transport.kind === 'smpp') return { ...transport, password: secretAt('password') ?? '' };
-  if (transport.kind === 'http') return { ...transport, secret: secretAt('secret') };
+  if (transport.kind === 'http') {
+    const { receiptKey: _former, ...rest } = transport;
+    return { ...rest, secret: secretAt('secret'), ...(rest.receipts ? { receiptKey: secretAt('receiptKey') } : {}) };
+  }
   // What lacks its devices is told so by the schema.
   if (transport.kind !== 'modem' || !Array.isArray(transport.devices)) return transport;
   return { ...transport, devices: transport.devices.map(({ path }) => ({ path, pin: secretAt(path) })) };
@@ -55,12 +79,13 @@ export function withSecrets(transport: SmsTransport, secretAt: (place: string) =
 /** As people see it. */
 export function shownTransport(transport: SmsTransport): ShownTransport {
   if (transport.kind === 'smpp') return { ...transport, password: null };
-  if (transport.kind === 'http') return { ...transport, secret: null };
+  if (transport.kind === 'http')
+    return { ...transport, secret: null, ...(transport.receipts ? { receiptKey: null } : {}) };
   if (transport.kind !== 'modem') return transport;
   return { ...transport, devices: transport.devices.map(({ path }) => ({ path, pin: null })) };
 }
 
-function httpFaults({ url, headers, body }: Of<'http'>): FieldFault[] {
+function httpFaults({ url, headers, body, receipts, idPointer }: Of<'http'>): FieldFault[] {
   const plain = url.replaceAll(/\{\w+\}/g, 'x');
   const isUrl = URL.canParse(plain) && /^https?:$/.test(new URL(plain).protocol);
   const texts: readonly (readonly [string, string])[] = [
@@ -82,6 +107,9 @@ function httpFaults({ url, headers, body }: Of<'http'>): FieldFault[] {
           ]
         : [],
     ),
+    ...(!receipts || idPointer !== null || texts.some(([, text]) => text.includes('{id}'))
+      ? []
+      : [{ pointer: `${AT}/idPointer`, message: 'is needed for receipts, unless the request has {id}' }]),
     ...(texts.some(([, text]) => text.includes('{to}'))
       ? []
       : [{ pointer: `${AT}/body`, message: 'nor the URL says where the number goes: write {to} there' }]),

@@ -1,0 +1,45 @@
+import { All, Controller, HttpCode, Inject, Req } from '@nestjs/common';
+import type { FastifyRequest } from 'fastify';
+import { createHash, timingSafeEqual } from 'node:crypto';
+import { DomainError } from '#libs/errors';
+import { Configuration } from '../configuration/configuration.js';
+import { tryAgain } from '../intake/intake.js';
+import { receiptsIn } from '../links/http/receipts.js';
+import { Received } from '../received/received.js';
+
+const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
+
+/** Where HTTP providers tell how messages ended; any gateway takes it, whichever has sent them. */
+@Controller('receipts')
+export class ReceiptsController {
+  constructor(
+    @Inject(Configuration) private readonly configuration: Configuration,
+    @Inject(Received) private readonly received: Received,
+  ) {}
+
+  @All(':link/:key')
+  @HttpCode(200)
+  async take(
+    @Req() { params, body, query }: FastifyRequest<{ Params: { link: string; key: string } }>,
+  ): Promise<{ receipts: number }> {
+    const link = this.configuration.now.section.links.find(({ name }) => name === params.link);
+    const { receipts: rules, receiptKey } = link?.transport.kind === 'http' ? link.transport : {};
+    if (link === undefined || !rules || !receiptKey || !timingSafeEqual(digestOf(receiptKey), digestOf(params.key))) {
+      throw new DomainError('not-found', 'No link takes receipts under this name and key.', {
+        hint: 'The path is /receipts/LINK/KEY, and the link must be enabled.',
+      });
+    }
+    const receipts = receiptsIn(rules, body, query);
+    if (receipts === null) {
+      throw new DomainError('invalid-input', `The receipt lacks ${rules.idField} or ${rules.stateField}.`, {
+        hint: 'Give the link the names of the fields that its provider sends.',
+      });
+    }
+    await Promise.all(receipts.map((receipt) => this.received.takeReceipt({ linkId: link.id, ...receipt }))).catch(
+      () => {
+        throw tryAgain('The receipt cannot be stored now.');
+      },
+    );
+    return { receipts: receipts.length };
+  }
+}

@@ -1,0 +1,98 @@
+import type { OutgoingMessage } from '../transport.js';
+import { AtLine, ModemFault } from './at-line.js';
+import type { Driver, OnPdu } from './driver.js';
+import { readPdu, submitPdus } from './tpdu.js';
+
+/** The third one locks a SIM. */
+export class WrongPin extends Error {}
+
+const LOOK_MS = 20_000;
+const REGISTERED = /\+CREG: \d,(1|5)\b/;
+/** 3GPP TS 27.007, section 9.2.1. */
+const SIM_BUSY = 14;
+
+/** Our own driver: AT commands in PDU mode. */
+export class AtDriver implements Driver {
+  readonly ended: Promise<string>;
+  private readonly line: AtLine;
+  /** Places on the SIM whose messages are being written down. */
+  private readonly taken = new Set<string>();
+  private isListening = false;
+
+  constructor(
+    path: string,
+    private readonly onPdu: OnPdu,
+  ) {
+    let onEnd: (reason: string) => void = () => undefined;
+    this.ended = new Promise((resolve) => (onEnd = resolve));
+    this.line = new AtLine(path, { onNews: (news, data) => void this.hear(news, data).catch(() => undefined), onEnd });
+  }
+
+  /** Makes sure that the SIM is in a network; gives its number, as far as it knows it. */
+  async unlock(pin: string | null): Promise<string> {
+    const { line } = this;
+    await line.ask('ATE0');
+    await line.ask('AT+CMEE=1');
+    const state = (await line.ask('AT+CPIN?')).join(' ');
+    if (state.includes('SIM PIN')) {
+      if (pin === null) throw new Error('its SIM wants a PIN: give the link the right one');
+      await line.ask(`AT+CPIN="${pin.replace(/\D/g, '')}"`).catch((error: unknown) => {
+        throw error instanceof ModemFault && error.code !== SIM_BUSY ? new WrongPin('its SIM refuses the PIN') : error;
+      });
+    } else if (!state.includes('READY')) throw new Error(`its SIM cannot be used: ${state.replace('+CPIN: ', '')}`);
+    if (!REGISTERED.test((await line.ask('AT+CREG?')).join(' '))) throw new Error('it is in no network yet');
+    const own = await line.ask('AT+CNUM').catch(() => []);
+    return /"\+?(\d+)"/.exec(own.join(' '))?.[1] ?? '';
+  }
+
+  async listen(): Promise<void> {
+    await this.line.ask('AT+CMGF=0');
+    // Messages stay on the SIM until they are written down; reports come at once.
+    await this.line.ask('AT+CNMI=2,1,0,1,0');
+    this.isListening = true;
+    await this.readStored();
+    const timer = setInterval(() => void this.look(), LOOK_MS);
+    void this.ended.then(() => clearInterval(timer));
+  }
+
+  async *submit(message: OutgoingMessage): AsyncIterable<number | null> {
+    for (const { hex, length } of submitPdus(message)) {
+      const reference = /^\+CMGS: (\d+)/m.exec((await this.line.ask(`AT+CMGS=${length}`, hex)).join('\n'))?.[1];
+      yield reference === undefined ? null : Number(reference);
+    }
+  }
+
+  close(): void {
+    this.line.close();
+  }
+
+  private async look(): Promise<void> {
+    const answer = await this.line.ask('AT+CREG?').catch(() => []);
+    if (REGISTERED.test(answer.join(' '))) await this.readStored().catch(() => undefined);
+    else this.close();
+  }
+
+  private async hear(news: string, data: string): Promise<void> {
+    if (data !== '') await this.pass(data);
+    else if (news.startsWith('+CMTI') && this.isListening) await this.readStored();
+  }
+
+  /** Everything that lies on the SIM, side by side: the parts of a text wait for each other. What fails stays for the next look. */
+  private async readStored(): Promise<void> {
+    const lines = await this.line.ask('AT+CMGL=4');
+    for (const [place, head] of lines.entries()) {
+      const index = /^\+CMGL: (\d+)/.exec(head)?.[1];
+      if (index === undefined || this.taken.has(index)) continue;
+      this.taken.add(index);
+      void this.pass(lines[place + 1] ?? '')
+        .then(() => this.line.ask(`AT+CMGD=${index}`))
+        .catch(() => undefined)
+        .finally(() => this.taken.delete(index));
+    }
+  }
+
+  private async pass(hex: string): Promise<void> {
+    const pdu = /^[\dA-F]+$/i.test(hex) ? readPdu(hex) : null;
+    if (pdu !== null) await this.onPdu(pdu);
+  }
+}

@@ -1,0 +1,108 @@
+import { randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type FollowedProgram, followProgram } from '#libs/host';
+import type { OutgoingMessage } from '../transport.js';
+import { ModemFault, ModemSilent } from './at-line.js';
+import type { Driver, OnPdu } from './driver.js';
+import { gammuSettings, outboxFiles, readInboxFile } from './gammu-files.js';
+
+interface Sending {
+  readonly file: string;
+  isBegun: boolean;
+  /** What the modem has answered, if that was no. */
+  refusal: ModemFault | null;
+  readonly resolve: (reference: number) => void;
+  readonly reject: (error: Error) => void;
+}
+
+const PROGRAM = '/usr/bin/gammu-smsd';
+const PATIENCE_MS = 90_000;
+const RETRY_MS = 5000;
+const TROUBLE =
+  /^(Error (at init|sending|getting (send status|SMSC)|in outbox)|Terminating comm|Can't open|Moved to errorbox)/;
+
+/** A gammu-smsd for one modem, with one part at a time in its outbox. At a fault it is ended, so that it repeats nothing. */
+export class GammuDriver implements Driver {
+  readonly ended: Promise<string>;
+  private readonly program: FollowedProgram;
+  private sending: Sending | null = null;
+  private isQuoting = false;
+  private fault: string | null = null;
+
+  constructor(
+    device: string,
+    private readonly folder: string,
+    private readonly onPdu: OnPdu,
+  ) {
+    if (!existsSync(PROGRAM)) throw new Error('its node lacks the driver: apt install gammu-smsd');
+    // What a former one left unsent is in the journal, and may have taken another way.
+    rmSync(join(folder, 'outbox'), { recursive: true, force: true });
+    for (const box of ['inbox', 'outbox']) mkdirSync(join(folder, box), { recursive: true, mode: 0o700 });
+    writeFileSync(join(folder, 'smsdrc'), gammuSettings(device));
+    for (const file of readdirSync(join(folder, 'inbox'))) void this.receive(file);
+    const command = { program: PROGRAM, args: ['--config', 'smsdrc'] };
+    this.program = followProgram(command, folder, (line) => this.hear(line.replace(/^.*?gammu-smsd\[\d+\]: /, '')));
+    this.ended = this.program.ended.then((how) => {
+      const fault = (this.fault ??= `gammu-smsd has ended: ${how}`);
+      const { sending } = this;
+      sending?.reject(sending.refusal ?? (sending.isBegun ? new ModemSilent(fault) : new Error(fault)));
+      return fault;
+    });
+  }
+
+  async *submit(message: OutgoingMessage): AsyncIterable<number> {
+    for (const content of outboxFiles(message)) {
+      if (this.fault !== null) throw new Error(this.fault);
+      const file = `OUT${randomUUID()}.smsbackup`;
+      writeFileSync(join(this.folder, 'next'), content);
+      renameSync(join(this.folder, 'next'), join(this.folder, 'outbox', file));
+      const timer = setTimeout(() => this.end('gammu-smsd does not send'), PATIENCE_MS);
+      yield await new Promise<number>((resolve, reject) => {
+        this.sending = { file, isBegun: false, refusal: null, resolve, reject };
+      }).finally(() => clearTimeout(timer));
+    }
+  }
+
+  close(): void {
+    this.end('the line is closed');
+  }
+
+  private end(reason: string): void {
+    this.fault ??= reason;
+    this.program.kill();
+  }
+
+  private hear(line: string): void {
+    // It quotes the text that it has found, and then names its file: no line of a text is taken for its own.
+    if (/^Found \d+ sms to/.test(line)) this.isQuoting = true;
+    else if (this.sending !== null && line.endsWith(this.sending.file)) this.isQuoting = false;
+    if (this.isQuoting) return;
+    const file = /^(?:Received|Delivery report) (IN\d[^/]*)$/.exec(line)?.[1];
+    if (file !== undefined) void this.receive(file);
+    else if (TROUBLE.test(line)) this.end(`gammu-smsd: ${line}`);
+    else if (this.sending !== null) follow(this.sending, line);
+  }
+
+  private async receive(name: string): Promise<void> {
+    const path = join(this.folder, 'inbox', name);
+    while (this.fault === null && existsSync(path)) {
+      try {
+        await Promise.all(readInboxFile(await readFile(path, 'latin1')).map(this.onPdu));
+        await rm(path);
+        return;
+      } catch {
+        await new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
+      }
+    }
+  }
+}
+
+function follow(sending: Sending, line: string): void {
+  if (line.startsWith('New message to send')) sending.isBegun = true;
+  const status = Number(/^SMS sent on device: .* status=(-?\d+)/.exec(line)?.[1] ?? 0);
+  if (status !== 0) sending.refusal = new ModemFault('AT+CMGS', status > 0 ? status : null);
+  const reference = /^Transmitted .* message reference (0x[\da-f]+)$/.exec(line)?.[1];
+  if (reference !== undefined) sending.resolve(Number(reference));
+}

@@ -1,0 +1,56 @@
+import { DATA_CODING, encodeText, partHeader, readHeader, segmentText } from '#libs/smpp';
+import type { OutgoingMessage } from '../transport.js';
+import type { ReceivedPdu } from './tpdu.js';
+
+/** gammu-smsdrc(5). It never tries again by itself: what is sent twice is for the journal to say. */
+export const gammuSettings = (device: string): string =>
+  [
+    ...['[gammu]', `device = ${device}`, 'connection = at'],
+    ...['[smsd]', 'service = files', 'logfile = stderr', 'debuglevel = 1', 'maxretries = 0', 'commtimeout = 0'],
+    ...['receivefrequency = 2', 'checksecurity = 0', 'checkbattery = 0', 'checksignal = 0', 'checknetwork = 0'],
+    ...['deliveryreport = sms', 'inboxformat = detail', 'inboxpath = inbox/'],
+    // Without folders for what is sent or has failed it removes them.
+    ...['outboxpath = outbox/', ''],
+  ].join('\n');
+
+/** A file for each part, as in gammu-smsbackup(5). We divide the text, so that the parts are those that were counted. */
+export function outboxFiles({ id, to, text, encoding, part }: OutgoingMessage): string[] {
+  const segments = part === null ? segmentText(text, encoding).segments : [text];
+  const [reference, total] = [id.charCodeAt(id.length - 1), segments.length];
+  return segments.map((segment, place) => {
+    const own = part ?? (total > 1 ? { reference, total, number: place + 1 } : null);
+    const rows = hexOf(encodeText(segment, 'ucs2')).match(/.{1,200}/g) ?? [];
+    return [
+      ...['[SMSBackup000]', 'PDU = Submit', `Number = "+${to.replace(/\D/g, '')}"`, 'Folder = 2', 'Class = -1'],
+      ...[`Coding = ${encoding === 'gsm7' ? 'Default' : 'Unicode'}`, `Length = ${segment.length}`],
+      ...(own === null ? [] : [`UDH = ${hexOf(partHeader(own))}`]),
+      ...rows.map((row, index) => `Text0${index} = ${row}`),
+      '',
+    ].join('\n');
+  });
+}
+
+const hexOf = (octets: Uint8Array): string => Buffer.from(octets).toString('hex').toUpperCase();
+
+/** Messages and reports in a file of the inbox. */
+export const readInboxFile = (file: string): ReceivedPdu[] =>
+  file
+    .split(/(?:^|\n)\[SMSBackup\d+\]/)
+    .slice(1)
+    .map((section): ReceivedPdu => {
+      const fields = new Map(
+        [...section.matchAll(/\n(\w+) = (.*)/g)].map(([, name = '', value = '']) => [name, value]),
+      );
+      const address = (fields.get('Number') ?? '').replace(/^"\+?|"$/g, '');
+      const rows = [...fields].flatMap(([name, value]) => (/^Text\d+$/.test(name) ? [value] : []));
+      const octets = Buffer.from(rows.join(''), 'hex');
+      if (fields.get('PDU') === 'Status_Report') {
+        const word = octets.toString('latin1').replaceAll('\0', '');
+        const state = word === 'Delivered' ? 'delivered' : word === 'Failed' ? 'failed' : 'waiting';
+        return { kind: 'report', reference: Number(fields.get('MessageReference')), to: address, state };
+      }
+      const header = fields.get('UDH');
+      const part = header === undefined ? null : readHeader(Buffer.from(header, 'hex')).part;
+      const dataCoding = fields.get('Coding') === '8bit' ? DATA_CODING.latin1 : DATA_CODING.ucs2;
+      return { kind: 'message', from: address, octets, dataCoding, part };
+    });
