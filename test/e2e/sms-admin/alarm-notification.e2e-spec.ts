@@ -59,6 +59,8 @@ beforeAll(async () => {
   await once(server, 'listening');
   mail = { host: '127.0.0.1', port: (server.address() as AddressInfo).port, from: 'directorate@shop.example' };
   cluster = await SmallCluster.start([{ id: NODE, name: 'sms-1', role: 'sms', address: '10.77.0.51' }]);
+  // The tests run its rounds; one of its own at the same time would send a mail twice.
+  await cluster.manager.app.get(AlarmNotifier, { strict: false }).onApplicationShutdown();
 });
 afterAll(async () => {
   await cluster.stop();
