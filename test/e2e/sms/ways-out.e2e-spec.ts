@@ -165,6 +165,19 @@ describe('the ways out', () => {
     expect(provider.mostBinds).toBe(1);
   });
 
+  it('pass to the next node when their holder cannot bind', async () => {
+    const holder = async (): Promise<unknown> =>
+      (await cluster.pool.query('SELECT machine_id AS id FROM sms.lease')).rows;
+    await provider.stop();
+    await cluster.configure({
+      links: [http, { ...smpp, takeover: 'automatic', nodeIds: [...smpp.nodeIds].reverse() }],
+    });
+    expect(await holder()).toEqual([{ id: cluster.machineId('two') }]);
+    await expect.poll(holder, { timeout: 50_000, interval: 500 }).toEqual([{ id: cluster.machineId('one') }]);
+    await provider.start();
+    await expect.poll(() => provider.binds, LONG).toBe(1);
+  }, 90_000);
+
   it('lead through an HTTP link that only another node may use', async () => {
     const [own, machineId] = [route('first', 1, http), cluster.machineId('two')];
     await cluster.configure({

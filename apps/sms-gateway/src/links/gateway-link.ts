@@ -45,6 +45,11 @@ export class GatewayLink implements LinkState {
     return this.transport !== null;
   }
 
+  /** Held here, without a bind at its provider. */
+  get isUnbound(): boolean {
+    return this.config.transport.kind === 'smpp' && this.transport?.binds === 0;
+  }
+
   get inFlight(): number {
     return this.used;
   }

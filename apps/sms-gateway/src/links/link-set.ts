@@ -3,6 +3,7 @@ import type { JournalAnswer, ObservedSmsLink, SmsLink, SmsSection } from '#libs/
 import { standingsOf } from '#libs/sms';
 import { GatewayLink } from './gateway-link.js';
 import { isSharedKind } from './open-transport.js';
+import { Reluctance } from './reluctance.js';
 import type { Transport } from './transport.js';
 
 export interface LinkSetOptions {
@@ -19,6 +20,9 @@ export class LinkSet {
   private readonly released = new Set<string>();
   private readonly leaving = new Map<string, Promise<void>>();
   private places: ReadonlyMap<string, number> = new Map();
+  /** An admin wants them here, whether they work or not. */
+  private pinned: ReadonlySet<string> = new Set();
+  private readonly reluctance = new Reluctance();
   private isStopping = false;
 
   constructor(private readonly options: LinkSetOptions) {}
@@ -49,6 +53,7 @@ export class LinkSet {
       if (isShared && mayHold) link.hold(this.options.open(config));
     }
     this.places = places;
+    this.pinned = new Set(links.filter(({ heldBy }) => heldBy === own).map(({ id }) => id));
   }
 
   /** Links with binds that this gateway would hold, and those that it no longer does. */
@@ -57,9 +62,10 @@ export class LinkSet {
     return {
       wishes: this.isStopping
         ? []
-        : wanted.flatMap(({ id }) => {
-            const place = this.places.get(id);
-            return place === undefined ? [] : [{ linkId: id, place }];
+        : wanted.flatMap((link) => {
+            const place = this.places.get(link.id);
+            const back = this.pinned.has(link.id) ? 0 : this.reluctance.placesFor(link);
+            return place === undefined ? [] : [{ linkId: link.id, place: place + back }];
           }),
       releases: [...this.released],
     };

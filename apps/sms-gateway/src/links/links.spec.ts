@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { JournalAnswer, SmsLink } from '#libs/contracts';
 import { Breaker } from './breaker.js';
 import { GatewayLink } from './gateway-link.js';
@@ -129,6 +129,24 @@ describe(LinkSet.name, () => {
     set.follow(told({ leases: [lease] }), []);
     set.dropLeased();
     expect(opened[1]?.ends).toEqual(['destroyed']);
+  });
+
+  it.each([
+    [null, [0, 0, 1000, 1000, 0]],
+    ['n1', [0, 0, 0, 0, 0]],
+  ])('steps back for a while when it cannot bind, unless moved here: %s', (heldBy, expected) => {
+    vi.useFakeTimers({ toFake: ['performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const set = new LinkSet({ machineId: () => 'n1', open: () => Object.assign(new FakeTransport(), { binds: 0 }) });
+    set.configure({ links: [link({ heldBy })], gateways });
+    set.follow(told({ leases: [lease] }), []);
+    const after = (seconds: number): number | undefined => {
+      vi.advanceTimersByTime(seconds * 1000);
+      return set.wishes().wishes[0]?.place;
+    };
+    const places = [0, 14, 1].map(after);
+    set.follow(told({ leases: [{ ...lease, machineId: 'n2' }] }), []);
+    expect([...places, after(599), after(1)]).toEqual(expected);
   });
 
   it('gives its links away while its node is drained', async () => {
