@@ -41,7 +41,8 @@ async function send(): Promise<number> {
       while (performance.now() < endMs) {
         next += 1;
         await session.request('submit_sm', {
-          ...{ destination: { ton: 1, npi: 1, address: destination }, registeredDelivery: 1 },
+          destination: { ton: 1, npi: 1, address: destination },
+          registeredDelivery: 1,
           shortMessage: encodeText(textOf(next), 'gsm7'),
         });
         answered += 1;

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 
 const WINDOW = 100;
-const SECONDS = 4;
+const SECONDS = 3;
 const PEER = fileURLToPath(new URL('peer.js', import.meta.url));
 
 /** Milliseconds for a thousand messages, with a server and a client of one kind, each a process of its own. */

@@ -10,7 +10,7 @@ export { COMMANDS, type CommandName, type RequestName } from './wire/commands.js
 export { PduFault } from './wire/byte-reader.js';
 export type { Address } from './wire/fields.js';
 export type { Body } from './wire/layouts.js';
-export type { Optional } from './wire/optional.js';
+export { type Optional, PARAMETERS } from './wire/optional.js';
 export {
   decodeHeader,
   decodePdu,

@@ -21,6 +21,7 @@ export interface Asked {
   sentAtMs: number;
 }
 
+const SPENT_PLACES = 1024;
 const LAST_SEQUENCE = 0x7fff_ffff;
 
 /** Requests that wait for their turn, and those that were sent and not answered, oldest first. Each is settled exactly once. */
@@ -49,8 +50,9 @@ export class PendingRequests {
     const asked = this.queue[this.next];
     if (asked === undefined || this.sent.size >= this.window) return null;
     this.next += 1;
-    if (this.next === this.queue.length) {
-      this.queue = [];
+    // Also a queue that never runs empty lets go of what has left it.
+    if (this.next === this.queue.length || this.next >= Math.max(SPENT_PLACES, this.queued)) {
+      this.queue = this.queue.slice(this.next);
       this.next = 0;
     }
     const sequence = this.number();

@@ -126,6 +126,12 @@ describe(Session.name, () => {
     expect(living.isOpen).toBe(true);
   });
 
+  it('does not take an enquire_link that ran out of time for an answered one', async () => {
+    const [near] = await pair();
+    const client = new Session(near, { enquireAfterMs: 50, enquireTimeoutMs: 600, responseTimeoutMs: 100 });
+    expect(await client.closed).toBe('the peer does not answer enquire_link');
+  });
+
   it('unbinds after what is under way was answered', async () => {
     const [client, peer] = await sessions(
       {},

@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import { isResponse, type RequestName, type ResponseName, responseTo } from '../wire/commands.js';
+import { COMMANDS, isResponse, type RequestName, type ResponseName, responseTo } from '../wire/commands.js';
 import { PduFault } from '../wire/byte-reader.js';
 import { ByteWriter } from '../wire/byte-writer.js';
 import { Frames } from '../wire/frames.js';
@@ -40,6 +40,7 @@ const DEFAULTS = {
     }
   },
 } as const;
+const SILENT = 'the peer does not answer enquire_link';
 const LOOK_MS = 500;
 
 /**
@@ -114,7 +115,7 @@ export class Session {
         reject(new RequestFault(this.reason, false));
         return;
       }
-      const pdu = { command, body, ...(optional === undefined ? {} : { optional }) } as Omit<OutgoingPdu, 'sequence'>;
+      const pdu = { command, status: undefined, body, optional } as Omit<OutgoingPdu, 'sequence'>;
       this.pending.add({ pdu, resolve: resolve as (answer: AnyPdu) => void, reject, sentAtMs: 0 });
       this.flushSoon();
     });
@@ -173,7 +174,7 @@ export class Session {
     if (this.reason !== null) return;
     this.heardAtMs = performance.now();
     try {
-      this.frames.push(chunk, (frame) => this.take(frame));
+      this.frames.push(chunk, (bytes, from, to) => this.take(bytes, from, to));
     } catch (error) {
       if (!(error instanceof PduFault)) throw error;
       this.write({ command: 'generic_nack', status: error.status }, 0);
@@ -182,13 +183,13 @@ export class Session {
     if (this.incoming >= this.options.mostIncoming) this.stream.pause();
   }
 
-  private take(frame: Buffer): void {
+  private take(bytes: Buffer, from: number, to: number): void {
     if (this.reason !== null) return;
     try {
-      this.dispatch(decodePdu(frame));
+      this.dispatch(decodePdu(bytes, from, to));
     } catch (error) {
       if (!(error instanceof PduFault)) throw error;
-      const { command, sequence } = decodeHeader(frame);
+      const { command, sequence } = decodeHeader(bytes, from);
       if (!isResponse(command)) this.write({ command: 'generic_nack', status: error.status }, sequence);
       else
         this.pending.answered(sequence)?.reject(new RequestFault(`the answer cannot be read: ${error.message}`, true));
@@ -200,7 +201,7 @@ export class Session {
     else if (pdu.command === 'unbind') {
       this.write({ command: 'unbind_resp' }, pdu.sequence);
       this.close('the peer unbound');
-    } else if (isAnswer(pdu)) {
+    } else if (isResponse(COMMANDS[pdu.command])) {
       const asked = this.pending.answered(pdu.sequence);
       if (asked !== undefined && pdu.command === responseTo(asked.pdu.command as RequestName)) asked.resolve(pdu);
       else asked?.reject(new RequestFault(`the peer refuses the request: ${statusText(pdu.status)}`, true));
@@ -255,10 +256,11 @@ export class Session {
     const nowMs = performance.now();
     for (const { pdu, reject } of this.pending.overdue(nowMs - responseTimeoutMs)) {
       reject(new RequestFault(`no answer to ${pdu.command} in ${responseTimeoutMs} ms`, true));
+      if (pdu.command === 'enquire_link') this.end(SILENT);
     }
     this.flushSoon();
     if (this.enquiredAtMs !== null) {
-      if (nowMs - this.enquiredAtMs >= enquireTimeoutMs) this.close('the peer does not answer enquire_link');
+      if (nowMs - this.enquiredAtMs >= enquireTimeoutMs) this.close(SILENT);
     } else if (enquireAfterMs > 0 && nowMs - this.heardAtMs >= enquireAfterMs) this.enquire(nowMs);
   }
 
@@ -277,5 +279,3 @@ export class Session {
     this.write({ command: 'enquire_link' }, sequence);
   }
 }
-
-const isAnswer = ({ command }: AnyPdu): boolean => command === 'generic_nack' || command.endsWith('_resp');

@@ -1,11 +1,11 @@
-import { decodeGsm7, encodeGsm7 } from './gsm7.js';
+import { decodeGsm7, encodeGsm7, septetsIn } from './gsm7.js';
 
 export type Encoding = 'gsm7' | 'latin1' | 'ucs2';
 
 /** `data_coding` of SMPP 3.4, section 5.2.19. */
 export const DATA_CODING: Readonly<Record<Encoding, number>> = { gsm7: 0, latin1: 3, ucs2: 8 };
 
-export const isGsm7 = (text: string): boolean => encodeGsm7(text) !== null;
+export const isGsm7 = (text: string): boolean => septetsIn(text) !== null;
 
 export function encodeText(text: string, encoding: Encoding): Buffer {
   if (encoding === 'ucs2') return Buffer.from(text, 'utf16le').swap16();

@@ -7,6 +7,8 @@ const EXTENSION = new Map<number, string>([
   ...([[0x0a, '\f'], [0x14, '^'], [0x28, '{'], [0x29, '}'], [0x2f, '\\']] as const),
   ...([[0x3c, '['], [0x3d, '~'], [0x3e, ']'], [0x40, '|'], [0x65, '€']] as const),
 ]); // prettier-ignore
+/** Most texts have only characters whose septet is their code in ASCII, and need no table. */
+const LIKE_ASCII = /^[\n\r -#%-?A-Za-z]*$/;
 const LARGEST = 0x20ac;
 const [ABSENT, EXTENDED] = [0xff, 0x80];
 
@@ -23,8 +25,21 @@ export function septetsOf(character: string): 0 | 1 | 2 {
   return (septet & EXTENDED) === 0 ? 1 : 2;
 }
 
+/** How many septets a text takes; null when a character is not in the alphabet. */
+export function septetsIn(text: string): number | null {
+  if (LIKE_ASCII.test(text)) return text.length;
+  let septets = text.length;
+  for (let index = 0; index < text.length; index += 1) {
+    const septet = SEPTETS[text.charCodeAt(index)];
+    if (septet === undefined || septet === ABSENT) return null;
+    if ((septet & EXTENDED) !== 0) septets += 1;
+  }
+  return septets;
+}
+
 /** One septet in each octet, as SMPP carries the alphabet; null when a character is not in it. */
 export function encodeGsm7(text: string): Buffer | null {
+  if (LIKE_ASCII.test(text)) return Buffer.from(text, 'latin1');
   const { length } = text;
   const octets = Buffer.allocUnsafe(length * 2);
   let at = 0;
@@ -43,6 +58,8 @@ export function encodeGsm7(text: string): Buffer | null {
 
 /** An escape before a septet that the extension does not have shows the character of the basic table, as phones do. */
 export function decodeGsm7(octets: Uint8Array): string {
+  const ascii = Buffer.from(octets.buffer, octets.byteOffset, octets.length).toString('latin1');
+  if (LIKE_ASCII.test(ascii)) return ascii;
   let text = '';
   for (let index = 0; index < octets.length; index += 1) {
     const septet = (octets[index] ?? 0) & 0x7f;

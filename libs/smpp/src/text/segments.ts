@@ -1,5 +1,5 @@
 import { encodeText, isGsm7, type Encoding } from './encoding.js';
-import { septetsOf } from './gsm7.js';
+import { septetsIn, septetsOf } from './gsm7.js';
 import { partHeader } from './user-data-header.js';
 
 /** Units (septets, octets, or 16 bits) in a message that stands alone, and in each part of a longer one; 3GPP TS 23.040, 9.2.3.24.1. */
@@ -25,6 +25,7 @@ const SIMPLER: Readonly<Record<string, string>> = {
 
 /** The text with typographic signs in their simple forms where that is all it takes to fit the alphabet of GSM; else as it is. */
 export function simplify(text: string): string {
+  if (isGsm7(text)) return text;
   const simple = text.normalize('NFC').replace(/[\u2018-\u201e\u2013\u2014\u2026\u00a0\u202f\u2022\t]/gu, (sign) => {
     return SIMPLER[sign] ?? sign;
   });
@@ -34,14 +35,12 @@ export function simplify(text: string): string {
 /** Divides a text between characters, never within one: phones show half an emoji as nothing. */
 export function segmentText(text: string, encoding: Encoding = isGsm7(text) ? 'gsm7' : 'ucs2'): SegmentedText {
   const { alone, part } = ROOM[encoding];
-  const unitsOf = (character: string): number => (encoding === 'gsm7' ? septetsOf(character) : character.length);
-  let units = 0;
-  for (const character of text) units += unitsOf(character);
+  const units = (encoding === 'gsm7' ? septetsIn(text) : null) ?? text.length;
   if (units <= alone) return { encoding, segments: [text], free: alone - units };
   const segments: string[] = [];
   let [begun, used] = ['', 0];
   for (const character of text) {
-    const more = unitsOf(character);
+    const more = encoding === 'gsm7' ? septetsOf(character) : character.length;
     if (used + more > part) {
       segments.push(begun);
       [begun, used] = ['', 0];

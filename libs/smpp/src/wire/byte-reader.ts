@@ -17,15 +17,16 @@ export class ByteReader {
   constructor(
     private readonly bytes: Buffer,
     private at: number,
+    private readonly end: number,
   ) {}
 
   get left(): number {
-    return this.bytes.length - this.at;
+    return this.end - this.at;
   }
 
   int1(): number {
     const value = this.bytes[this.at];
-    if (value === undefined) throw ended();
+    if (value === undefined || this.at >= this.end) throw ended();
     this.at += 1;
     return value;
   }
@@ -46,8 +47,8 @@ export class ByteReader {
     const { bytes, at: from } = this;
     // Texts are short: to call for each of them costs more than to look.
     let end = from;
-    while (end < bytes.length && bytes[end] !== 0) end += 1;
-    if (end === bytes.length) throw ended();
+    while (end < this.end && bytes[end] !== 0) end += 1;
+    if (end >= this.end) throw ended();
     this.at = end + 1;
     return end === from ? '' : bytes.toString('latin1', from, end);
   }

@@ -42,17 +42,25 @@ export const ABSENT: FieldValues = {
   ...{ destinations: [], unsuccessful: [] },
 };
 
-function writeAddress(writer: ByteWriter, { ton, npi, address }: Address): void {
+export function writeAddress(writer: ByteWriter, { ton, npi, address }: Address): void {
   writer.int1(ton);
   writer.int1(npi);
   writer.text(address);
 }
 
-const readAddress = (reader: ByteReader): Address => ({
+export const readAddress = (reader: ByteReader): Address => ({
   ton: reader.int1(),
   npi: reader.int1(),
   address: reader.text(),
 });
+
+export function writeMessage(writer: ByteWriter, octets: Uint8Array): void {
+  if (octets.length > MESSAGE_BYTES) {
+    throw new RangeError(`a short message has ${octets.length} octets; SMPP takes ${MESSAGE_BYTES}`);
+  }
+  writer.int1(octets.length);
+  writer.octets(octets);
+}
 
 export function writeField(writer: ByteWriter, kind: FieldKind, value: unknown): void {
   switch (kind) {
@@ -68,15 +76,9 @@ export function writeField(writer: ByteWriter, kind: FieldKind, value: unknown):
     case 'address':
       writeAddress(writer, value as Address);
       return;
-    case 'message': {
-      const octets = value as Uint8Array;
-      if (octets.length > MESSAGE_BYTES) {
-        throw new RangeError(`a short message has ${octets.length} octets; SMPP takes ${MESSAGE_BYTES}`);
-      }
-      writer.int1(octets.length);
-      writer.octets(octets);
+    case 'message':
+      writeMessage(writer, value as Uint8Array);
       return;
-    }
     case 'destinations': {
       const destinations = value as readonly Destination[];
       writer.int1(destinations.length);

@@ -11,8 +11,8 @@ export class Frames {
 
   constructor(private readonly longest: number) {}
 
-  /** Gives each whole PDU in turn. Throws when a length cannot be one: where the next PDU begins is not known then. */
-  push(chunk: Buffer, take: (frame: Buffer) => void): void {
+  /** Tells where each whole PDU is. Throws when a length cannot be one: where the next PDU begins is not known then. */
+  push(chunk: Buffer, take: (bytes: Buffer, from: number, to: number) => void): void {
     this.parts.push(chunk);
     this.bytes += chunk.length;
     if (this.bytes < this.needed) return;
@@ -28,7 +28,7 @@ export class Frames {
         this.needed = length;
         break;
       }
-      take(all.subarray(at, at + length));
+      take(all, at, at + length);
       at += length;
     }
     this.parts = at === all.length ? [] : [all.subarray(at)];

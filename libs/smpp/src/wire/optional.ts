@@ -3,7 +3,7 @@ import { PduFault, type ByteReader } from './byte-reader.js';
 import type { ByteWriter } from './byte-writer.js';
 
 /** Optional parameters of SMPP 3.4, section 5.3.2, and those of 5.0 that peers send: tag, and octets of a number, or what else it is. */
-const PARAMETERS = {
+export const PARAMETERS = {
   destinationSubunit: [0x0005, 1],
   destinationNetwork: [0x0006, 1],
   destinationBearer: [0x0007, 1],

@@ -53,6 +53,13 @@ describe('PDUs of SMPP', () => {
     );
   });
 
+  it('take nothing from the one that follows them', () => {
+    const first = encodePdu({ command: 'submit_sm', sequence: 1, body: { shortMessage: Buffer.from('abc') } });
+    const both = Buffer.concat([first, first]);
+    expect(decodePdu(both, first.length, both.length)).toEqual(decodePdu(first));
+    for (let to = 16; to < first.length; to += 1) expect(() => decodePdu(both, 0, to)).toThrow(PduFault);
+  });
+
   it('have the octets of the specification', () => {
     const pdu: OutgoingPdu<'submit_sm'> = {
       ...{ command: 'submit_sm', sequence: 5 },
@@ -114,7 +121,9 @@ describe(Frames.name, () => {
           const seen: string[] = [];
           for (let at = 0, turn = 0; at < stream.length; turn += 1) {
             const size = sizes[turn % sizes.length] ?? 1;
-            frames.push(stream.subarray(at, at + size), (frame) => seen.push(frame.toString('hex')));
+            frames.push(stream.subarray(at, at + size), (bytes, from, to) =>
+              seen.push(bytes.toString('hex', from, to)),
+            );
             at += size;
           }
           expect(seen).toEqual(sent.map((frame) => frame.toString('hex')));
