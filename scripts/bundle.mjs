@@ -109,7 +109,8 @@ for (const name of names) {
     sourcemap: 'linked',
     legalComments: 'none',
     // Nest and TypeORM take names of classes for those of providers, schemas and tables.
-    keepNames: name === 'manager' || name === 'sms-gateway',
+    // The gateway has no such names, and would pay for each function that a request makes.
+    keepNames: name === 'manager',
     external: [...NATIVE, ...OPTIONAL],
     logLevel: 'silent',
     // Nest's plugin for the API document adds to what the code says already.

@@ -1,4 +1,4 @@
-import { createHmac, randomBytes } from 'node:crypto';
+import { hash as hashOf, randomBytes } from 'node:crypto';
 import type { SmsAccount } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { isInNetworks, isPasswordOf } from '#libs/sms';
@@ -18,7 +18,7 @@ export class Credentials {
   private readonly known = new Map<string, string>();
   /** Many requests may come with the same password before it is known. */
   private readonly checking = new Map<string, Promise<boolean>>();
-  private readonly key = randomBytes(32);
+  private readonly key = randomBytes(32).toString('base64');
   private readonly misses = new Map<string, Misses>();
 
   constructor(
@@ -29,7 +29,7 @@ export class Credentials {
   /** Throws `unauthenticated`, `forbidden` for a strange network, or `too-many-requests`. */
   async check(name: string, password: string, address: string): Promise<SmsAccount> {
     const account = this.accounts().get(name);
-    const digest = createHmac('sha256', this.key).update(password).digest('base64');
+    const digest = hashOf('sha256', this.key + password, 'base64');
     if (account === undefined || this.known.get(account.passwordHash) !== digest) {
       const place = `${name} ${address}`;
       this.refuseLocked(place);

@@ -9,6 +9,7 @@ import type { SendOutcome } from '../links/transport.js';
 import { Batches } from '../shared/batches.js';
 import { waitMs } from '../shared/backoff.js';
 import { oneLine } from '../shared/one-line.js';
+import { CatchingUp } from './catching-up.js';
 
 /** A message that is ready but for its way. */
 export type NewMessage = Omit<AcceptedMessage, 'routeId' | 'linkId' | 'state'>;
@@ -28,6 +29,8 @@ interface Held {
 }
 
 const BATCH = 500;
+/** So many unwritten steps come before new messages: they keep windows full, and what finds no room costs the journal a third write. */
+const BEHIND = 150;
 const UNROUTED = 200;
 /** A client that waits longer would ask again anyway. */
 const PATIENCE_MS = 8000;
@@ -48,6 +51,7 @@ export class Dispatcher {
   private readonly accepting: Batches<AcceptedMessage, Exception | { epoch: number }>;
   private readonly steps: Batches<MessageStep, boolean>;
   private readonly stuckUntilMs = new Map<string, number>();
+  private readonly queues = new WeakMap<GatewayLink, CatchingUp>();
   /** Their clients were told to send them again. */
   private readonly abandoned = new Set<string>();
   private timer: NodeJS.Timeout | undefined;
@@ -58,18 +62,27 @@ export class Dispatcher {
   private looksForUrgent = false;
   private isStopping = false;
   private underWay = 0;
+  /** Steps that the journal is busy with. */
+  private writing = 0;
 
   constructor(private readonly options: DispatcherOptions) {
     const { journal } = options;
     this.accepting = new Batches(
       async (messages) => {
+        if (this.steps.size + this.writing >= BEHIND) await this.written();
         const { epoch, exceptions } = await journal.ask('accept', { messages: [...messages] });
         const byId = new Map(exceptions.map((exception) => [exception.id, exception]));
         return messages.map(({ id }) => byId.get(id) ?? { epoch });
       },
       { most: BATCH, atATime: 2 },
     );
-    this.steps = new Batches((steps) => this.advance(steps), { most: BATCH, atATime: 1 });
+    this.steps = new Batches(
+      (steps) => {
+        this.writing = steps.length;
+        return this.advance(steps).finally(() => (this.writing = 0));
+      },
+      { most: 2 * BATCH, atATime: 1 },
+    );
   }
 
   start(): void {
@@ -99,9 +112,10 @@ export class Dispatcher {
     const isTaken =
       link !== undefined &&
       !this.isStopping &&
-      (!link.hasBacklog || message.class === 'urgent') &&
+      (!link.hasBacklog || this.queueOf(link).isLevel || message.class === 'urgent') &&
       link.room(message.class) >= 1;
     if (isTaken) link.reserve(1);
+    else if (link !== undefined) this.queueOf(link).isLevel = false;
     const way = message.dueInMs > 0 ? null : (linkId ?? route?.links[0]?.linkId ?? null);
     const stored: AcceptedMessage = Object.assign(message, {
       routeId: route === null ? null : route.id,
@@ -114,6 +128,7 @@ export class Dispatcher {
         const exception = 'is' in told ? told : null;
         if (isTaken) this.begin(link, stored, told);
         else if (link !== undefined && exception === null) {
+          this.queueOf(link).queued();
           link.hasBacklog ||= link.isHeld;
           if (link.isHeld) this.pump();
         }
@@ -127,6 +142,12 @@ export class Dispatcher {
     return this.patiently(stored, storing);
   }
 
+  private queueOf(link: GatewayLink): CatchingUp {
+    const queue = this.queues.get(link) ?? new CatchingUp();
+    this.queues.set(link, queue);
+    return queue;
+  }
+
   private begin(link: GatewayLink, message: AcceptedMessage, told: Exception | { epoch: number }): void {
     if (!('is' in told) && !this.abandoned.has(message.id)) {
       void this.send(link, { message, epoch: told.epoch, attempts: 1 });
@@ -138,15 +159,30 @@ export class Dispatcher {
     void this.step({ id, epoch: told.epoch, state: 'cancelled', linkId: null, reason: 'it was stored too late' });
   }
 
-  /** Whoever was told to try again does so: what is stored later all the same is not sent, if that can still be helped. */
-  private async patiently(
+  private patiently(
     message: AcceptedMessage,
     storing: Promise<Exception | { epoch: number }>,
   ): Promise<Exception | null> {
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<null>((resolve) => (timer = setTimeout(resolve, PATIENCE_MS, null)));
-    const told = await Promise.race([storing, late]).finally(() => clearTimeout(timer));
-    if (told !== null) return 'is' in told ? told : null;
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(() => {
+        this.abandon(message, storing);
+        reject(new JournalAway(`it has not answered for ${PATIENCE_MS} ms`));
+      }, PATIENCE_MS);
+      storing.then(
+        (told) => {
+          clearTimeout(timer);
+          resolve('is' in told ? told : null);
+        },
+        (error: unknown) => {
+          clearTimeout(timer);
+          reject(error instanceof Error ? error : new Error(messageOf(error)));
+        },
+      );
+    });
+  }
+
+  /** Whoever was told to try again does so: what is stored later all the same is not sent, if that can still be helped. */
+  private abandon(message: AcceptedMessage, storing: Promise<unknown>): void {
     const { accountId, id } = message;
     this.abandoned.add(id);
     const takeBack = async (): Promise<void> => {
@@ -154,7 +190,6 @@ export class Dispatcher {
       if (accountId !== null && message.state === 'queued') await this.options.journal.ask('cancel', { accountId, id });
     };
     void takeBack().catch(() => undefined);
-    throw new JournalAway(`it has not answered for ${PATIENCE_MS} ms`);
   }
 
   /** Others have queued something that may be for this gateway. */
@@ -202,7 +237,10 @@ export class Dispatcher {
     const wanted = [...links.all.values()].flatMap((link) => {
       if (!link.hasBacklog || !link.isHeld || (link.room('bulk') < 1 && !looksForUrgent)) return [];
       return (['bulk', 'urgent'] as const).flatMap((least) => {
-        const most = Math.min(BATCH, link.room(least));
+        const queue = this.queueOf(link);
+        if (least === 'urgent' && queue.isLevel && link.room('bulk') >= 1) return [];
+        const room = Math.min(BATCH, link.room(least));
+        const most = least === 'bulk' ? queue.claim(room) : room;
         link.reserve(most);
         return most === 0 ? [] : [{ link, least, most }];
       });
@@ -223,7 +261,8 @@ export class Dispatcher {
         void this.send(link, { message, epoch, attempts });
       }
       for (const { link, least, most } of wanted) {
-        if (least === 'bulk') link.hasBacklog = (taken.get(link) ?? 0) >= most;
+        if (least === 'bulk') link.hasBacklog = this.queueOf(link).claimed(most, taken.get(link) ?? 0);
+        if (least === 'bulk' && link.hasBacklog) this.isCalled = true;
       }
     } finally {
       for (const { link, most } of wanted) link.leave(most);

@@ -51,6 +51,7 @@ export async function openHttp(
 ): Promise<NestFastifyApplication> {
   const adapter = new FastifyAdapter({
     ...{
+      skipMiddie: true,
       bodyLimit: BODY_LIMIT_BYTES,
       keepAliveTimeout: KEEP_ALIVE_MS,
       genReqId: () => randomUUID().replaceAll('-', ''),

@@ -39,7 +39,11 @@ export function submissionOf(
     throw new DomainError('invalid-input', 'The Idempotency-Key must be up to 200 characters without spaces.');
   }
   return {
-    ...{ to, from: from ?? null, text, class: kind ?? null, piece: null },
+    to,
+    from: from ?? null,
+    text,
+    class: kind ?? null,
+    piece: null,
     dueInMs: sendAt === undefined ? 0 : Math.max(0, Date.parse(sendAt) - nowMs),
     validForMs: validMinutes === undefined ? null : validMinutes * 60_000,
     tells: hasCallback ? ['post'] : [],

@@ -38,7 +38,7 @@ export class MessagesController {
     const about = { hasCallback: account.callback !== null, nowMs: Date.now() };
     const taken = messages.map(async (message, place) => {
       const own = key === null || !isBatch ? key : `${key}#${place}`;
-      return answerOf(await this.intake.take(account, submissionOf(message, { ...about, key: own }), 'http'));
+      return answerOf(await this.intake.take(account, submissionOf(message, { key: own, ...about }), 'http'));
     });
     const [only] = taken;
     if (!isBatch && only !== undefined) return only;

@@ -126,12 +126,13 @@ function writtenText({ text, piece }: Submission): { text: string; encoding: Sms
   return preview;
 }
 
+const plain = (sender: string): string => (/^\+?\d+$/.test(sender) ? sender.replace('+', '') : sender);
+
 function senderOf(written: string | null, { name, senders }: SmsAccount): string {
   if (written === null || written === '') return senders[0] ?? '';
   if (!SENDER.test(written)) {
     throw fault('invalid-input', '/from', 'must be a number, or up to eleven letters and digits');
   }
-  const plain = (sender: string): string => (/^\+?\d+$/.test(sender) ? sender.replace('+', '') : sender);
   const from = plain(written);
   if (senders.length === 0 || senders.some((sender) => plain(sender) === from)) return from;
   throw fault(

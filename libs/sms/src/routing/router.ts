@@ -44,6 +44,7 @@ export class SmsRouter {
   private readonly routes: readonly SmsRoute[];
   /** Prefix → places of its routes in their order; the empty one has those that take any number. */
   private readonly byPrefix = new Map<string, number[]>();
+  private readonly longestPrefix: number = 0;
 
   constructor(
     { routes, links }: Part,
@@ -53,6 +54,7 @@ export class SmsRouter {
     this.routes = [...routes].sort((one, other) => one.order - other.order || (one.id < other.id ? -1 : 1));
     for (const [place, { prefixes }] of this.routes.entries()) {
       for (const prefix of prefixes.length === 0 ? [''] : new Set(prefixes)) {
+        this.longestPrefix = Math.max(this.longestPrefix, prefix.length);
         const places = this.byPrefix.get(prefix);
         if (places === undefined) this.byPrefix.set(prefix, [place]);
         else places.push(place);
@@ -135,9 +137,12 @@ export class SmsRouter {
   }
 
   private candidates(to: string): SmsRoute[] {
-    const places = ['', ...prefixesOf(to)].flatMap((prefix) => this.byPrefix.get(prefix) ?? []);
-    if (places.length > 1) places.sort((one, other) => one - other);
-    return [...new Set(places)].flatMap((place) => this.routes[place] ?? []);
+    const places = new Set<number>();
+    for (let length = Math.min(to.length, this.longestPrefix); length >= 0; length -= 1) {
+      for (const place of this.byPrefix.get(to.slice(0, length)) ?? []) places.add(place);
+    }
+    const ordered = places.size > 1 ? [...places].sort((one, other) => one - other) : [...places];
+    return ordered.map((place) => this.routes[place]).filter((route) => route !== undefined);
   }
 
   private usable(route: SmsRoute, states: ReadonlyMap<string, LinkState>): SmsRoute['links'] {

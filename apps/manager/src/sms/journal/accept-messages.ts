@@ -1,6 +1,7 @@
 import type pg from 'pg';
 import type { AcceptedMessage, JournalAnswer } from '#libs/contracts';
 import { sparse } from './message-rows.js';
+import { withArrayLiterals } from './array-literals.js';
 
 /** Whose batch it is. */
 export interface Writer {
@@ -93,7 +94,7 @@ async function store(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessag
   const { rows } = await pool.query<{ stored: number; ids: string[] | null }>({
     name: 'sms-accept',
     text: STORE,
-    values: [
+    values: withArrayLiterals([
       ...[writer.machineId, writer.epoch],
       ...[all.map((one) => one.id), all.map((one) => one.accountId), all.map((one) => one.class)],
       ...[
@@ -106,7 +107,7 @@ async function store(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessag
       ...[all.map((one) => one.via), all.map((one) => one.doubt), all.map(({ tells }) => tells.join(','))],
       ...[all.map(({ key }) => key?.text ?? null), all.map((one) => one.routeId), all.map((one) => one.linkId)],
       ...[all.map((one) => one.dueInMs), all.map((one) => one.validForMs), sparse(all, (one) => one.why)],
-    ],
+    ]),
   });
   const [{ stored, ids } = { stored: 0, ids: null }] = rows;
   if (stored === all.length) return [];

@@ -1,5 +1,6 @@
 import type pg from 'pg';
 import type { MessageStep } from '#libs/contracts';
+import { withArrayLiterals } from './array-literals.js';
 import type { Writer } from './accept-messages.js';
 import { sparse } from './message-rows.js';
 import { TOLD_ENDS } from './told-ends.js';
@@ -66,7 +67,9 @@ export async function advanceMessages(pool: pg.Pool, writer: Writer, steps: read
     some.map(({ dueInMs }) => dueInMs),
   ];
   const { rows } = await pool.query<{ hasNotices: boolean; ids: string[] | null; done: number }>({
-    ...{ name: 'sms-advance', text: ADVANCE, values: [...valuesOf(steps), sparse(steps, ({ routeId }) => routeId)] },
+    name: 'sms-advance',
+    text: ADVANCE,
+    values: [...withArrayLiterals(valuesOf(steps)), sparse(steps, ({ routeId }) => routeId)],
   });
   const [{ hasNotices, ids, done } = { hasNotices: false, ids: null, done: 0 }] = rows;
   if (done === steps.length) return { refused: [], hasNotices };

@@ -1,4 +1,5 @@
 import type { TLSSocket } from 'node:tls';
+import { z } from 'zod';
 import { frameOf, FrameReader, type JournalReply, type JournalRequest, journalRequest } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { EpochClosed } from './accept-messages.js';
@@ -12,6 +13,8 @@ export interface ConnectionOptions {
   readonly complain: (complaint: string) => void;
 }
 
+/** Each message passes it twice. */
+const compiledRequest = z.compile(journalRequest);
 /** Deadlocks and the like: the same again succeeds. */
 const TRIES = 3;
 const REPEATABLE = new Set(['40001', '40P01']);
@@ -52,7 +55,7 @@ export class JournalConnection {
   }
 
   private async take(message: unknown): Promise<void> {
-    const { data: request, error } = journalRequest.safeParse(message);
+    const { data: request, error } = compiledRequest.safeParse(message);
     if (request !== undefined) {
       await this.answer(request);
       return;

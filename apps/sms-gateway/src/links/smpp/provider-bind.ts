@@ -65,6 +65,8 @@ export class ProviderBind {
     } catch (error) {
       return { kind: 'refused', reason: messageOf(error) };
     }
+    const [only] = submissions;
+    if (only !== undefined && submissions.length === 1) return this.submit(sender, only);
     const outcomes = await Promise.all(submissions.map((body) => this.submit(sender, body)));
     const worst = (['uncertain', 'refused', 'postponed'] as const)
       .map((kind) => outcomes.find((outcome) => outcome.kind === kind))

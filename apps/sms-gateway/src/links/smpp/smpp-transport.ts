@@ -41,7 +41,6 @@ export class SmppTransport implements Transport {
 
   async send(message: OutgoingMessage): Promise<SendOutcome> {
     const able = this.all.filter(({ trouble }) => trouble === null);
-    const room = (bind: ProviderBind): number => bind.window - bind.inFlight;
     const best = able.reduce<ProviderBind | undefined>(
       (one, other) => (one === undefined || room(other) > room(one) ? other : one),
       undefined,
@@ -95,5 +94,6 @@ export class SmppTransport implements Transport {
   }
 }
 
+const room = (bind: ProviderBind): number => bind.window - bind.inFlight;
 const codeOf = ({ error }: Receipt): string => (error === null || /^0*$/.test(error) ? '' : `, code ${error}`);
 const digitsOf = (address: string): string => address.replace(/^(\+|00)/, '').slice(0, 20);

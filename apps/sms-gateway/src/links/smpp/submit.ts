@@ -22,19 +22,19 @@ const SHORT_DIGITS = 6;
 /** What submit_sm is told for each part of a message; a receipt is asked for the last one, which stands for all. */
 export function submissionsOf(message: OutgoingMessage, provider: Provider): Partial<Body<'submit_sm'>>[] {
   const { encoding, part, text, to, validForMs } = message;
-  const shared = {
-    source: sourceOf(message.from, provider),
-    destination: { ...INTERNATIONAL, address: to },
-    dataCoding: DATA_CODING[encoding],
-    validUntil: relativeTime(validForMs),
-  };
   const parts =
     part === null
       ? userDataOf(segmentText(text, encoding), referenceOf(message.id))
       : [Buffer.concat([partHeader(part), encodeText(text, encoding)])];
   const esmClass = part !== null || parts.length > 1 ? HAS_HEADER : 0;
   return parts.map((shortMessage, place) => ({
-    ...{ ...shared, shortMessage, esmClass, registeredDelivery: place === parts.length - 1 ? 1 : 0 },
+    source: sourceOf(message.from, provider),
+    destination: { ton: INTERNATIONAL.ton, npi: INTERNATIONAL.npi, address: to },
+    dataCoding: DATA_CODING[encoding],
+    validUntil: relativeTime(validForMs),
+    shortMessage,
+    esmClass,
+    registeredDelivery: place === parts.length - 1 ? 1 : 0,
   }));
 }
 
