@@ -18,12 +18,13 @@ import { environment } from './environment.js';
 import { siteBatch } from './sites/site-batch.js';
 import { sites } from './sites/sites.js';
 import { smsIn } from './sms/sms-in.js';
+import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 
 const BENCHES: readonly Bench[] = [
   ...[...failoverBenches, checks10k, ...tableBenches],
-  ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, sites, siteBatch, smppSession, smsIn],
+  ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, sites, siteBatch, smppSession, smsIn, smsMemory],
 ];
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
 const isJson = process.argv.includes('--json');

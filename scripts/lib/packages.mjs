@@ -46,6 +46,7 @@ const SERVICES = [
   'slapd.service',
   'freeradius.service',
   'kamailio.service',
+  'kannel.service',
   'nginx.service',
   'ssh.service',
   'nfs-kernel-server.service',
@@ -60,8 +61,17 @@ export const BROWSER = [{ package: 'chromium', anyOf: ['/usr/bin/chromium'] }];
 /** An LDAP directory, to be checked and for users to come from. */
 const DIRECTORY = { package: 'slapd', anyOf: ['/usr/sbin/slapd'] };
 
+/** Another SMS gateway, to speak with and to be measured beside. */
+const KANNEL = { package: 'kannel', anyOf: ['/usr/sbin/bearerbox'] };
+
 /** What the e2e specs need besides. */
-export const E2E = [...BROWSER, DIRECTORY, { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] }];
+export const E2E = [
+  ...BROWSER,
+  DIRECTORY,
+  { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
+  KANNEL,
+  { package: 'tshark', anyOf: ['/usr/bin/tshark'] },
+];
 
 /** What the specs of sites need: the servers of a node. */
 export const SITES = [
@@ -103,6 +113,8 @@ export const STORAGE = [
 export const BENCH = [
   ...[KEEPALIVED, { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] }],
   ...[...BROWSER, ...STORAGE, ...SITES],
+  KANNEL,
+  { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
 

@@ -1,14 +1,17 @@
-import { execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { type Bench, type BenchPlace, type Comparison, ROUNDS } from '../bench.js';
-import { Kannel } from './kannel.js';
-import { lineOf, SmsPlace } from './sms-place.js';
+import { Kannel } from '../../../test/scenarios/support/kannel.js';
+import { SmsPlace, withProvider } from './sms-place.js';
 
-const SECONDS = 4;
-const PEER = fileURLToPath(new URL('../smpp/peer.js', import.meta.url));
+const SECONDS = 3;
+/** A count, not a time: V8 compiles what has run often enough, however slow the machine is. */
+const WARM_MESSAGES = 10_000;
+const P99_MS = 20;
+/** A server that waits for a timer when its client's window is full takes a second, as Kannel's opensmppbox does. */
+const STALL_MS = 100;
 const TEXT = 'Your code is 12345678. It is good for ten minutes. Never give it to anybody.';
 const POST = `wrk.method = "POST"
 wrk.headers["content-type"] = "application/json"
@@ -16,48 +19,72 @@ wrk.headers["authorization"] = "Basic ${Buffer.from('bench:bench').toString('bas
 wrk.body = '${JSON.stringify({ to: '+447700900123', from: 'Shop', text: TEXT })}'`;
 
 /** Answered requests in a second; every one has to be accepted. */
-async function requests(url: string, script: readonly string[] = []): Promise<number> {
-  const args = ['--threads', '1', '--connections', '64', '--duration', `${SECONDS}s`, ...script, url];
+async function wrk(seconds: number, target: readonly string[]): Promise<number> {
+  const args = ['--threads', '1', '--connections', '64', '--duration', `${seconds}s`, ...target];
   const { stdout } = await promisify(execFile)('wrk', args);
   if (stdout.includes('Non-2xx')) throw new Error(`Requests were refused:\n${stdout}`);
   return Number(/Requests\/sec:\s+([\d.]+)/.exec(stdout)?.[1]);
 }
 
-async function run({ projectDir, stateDir, say }: BenchPlace): Promise<readonly Comparison[]> {
-  const provider = spawn(process.execPath, [PEER, 'server', 'ours'], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const port = Number((await lineOf(provider, /^\d+$/))[0]);
-  const script = join(stateDir, 'post.lua');
-  await writeFile(script, POST);
-  const [smpp, http, kannel]: [number[], number[], number[]] = [[], [], []];
-  try {
-    for (let round = 1; round <= ROUNDS; round += 1) {
-      const peer = await Kannel.start(port);
-      kannel.push(await requests(`${peer.url}&text=${encodeURIComponent(TEXT)}`).finally(() => peer.stop()));
-      const place = await SmsPlace.start(projectDir, port);
-      try {
-        const slow = await place.send(1, 10, SECONDS);
-        const { perSecond, p99Ms } = await place.send(4, 100, SECONDS);
-        smpp.push(perSecond);
-        http.push(await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]));
-        const ours = `${perSecond} by SMPP (99 % in ${p99Ms} ms; ${slow.perSecond} with a window of 10), ${Math.round(http.at(-1) ?? 0)} by HTTP`;
-        say(`round ${round}: ${ours}; Kannel ${Math.round(kannel.at(-1) ?? 0)}`);
-      } finally {
-        await place.stop();
-      }
-    }
-  } finally {
-    provider.kill();
+async function requests(url: string, script: readonly string[] = []): Promise<number> {
+  for (let [answered, second] = [0, 0]; answered < WARM_MESSAGES; second += 1) {
+    if (second === 60) throw new Error(`Only ${answered} requests were answered in a minute`);
+    answered += await wrk(1, [...script, url]);
   }
-  const thousand = (rates: readonly number[]): number[] => rates.map((perSecond) => 1_000_000 / perSecond);
-  const about = { unit: 'ms', peer: thousand(kannel), peerName: 'Kannel 1.4.5, HTTP, store in a file' } as const;
+  return wrk(SECONDS, [...script, url]);
+}
+
+type Round = Readonly<Record<'kannel' | 'smpp' | 'http' | 'p99Ms' | 'longestMs', number>>;
+
+async function measure({ projectDir, say }: BenchPlace, provider: number, script: string): Promise<Round> {
+  const peer = await Kannel.start(provider);
+  const kannel = await requests(`${peer.url}&from=Shop&to=447700900123&text=${encodeURIComponent(TEXT)}`).finally(() =>
+    peer.stop(),
+  );
+  const place = await SmsPlace.start(projectDir, provider);
+  try {
+    await place.send({ connections: 4, window: 100, messages: WARM_MESSAGES });
+    const wide = { connections: 4, window: 100, warmSeconds: 1, seconds: SECONDS };
+    const { perSecond: smpp } = await place.send(wide);
+    const behindMs = await place.drain();
+    const { p99Ms } = await place.send({ ...wide, perSecond: smpp / 2 });
+    await place.drain();
+    const { perSecond: narrow, longestMs } = await place.send({ connections: 1, window: 10, seconds: 1 });
+    const http = await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]);
+    await place.drain();
+    const bySmpp = `${smpp} by SMPP (all sent ${behindMs} ms later; at half of it 99 % in ${p99Ms.toFixed(1)} ms)`;
+    say(`${bySmpp}, ${narrow} with a window of 10, ${Math.round(http)} by HTTP; Kannel ${Math.round(kannel)}`);
+    return { kannel, smpp, http, p99Ms, longestMs };
+  } finally {
+    await place.stop();
+  }
+}
+
+async function run(place: BenchPlace): Promise<readonly Comparison[]> {
+  const script = join(place.stateDir, 'post.lua');
+  await writeFile(script, POST);
+  const rounds: Round[] = [];
+  await withProvider(async (provider) => {
+    while (rounds.length < ROUNDS) rounds.push(await measure(place, provider, script));
+  });
+  const thousand = (way: keyof Round): number[] => rounds.map((round) => 1_000_000 / round[way]);
+  const kannel = { unit: 'ms', peer: thousand('kannel'), peerName: 'Kannel 1.4.5, HTTP, store in a file' } as const;
+  const bar = (ms: number, of: string): Omit<Comparison, 'name' | 'ours'> => ({
+    unit: 'ms',
+    peer: rounds.map(() => ms),
+    peerName: `the bar: ${of}`,
+    maxRatio: 1,
+  });
   return [
-    { ...about, name: 'sms-smpp-in', ours: thousand(smpp), maxRatio: 0.67 },
-    { ...about, name: 'sms-http-in', ours: thousand(http), maxRatio: 2 },
+    { ...kannel, name: 'sms-smpp-in', ours: thousand('smpp'), maxRatio: 0.666 },
+    { ...kannel, name: 'sms-http-in', ours: thousand('http'), maxRatio: 2 },
+    { ...bar(P99_MS, 'p99 at half load'), name: 'sms-accept-p99', ours: rounds.map(({ p99Ms }) => p99Ms) },
+    { ...bar(STALL_MS, 'the longest wait'), name: 'sms-window-10', ours: rounds.map(({ longestMs }) => longestMs) },
   ];
 }
 
 export const smsIn: Bench = {
   name: 'sms-in',
-  about: 'a thousand messages from clients, accepted for good and sent to a provider; needs kannel and wrk',
+  about: 'a thousand messages from clients, accepted for good and sent to a provider, and how long an answer takes',
   run,
 };

@@ -1,19 +1,23 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmod, mkdtemp, rm } from 'node:fs/promises';
+import { chmod, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import pg from 'pg';
 import { findUser } from '#libs/host';
 import { EmbeddedPostgres } from '#libs/stores';
+import type { Load, Measured } from './sender.js';
 
 const READY = /by HTTP on port (\d+), by SMPP on (\d+)/;
+const DRAIN_MS = 120_000;
+const UNSENT = `SELECT sum(CASE kind WHEN 'accepted' THEN messages WHEN 'sent' THEN -messages END)::int AS count FROM sms.count`;
 const programOf = (name: string): string => fileURLToPath(new URL(`${name}.js`, import.meta.url));
 
 /** The first line that fits; the others are read and forgotten. */
-export async function lineOf(child: ChildProcess, pattern: RegExp): Promise<RegExpExecArray> {
+async function lineOf(child: ChildProcess, pattern: RegExp): Promise<RegExpExecArray> {
   if (child.stdout === null) throw new Error('The program has no output');
   for await (const line of createInterface(child.stdout)) {
     const found = pattern.exec(line);
@@ -24,11 +28,24 @@ export async function lineOf(child: ChildProcess, pattern: RegExp): Promise<RegE
   throw new Error('The program ended before it was ready');
 }
 
+/** Runs work beside a provider that answers at once. */
+export async function withProvider<Result>(work: (port: number) => Promise<Result>): Promise<Result> {
+  const provider = spawn(process.execPath, [programOf('../smpp/peer'), 'server', 'ours'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  try {
+    return await work(Number((await lineOf(provider, /^\d+$/))[0]));
+  } finally {
+    provider.kill();
+  }
+}
+
 /** A gateway and its journal as they run in earnest: each a process of its own, on a PostgreSQL that waits for the disk. */
 export class SmsPlace {
   private constructor(
     private readonly dir: string,
     private readonly postgres: EmbeddedPostgres,
+    private readonly pool: pg.Pool,
     private readonly programs: readonly ChildProcess[],
     readonly http: number,
     private readonly smpp: number,
@@ -52,26 +69,53 @@ export class SmsPlace {
       join(dir, 'gateway.json'),
     );
     const [, http, smpp] = await lineOf(gateway, READY);
-    const place = new SmsPlace(dir, postgres, [gateway, journal], Number(http), Number(smpp));
+    const place = new SmsPlace(
+      dir,
+      postgres,
+      new pg.Pool({ connectionString: postgres.url }),
+      [gateway, journal],
+      Number(http),
+      Number(smpp),
+    );
     while (!(await fetch(`http://127.0.0.1:${place.http}/health`)).ok)
       await new Promise((resolve) => setTimeout(resolve, 50));
     return place;
   }
 
-  /** Messages a second, and the 99th percentile of an answer in milliseconds. */
-  async send(connections: number, window: number, seconds: number): Promise<{ perSecond: number; p99Ms: number }> {
-    const args = [programOf('sender'), ...[this.smpp, connections, window, seconds].map(String)];
-    const { stdout } = await promisify(execFile)(process.execPath, args);
-    const [perSecond = 0, p99Ms = 0] = stdout.split(' ').map(Number);
-    return { perSecond, p99Ms };
+  async send(load: Load): Promise<Measured> {
+    const args = [programOf('sender'), String(this.smpp), JSON.stringify(load)];
+    return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Measured;
+  }
+
+  /** Waits until the provider has all that was accepted, and gives the milliseconds that it took. */
+  async drain(): Promise<number> {
+    const beganMs = performance.now();
+    while ((await this.pool.query<{ count: number }>(UNSENT)).rows[0]?.count !== 0) {
+      if (performance.now() - beganMs > DRAIN_MS) throw new Error('Accepted messages do not reach the provider');
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }
+    return Math.round(performance.now() - beganMs);
+  }
+
+  /** Resident megabytes. */
+  async memory(): Promise<{ gateway: number; journal: number }> {
+    const [gateway = Number.NaN, journal = Number.NaN] = await Promise.all(
+      this.programs.map(
+        async ({ pid }) =>
+          Number(/VmRSS:\s+(\d+)/.exec(await readFile(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / 1024,
+      ),
+    );
+    return { gateway, journal };
   }
 
   async stop(): Promise<void> {
     for (const program of this.programs) {
+      if (program.exitCode !== null || program.signalCode !== null) continue;
       const ended = once(program, 'exit');
       program.kill('SIGKILL');
       await ended;
     }
+    await this.pool.end();
     await this.postgres.stop();
     await rm(this.dir, { recursive: true, force: true });
   }

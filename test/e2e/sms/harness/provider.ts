@@ -25,7 +25,7 @@ export class Provider {
   private readonly sessions = new Set<PeerSession>();
   private server: Server | undefined;
   private count = 0;
-  private port = 0;
+  port = 0;
 
   constructor(answers?: Answers) {
     this.answers = answers ?? (() => this.newId());

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -30,14 +31,17 @@ export class Kannel {
     readonly url: string,
   ) {}
 
-  static async start(provider: number): Promise<Kannel> {
-    const dir = await mkdtemp(join(tmpdir(), 'dbench-kannel-'));
+  /** `provider`: the port that it binds to by SMPP. */
+  static async start(provider: number, { systemId = 'us', password = 'pw', repliesUrl = '' } = {}): Promise<Kannel> {
+    if (!existsSync('/usr/sbin/bearerbox')) throw new Error('Kannel is missing: apt install kannel');
+    const dir = await mkdtemp(join(tmpdir(), 'directorate-kannel-'));
     const [admin, boxes, clients] = [await freePort(), await freePort(), await freePort()];
     const file = join(dir, 'kannel.conf');
     await writeFile(
       file,
       `group = core
 admin-port = ${admin}
+admin-interface = 127.0.0.1
 admin-password = bench
 smsbox-port = ${boxes}
 box-allow-ip = "127.0.0.1"
@@ -50,24 +54,29 @@ smsc = smpp
 smsc-id = provider
 host = 127.0.0.1
 port = ${provider}
-smsc-username = us
-smsc-password = pw
+smsc-username = ${systemId}
+smsc-password = ${password}
 system-type = ""
 transceiver-mode = true
 max-pending-submits = 1000
 
 group = smsbox
 bearerbox-host = 127.0.0.1
+sendsms-interface = 127.0.0.1
+mo-recode = true
 sendsms-port = ${clients}
 log-level = 4
 
 group = sendsms-user
 username = bench
 password = bench
+concatenation = true
+max-messages = 10
 
 group = sms-service
 keyword = default
-text = "none"
+max-messages = 0
+${repliesUrl === '' ? 'text = "none"' : `get-url = "${repliesUrl}"`}
 `,
     );
     const run = (program: string): ChildProcess =>
@@ -76,19 +85,23 @@ text = "none"
     const untilMs = performance.now() + LIMIT_MS;
     const wait = async (port: number): Promise<void> => {
       while (!(await isOpen(port))) {
-        if (performance.now() > untilMs) throw new Error('Kannel does not start: apt install kannel');
+        if (performance.now() > untilMs) {
+          for (const program of programs) program.kill('SIGKILL');
+          throw new Error(`Kannel does not start with ${file}`);
+        }
         await new Promise((resolve) => setTimeout(resolve, 100));
       }
     };
     await wait(boxes);
     programs.unshift(run('smsbox'));
     await wait(clients);
-    const query = 'username=bench&password=bench&from=Shop&to=447700900123';
+    const query = 'username=bench&password=bench';
     return new Kannel(dir, programs, `http://127.0.0.1:${clients}/cgi-bin/sendsms?${query}`);
   }
 
   async stop(): Promise<void> {
     for (const program of this.programs) {
+      if (program.exitCode !== null || program.signalCode !== null) continue;
       const ended = once(program, 'exit');
       program.kill('SIGKILL');
       await ended;

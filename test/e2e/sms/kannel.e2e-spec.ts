@@ -1,0 +1,120 @@
+import 'reflect-metadata';
+import { Logger } from '@nestjs/common';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { SmsLink } from '#libs/contracts';
+import { COMMANDS } from '#libs/smpp';
+import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
+import { Capture, dissect } from './harness/capture.js';
+import { Kannel } from '../../scenarios/support/kannel.js';
+import { Provider } from './harness/provider.js';
+import { ask } from './harness/sms-api.js';
+import { linkTo, PASSWORD, SmsCluster } from './harness/sms-cluster.js';
+
+const PHONE = '447700900123';
+const endings: (() => unknown)[] = [];
+let provider: Provider;
+
+function kept<Part extends { stop(): unknown }>(part: Part): Part {
+  endings.unshift(() => part.stop());
+  return part;
+}
+
+async function gatewayTo(transport: SmsLink['transport']): Promise<{ cluster: SmsCluster; gateway: Gateway }> {
+  const cluster = kept(await SmsCluster.start({ links: [linkTo(transport)] }));
+  const gateway = kept(new Gateway(await cluster.join('one')));
+  await gateway.start(false);
+  await expect.poll(async () => (await ask(gateway.ports.http, 'GET', '/health')).status).toBe(200);
+  await expect.poll(() => provider.binds).toBe(1);
+  return { cluster, gateway };
+}
+
+/** The program behind Kannel, which is told of receipts and replies. */
+async function application(): Promise<{ url: string; heard: Record<string, string>[] }> {
+  const heard: Record<string, string>[] = [];
+  const server = createServer((request, response) => {
+    heard.push(Object.fromEntries(new URLSearchParams(request.url?.slice(1))));
+    response.end();
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  endings.unshift(() => server.close());
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, heard };
+}
+
+const texts = (): string[] => provider.sent.map(({ text }) => text).sort();
+
+beforeEach(async () => {
+  Logger.overrideLogger(['error', 'fatal']);
+  provider = kept(await new Provider().start());
+});
+
+afterEach(async () => {
+  for (const end of endings.splice(0)) await end();
+});
+
+describe("Debian's Kannel", () => {
+  it('as a client sends texts and gets receipts and replies, in PDUs that tshark has nothing against', async () => {
+    const capture = kept(new Capture());
+    const { url, heard } = await application();
+    const { cluster, gateway } = await gatewayTo(provider.transport(10, { port: await capture.before(provider.port) }));
+    const account = { systemId: 'shop', password: PASSWORD, repliesUrl: `${url}?from=%p&text=%a` };
+    const kannel = kept(await Kannel.start(await capture.before(gateway.ports.smpp), account));
+    const send = async (text: string, more: Record<string, string> = {}): Promise<void> => {
+      const query = new URLSearchParams({ from: '447700900000', to: `+${PHONE}`, text, charset: 'UTF-8', ...more });
+      expect((await fetch(`${kannel.url}&${query.toString()}`)).status).toBe(202);
+    };
+
+    // Kannel's numbers for how a message ended: 1 delivered, 2 failed.
+    for (const [state, ended] of [
+      ['DELIVRD', '1'],
+      ['UNDELIV', '2'],
+    ] as const) {
+      await send(state, { 'dlr-mask': '3', 'dlr-url': `${url}?of=${state}&ended=%d` });
+      await expect.poll(texts).toEqual([state]);
+      for (const sent of provider.sent.splice(0)) provider.receipt(sent, state);
+      await expect.poll(() => heard).toContainEqual({ of: state, ended });
+    }
+
+    const [signs, unicode, first, second] = ['Grüße: 5 € @ {shop}', 'Привет 😀', 'a'.repeat(153), 'b'.repeat(40)];
+    await send(signs, { validity: '30' });
+    await send(unicode, { coding: '2' });
+    await send(first + second);
+    await expect.poll(texts).toEqual([signs, unicode, first, second].sort());
+    await expect.poll(() => cluster.states()).toEqual({ delivered: 1, failed: 1, sent: 4 });
+
+    expect(await provider.phone(PHONE, 'Yes please')).toBe(0);
+    await expect.poll(() => heard).toContainEqual({ from: `+${PHONE}`, text: 'Yes please' });
+
+    const pdus = [...capture.pdus];
+    const read = await dissect(pdus);
+    expect(read).toMatchObject(pdus.map((pdu) => ({ command: pdu.readUInt32BE(4), complaint: '' })));
+    expect(read.filter(({ command }) => command === COMMANDS.submit_sm)).toHaveLength(12);
+  });
+
+  // Debian does not have opensmppbox, Kannel's server of SMPP.
+  it('as a provider takes texts by HTTP, whatever signs they have', async () => {
+    const kannel = kept(await Kannel.start(provider.port));
+    const url = `${kannel.url}&charset=UTF-8&coding=2&from={from}&to={to}&text={text}`;
+    const { cluster, gateway } = await gatewayTo({
+      kind: 'http',
+      method: 'GET',
+      url,
+      headers: [],
+      body: '',
+      idPointer: null,
+      window: 5,
+    });
+    const lists = [['1+1=2 & 100%?', 'Привет 😀', 'NULL', ' {a,b} '], ['"quoted" \\ and\nmore']];
+    for (const list of lists) {
+      const messages = list.map((text) => ({ to: `+${PHONE}`, from: 'Shop', text }));
+      expect((await ask(gateway.ports.http, 'POST', '/messages', { messages })).status).toBe(202);
+    }
+    const all = lists.flat().sort();
+    await expect.poll(texts).toEqual(all);
+    await expect.poll(() => cluster.states()).toEqual({ sent: all.length });
+    const { rows } = await cluster.pool.query<{ body: string }>('SELECT body FROM sms.message');
+    expect(rows.map(({ body }) => body).sort()).toEqual(all);
+  });
+});
