@@ -1,10 +1,12 @@
 import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
+import { readFile, writeFile } from 'node:fs/promises';
 import { createTransport, type SendMailOptions } from 'nodemailer';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { SmsAccount } from '#libs/contracts';
+import type { SmsAccount, SmsGatewayFile } from '#libs/contracts';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { freePort } from '../harness/queue-tls.js';
+import { GatewayProcess } from './harness/gateway-process.js';
 import { ask } from './harness/sms-api.js';
 import { linkTo, PASSWORD, SmsCluster } from './harness/sms-cluster.js';
 
@@ -126,5 +128,21 @@ describe('e-mail to SMS', () => {
   it('ends with the port of the account', async () => {
     await account({ mailPort: null });
     await vi.waitFor(() => expect(send({ subject: 'x' })).rejects.toThrow('ECONNREFUSED'));
+  });
+});
+
+describe.runIf(process.getuid?.() === 0)('a gateway without root', () => {
+  it('takes mail on a port below 1024', async () => {
+    port = 925;
+    const path = await cluster.join('two');
+    const file = JSON.parse(await readFile(path, 'utf8')) as SmsGatewayFile;
+    for (const one of file.section.accounts) one.mailPort = port;
+    await writeFile(path, JSON.stringify(file));
+    const running = await GatewayProcess.startAsAgent(path);
+    try {
+      await vi.waitFor(async () => expect(await send({ subject: 'low' })).toBe(250));
+    } finally {
+      await running.end('SIGKILL');
+    }
   });
 });

@@ -11,8 +11,9 @@ import { StateFolder } from '../shared/state-folder.js';
 import { documentOf } from '../testing/machine-rig.js';
 import { SmsPart } from './sms.part.js';
 
-/** A program that says from which file it lives, and takes its time to end. */
-const PROGRAM = `require('node:fs').appendFileSync(__dirname + '/runs', process.argv[2] + '\\n');
+/** A program that says whose file it has read and what it may do, and takes its time to end. */
+const PROGRAM = `const read = (path) => require('node:fs').readFileSync(path, 'utf8');
+console.log('run', JSON.parse(read(process.argv[2])).machineId, read('/proc/self/status').replace(/\\s+/g, ' '));
 process.on('SIGTERM', () => setTimeout(() => process.exit(0), 200)); setInterval(() => undefined, 1000);`;
 
 const section = (keepDays: number): SmsSection => ({
@@ -45,7 +46,9 @@ describe(SmsPart.name, () => {
   };
   const serve = (keepDays = 30) => part.reconcile(documentOf(1, { sections: { sms: section(keepDays) } }));
   const runs = async (): Promise<string[]> =>
-    (await readFile(join(base, 'runs'), 'utf8').catch(() => '')).split('\n').filter((line) => line !== '');
+    (await readFile(join(base, 'sms/log/sms-gateway.log'), 'utf8').catch(() => ''))
+      .split('\n')
+      .filter((line) => line.startsWith('run '));
 
   beforeEach(async () => {
     base = await mkdtemp(join(tmpdir(), 'directorate-sms-'));
@@ -60,17 +63,25 @@ describe(SmsPart.name, () => {
   it('writes the file for the gateway alone, and runs it once, whatever becomes of the agent', async () => {
     const first = await serve();
     expect(first).toMatchObject({ steps: ['tell the SMS gateway what to do'], failures: [] });
-    const file = join(base, 'sms/gateway.json');
-    expect((await stat(file)).mode & 0o777).toBe(0o600);
+    const file = join(base, 'sms/home/gateway.json');
+    expect((await stat(join(base, 'sms'))).mode & 0o777).toBe(0o700);
     expect(JSON.parse(await readFile(file, 'utf8'))).toMatchObject({
       machineId: member.machineId,
       ports: { smpp: 2775 },
     });
-    await vi.waitFor(async () => expect(await runs()).toEqual([file]));
+    await vi.waitFor(async () => expect(await runs()).toEqual([expect.stringContaining(member.machineId)]));
     await start();
     expect(await serve()).toMatchObject({ steps: [], failures: [] });
     expect((await serve(31)).steps).toEqual(['tell the SMS gateway what to do']);
     expect(await runs()).toHaveLength(1);
+  });
+
+  it.runIf(process.getuid?.() === 0)('leaves it low ports and modems, and nothing else of root', async () => {
+    await serve();
+    await vi.waitFor(async () => expect(await runs()).toHaveLength(1));
+    const [status] = await runs();
+    expect(status).toMatch(/Uid:( [1-9]\d*){4} Gid:( [1-9]\d*){4} /);
+    expect(status).toMatch(/Groups: 20 \D.*CapPrm: 0+400 CapEff: 0+400 .*NoNewPrivs: 1/);
   });
 
   it('starts a program that an upgrade has replaced anew, after it has finished', async () => {
@@ -89,7 +100,7 @@ describe(SmsPart.name, () => {
     await vi.waitFor(async () => expect(await runs()).toHaveLength(1));
     expect((await part.reconcile(documentOf(2))).steps).toEqual(['end the SMS gateway']);
     await vi.waitFor(async () => expect((await part.reconcile(documentOf(2))).failures).toEqual([]));
-    await expect(stat(join(base, 'sms/gateway.json'))).rejects.toThrow('ENOENT');
+    await expect(stat(join(base, 'sms/home/gateway.json'))).rejects.toThrow('ENOENT');
     expect(await part.reconcile(documentOf(2))).toEqual({ aim: '', steps: [], failures: [] });
   });
 

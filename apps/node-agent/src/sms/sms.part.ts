@@ -8,6 +8,7 @@ import { ServiceRecords } from '../services/service-records.js';
 import { type ProcessPort, type ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import type { StateFolder } from '../shared/state-folder.js';
+import { GatewayHome } from './gateway-home.js';
 
 export interface SmsPartOptions {
   /** Of its own: configuration, records, log. */
@@ -23,10 +24,7 @@ export interface SmsPartOptions {
 }
 
 const NAME = 'sms-gateway';
-const FILE = 'gateway.json';
 const STARTED = 'started-from';
-/** Messages live until their provider has answered: with V8's own limit most of them are moved first, which costs a quarter of the time. */
-const YOUNG_SPACE = '--max-semi-space-size=32';
 /** Longer than a gateway takes to finish what it has begun. */
 const STOP_SECONDS = 20;
 
@@ -36,22 +34,24 @@ export class SmsPart implements MachinePart {
   readonly name = 'SMS gateway';
   private readonly records: ServiceRecords;
   private readonly supervisor: ServiceSupervisor;
+  private readonly home: GatewayHome;
   private text: string | null = null;
   private startedFrom: string | null = null;
   private ending: Promise<void> | null = null;
 
   constructor(private readonly options: SmsPartOptions) {
     const { folder, bootId, processes, clock, random, onChange } = options;
+    this.home = new GatewayHome(folder, options.program);
     this.records = new ServiceRecords(folder, bootId);
     this.supervisor = new ServiceSupervisor({
       ...{ records: this.records, processes, clock, random, stateDir: folder.path, onChange },
-      catalogue: { read: () => Promise.resolve({ services: new Map([[NAME, this.definition()]]), faults: [] }) },
+      catalogue: { read: async () => ({ services: new Map([[NAME, await this.definition()]]), faults: [] }) },
     });
   }
 
   async load(): Promise<void> {
     await this.records.load();
-    this.text = await this.options.folder.read(FILE);
+    this.text = await this.home.read();
     this.startedFrom = await this.options.folder.read(STARTED);
   }
 
@@ -76,12 +76,12 @@ export class SmsPart implements MachinePart {
     const present = await markOf(program);
     if (present === null)
       throw new Error(`the gateway's program is not there: ${program}. Install the agent's package again.`);
-    await folder.prepare();
+    await this.home.prepare();
     const { machineId, clusterId, caPem, certificatePem, keyPem } = own;
     const file: SmsGatewayFile = { machineId, clusterId, caPem, certificatePem, keyPem, ports: SMS_PORTS, section };
     const text = JSON.stringify(file);
     if (text !== this.text) {
-      await folder.write(FILE, text);
+      await this.home.write(text);
       this.text = text;
       steps.push('tell the SMS gateway what to do');
     }
@@ -95,19 +95,21 @@ export class SmsPart implements MachinePart {
       await folder.write(STARTED, present);
       this.startedFrom = present;
     }
+    if (!(await this.isRunning())) await this.home.copyProgram();
     return this.supervisor.reconcile([{ name: NAME, enabled: true }]);
   }
 
   /** What was done for the gateway is undone; where nothing was, nothing is looked at. `isLast`: the machine leaves the cluster. */
   private async leave(isLast: boolean, steps: string[]): Promise<readonly Failure[]> {
-    if (this.text === null) return [];
+    if (this.text === null && this.startedFrom === null) return [];
     if (this.ending === null && (await this.isRunning())) {
       steps.push('end the SMS gateway');
       this.end();
     }
     if (isLast) await this.ending;
     if (this.ending !== null) return [pending()];
-    for (const name of [FILE, STARTED]) await this.options.folder.remove(name);
+    await this.home.clear();
+    await this.options.folder.remove(STARTED);
     [this.text, this.startedFrom] = [null, null];
     return [];
   }
@@ -125,10 +127,8 @@ export class SmsPart implements MachinePart {
     return process !== null && (await this.options.processes.isAlive(process));
   }
 
-  private definition(): ServiceDefinition {
-    const { folder, program } = this.options;
-    const argv: [string, ...string[]] = [process.execPath, YOUNG_SPACE, program, folder.pathOf(FILE)];
-    return { name: NAME, argv, env: {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS };
+  private async definition(): Promise<ServiceDefinition> {
+    return { name: NAME, argv: await this.home.argv(), env: {}, cwd: this.home.path, stopTimeoutSeconds: STOP_SECONDS };
   }
 }
 

@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { access } from 'node:fs/promises';
+import { access, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { StateFolder } from '../../../../apps/node-agent/src/shared/state-folder.js';
+import { GatewayHome } from '../../../../apps/node-agent/src/sms/gateway-home.js';
 import type { Ports } from '../../../../apps/sms-gateway/src/gateway.js';
 
 const BUNDLE = fileURLToPath(new URL('../../../../dist/bundle/sms-gateway.mjs', import.meta.url));
@@ -19,7 +21,20 @@ export class GatewayProcess {
     await access(BUNDLE).catch(() => {
       throw new Error('Build the gateway first: npm run build');
     });
-    const child = spawn(process.execPath, [BUNDLE, file], { stdio: ['ignore', 'pipe', 'inherit'] });
+    return GatewayProcess.run([process.execPath, BUNDLE, file], '/');
+  }
+
+  /** As an agent starts it: without root, on a copy of the file. */
+  static async startAsAgent(file: string): Promise<GatewayProcess> {
+    const home = new GatewayHome(new StateFolder(`${file}.state`), BUNDLE);
+    await home.prepare();
+    await home.copyProgram();
+    await home.write(await readFile(file, 'utf8'));
+    return GatewayProcess.run(await home.argv(), home.path);
+  }
+
+  private static async run([program, ...args]: [string, ...string[]], cwd: string): Promise<GatewayProcess> {
+    const child = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     const lines: string[] = [];
     for await (const line of createInterface(child.stdout)) {
       lines.push(line);
