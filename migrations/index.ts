@@ -34,6 +34,7 @@ import { SmsJournal1797950000000 } from './1797950000000-sms-journal.js';
 import { AlarmNotification1797960000000 } from './1797960000000-alarm-notification.js';
 import { CommonPauses1798159548000 } from './1798159548000-common-pauses.js';
 import { SiteRolls1798160297000 } from './1798160297000-site-rolls.js';
+import { SmsRebalance1798162059000 } from './1798162059000-sms-rebalance.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -73,4 +74,5 @@ export const MIGRATIONS = [
   AlarmNotification1797960000000,
   CommonPauses1798159548000,
   SiteRolls1798160297000,
+  SmsRebalance1798162059000,
 ];

@@ -97,6 +97,8 @@ describe('SMS dispatch', () => {
     await page.getByText('sms-1: Not connected (standby)').waitFor();
     await page.getByText('None waits').waitFor();
     await expectFit(page, 'sms-overview');
+    await button('Rebalance connections').click();
+    await page.getByText('The connections are spread evenly.').waitFor();
     await button('Actions: provider').click();
     await page.getByRole('menuitem', { name: 'Move to sms-1' }).click();
     await expect

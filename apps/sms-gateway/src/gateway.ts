@@ -1,15 +1,13 @@
 import { Logger, type LoggerService } from '@nestjs/common';
-import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
-import type { ObservedSmsGateway } from '#libs/contracts';
+import { type ObservedSmsGateway, SMS_PORTS } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { Complaints } from '#libs/nest-kit';
 import { Allowances } from './accounts/allowances.js';
 import { Credentials } from './accounts/credentials.js';
-import { Configuration, type Settled } from './configuration/configuration.js';
+import { Configuration, type Papers, type Settled } from './configuration/configuration.js';
 import { Dispatcher } from './dispatch/dispatcher.js';
-import { openHttp } from './http/http-door.js';
+import { HttpDoor } from './http/http-door.js';
 import { Intake } from './intake/intake.js';
 import { JournalClient } from './journal/journal-client.js';
 import { LinkSet } from './links/link-set.js';
@@ -23,12 +21,16 @@ import { GATEWAY_VERSION } from './version.js';
 const BEAT_MS = 1000;
 /** Of all that is under way, before it is left to others. */
 const DRAIN_MS = 15_000;
+/** For so long a gateway in maintenance takes the requests of open connections, and of directors that learn of it later. */
+const GRACE_MS = 10_000;
 
 export interface Ports {
   readonly http: number;
   readonly smpp: number;
   readonly smppTls: number;
 }
+
+const smppPapers = ({ papers, file }: Settled): Papers => papers ?? { cert: file.certificatePem, key: file.keyPem };
 
 /** All parts of one gateway. */
 export class Gateway {
@@ -45,7 +47,8 @@ export class Gateway {
   private readonly door: SmppDoor;
   private readonly mail: MailDoor;
   private readonly notices: Notices;
-  private http: NestFastifyApplication | null = null;
+  private readonly http: HttpDoor;
+  private closesAtMs: number | null = null;
   private timer: NodeJS.Timeout | undefined;
   private isBeating = false;
   private isStopping = false;
@@ -58,6 +61,9 @@ export class Gateway {
     this.configuration = new Configuration(path, complaints(), (settled) => {
       this.links.configure(settled.section);
       this.door.review();
+      this.door.show(smppPapers(settled));
+      this.closesAtMs = this.isDraining ? (this.closesAtMs ?? performance.now() + GRACE_MS) : null;
+      this.http.keepAlive(!this.isDraining);
       if (this.isDraining) void this.door.endBinds();
     });
     this.journal = new JournalClient({
@@ -78,8 +84,14 @@ export class Gateway {
     this.dispatcher = new Dispatcher({ journal, links, now, complaints: complaints() });
     this.received = new Received({ journal, dispatcher: this.dispatcher, now, complaints: complaints() });
     this.credentials = new Credentials(() => now().accounts);
-    const isDraining = (): boolean => this.isDraining;
-    this.intake = new Intake({ now, dispatcher: this.dispatcher, allowances, isDraining });
+    const isClosed = (): boolean => this.isClosed;
+    this.intake = new Intake({ now, dispatcher: this.dispatcher, allowances, isClosed });
+    const httpComplaints = complaints();
+    const { credentials, intake, configuration, received } = this;
+    this.http = new HttpDoor(
+      { credentials, intake, journal, configuration, received, health: () => this.refusal },
+      (complaint) => httpComplaints.tell(complaint),
+    );
     const clientComplaints = complaints();
     this.door = new SmppDoor({
       ...{ credentials: this.credentials, allowances, intake: this.intake, journal, refusal: () => this.refusal },
@@ -98,17 +110,11 @@ export class Gateway {
   /** Rejects when the file cannot be read, or a port is taken. */
   async start(logger: LoggerService | false): Promise<void> {
     await this.configuration.start();
-    const { ports, certificatePem: cert, keyPem: key } = this.configuration.now.file;
-    const { credentials, intake, journal, configuration, received } = this;
-    this.http = await openHttp(
-      { credentials, intake, journal, configuration, received, health: () => this.refusal },
-      ports.http,
-      logger,
-    );
+    const { ports } = this.configuration.now.file;
     this.ports = {
-      http: (this.http.getHttpServer().address() as AddressInfo).port,
+      http: await this.http.listen(ports.http, logger),
       smpp: await this.door.listen(ports.smpp, null),
-      smppTls: await this.door.listen(ports.smppTls, { cert, key }),
+      smppTls: await this.door.listen(ports.smppTls, smppPapers(this.configuration.now)),
     };
     // From here on no other program of this machine can be the gateway.
     this.journal.start();
@@ -123,6 +129,7 @@ export class Gateway {
   /** Takes nothing new, finishes what is under way, and gives the rest to others. */
   async stop(): Promise<void> {
     this.isStopping = true;
+    this.http.keepAlive(false);
     this.notices.stop();
     const drained = this.drain().catch((error: unknown) =>
       this.logger.warn(`Not all was finished: ${messageOf(error)}`),
@@ -131,7 +138,7 @@ export class Gateway {
     clearInterval(this.timer);
     this.configuration.stop();
     await this.journal.stop();
-    await this.http?.close();
+    await this.http.stop();
   }
 
   private async drain(): Promise<void> {
@@ -146,6 +153,17 @@ export class Gateway {
     return this.isStopping || section.draining?.includes(file.machineId) === true;
   }
 
+  private get isClosed(): boolean {
+    return this.isStopping || (this.closesAtMs !== null && performance.now() > this.closesAtMs);
+  }
+
+  private reviewDoors(): void {
+    const { papers, file } = this.configuration.now;
+    this.mail.review(papers);
+    this.http.review(file.ports.https ?? SMS_PORTS.https, papers);
+    if (this.isClosed) this.http.closeIdle();
+  }
+
   /** Why nobody can send here now; null: everybody can. */
   private get refusal(): string | null {
     if (this.isDraining) return 'This gateway is being taken out of service.';
@@ -154,7 +172,7 @@ export class Gateway {
   }
 
   private beat(): void {
-    if (!this.isStopping) this.mail.review();
+    if (!this.isStopping) this.reviewDoors();
     if (this.isBeating) return;
     this.isBeating = true;
     void this.tell()
@@ -168,7 +186,8 @@ export class Gateway {
     const { keepDays } = this.configuration.now.section.settings;
     const answer = await journal.ask('beat', { status: this.status(), keepDays, wishes, releases });
     links.follow(answer, releases);
-    allowances.learn(answer.accepted, answer.binds);
+    allowances.learn(answer.accepted, answer.binds, answer.demand);
+    if (typeof answer.keepBinds === 'number') this.door.keepBinds(answer.keepBinds);
     this.oldestSeconds = answer.queued.reduce((most, { oldestSeconds }) => Math.max(most, oldestSeconds), 0);
     dispatcher.lookForWays();
     notices.wake();
@@ -185,6 +204,7 @@ export class Gateway {
       state: this.isDraining ? 'draining' : refusal === null ? 'serving' : 'refusing',
       detail: (refusal ?? 'It takes messages.').slice(0, 300),
       binds: this.allowances.binds(),
+      demand: this.allowances.demand(),
       acceptedPerSecond: ((this.counted.accepted - accepted) * 1000) / Math.max(1, this.counted.atMs - atMs),
       queued: links.reduce((sum, { queued }) => sum + queued, 0),
       oldestQueuedSeconds: this.oldestSeconds,

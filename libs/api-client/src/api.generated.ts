@@ -1269,6 +1269,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sms/rebalances": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Ends the SMPP binds that gateways have above their share; their clients bind again through the virtual IP. */
+        post: operations["smsStatus.rebalance"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sms/takeovers": {
         parameters: {
             query?: never;
@@ -3924,7 +3941,7 @@ export interface components {
             tags?: string[];
         };
         /** @enum {string} */
-        ServiceTemplateName: "http" | "https" | "smtp" | "submission" | "imap" | "imaps" | "pop3" | "pop3s" | "dns" | "ftp" | "ssh" | "mysql" | "sms-http" | "smpp" | "custom-port" | "port-range" | "firewall-mark" | "web" | "ftp-passive" | "ports";
+        ServiceTemplateName: "http" | "https" | "smtp" | "submission" | "imap" | "imaps" | "pop3" | "pop3s" | "dns" | "ftp" | "ssh" | "mysql" | "sms-http" | "smpp" | "custom-port" | "port-range" | "firewall-mark" | "web" | "ftp-passive" | "ports" | "sms-smpp";
         /**
          * @description With direct-routing and tunneling the port must be the service's; only masquerading may differ.
          * @enum {string}
@@ -5738,6 +5755,10 @@ export interface components {
             states: components["schemas"]["SmsStateCountView"][];
             /** @description Whether the states make up what was accepted. */
             balanced: boolean;
+        };
+        SmsRebalanceView: {
+            /** @description Binds that gateways end within the next seconds; 0: they are spread evenly. */
+            ending: number;
         };
         SmsTakeoverView: {
             /** Format: int64 */
@@ -9650,7 +9671,7 @@ export interface components {
             networks: string[];
             /** @description Binds at the same time, over all gateways. */
             mostBinds: number;
-            /** @description Null: as many as it likes. */
+            /** @description Over all gateways. Null: as many as it likes. */
             messagesPerSecond: number | null;
             /** @description Null: as many as it likes. */
             messagesPerDay: number | null;
@@ -9678,7 +9699,7 @@ export interface components {
             networks?: string[];
             /** @description Binds at the same time, over all gateways. */
             mostBinds?: number;
-            /** @description Null: as many as it likes. */
+            /** @description Over all gateways. Null: as many as it likes. */
             messagesPerSecond?: number | null;
             /** @description Null: as many as it likes. */
             messagesPerDay?: number | null;
@@ -9867,6 +9888,11 @@ export interface components {
                 /** @enum {string} */
                 bulk: "resend" | "await-receipt" | "ask";
             };
+            certificate?: {
+                chain: string;
+                /** @description Always null: a secret is never shown. */
+                key: string | null;
+            };
         };
         SmsSettingsSpec: {
             /** @description Of numbers that are written without theirs, as DE; null: such numbers are refused. */
@@ -9881,6 +9907,12 @@ export interface components {
                 port: number;
                 /** Format: email */
                 from: string;
+            } | null;
+            /** @description What gateways show to clients of HTTPS, STARTTLS and SMPP with TLS, as PEM; null: none. */
+            certificate?: {
+                chain: string;
+                /** @description Written, never shown. Absent or null: kept. */
+                key?: string | null;
             } | null;
             /** @description What is done with messages that were perhaps delivered when their gateway died, by class. */
             doubt?: {
@@ -24022,6 +24054,137 @@ export interface operations {
             };
             /** @description `not-acceptable`: None of the accepted media types can be served. */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A part that this request needs is not available. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "smsStatus.rebalance": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of at most 255 characters, such as a UUID. For 24 hours the same request with the same key gets the same answer. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How many binds are ended. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SmsRebalanceView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user may not do that. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the present state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };

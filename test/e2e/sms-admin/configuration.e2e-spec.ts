@@ -4,6 +4,7 @@ import { isPasswordOf } from '#libs/sms';
 import { SecretSeal } from '../../../apps/manager/src/platform/secrets/secret-seal.js';
 import { problemOf } from '../harness/api-client.js';
 import { SmallCluster } from '../harness/small-cluster.js';
+import { newCertificate } from '../sms/harness/certificate.js';
 
 const [FIRST, SECOND, OTHER] = ['A', 'B', 'C'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [
   string,
@@ -225,5 +226,26 @@ describe('the SMS configuration', () => {
       settings: { keepDays: 30, country: 'GB' },
       accounts: [{ name: 'shop' }, { name: 'bulk', class: 'bulk' }],
     });
+  });
+});
+
+describe('the certificate of the gateways', () => {
+  it('is checked, and its key is for gateways alone', async () => {
+    const [{ certificate }, other] = [await newCertificate(), await newCertificate()];
+    const set = (written: object | null) => cluster.admin.patch('/sms/settings', { spec: { certificate: written } });
+    const told = async () => (await sectionOf(FIRST))?.settings.certificate;
+    expect(problemOf(await set({ ...certificate, key: other.certificate.key })).errors).toMatchObject([
+      { pointer: '/spec/certificate/key', message: 'does not belong to the certificate' },
+    ]);
+    const answers = [await set(certificate)];
+    const { chain = '', key = '' } = (await told()) ?? {};
+    expect((await opened(key))?.trim()).toBe(certificate.key.trim());
+    for (const path of ['/sms/settings', '/revisions/current', '/audit?limit=100', '/commands?limit=100'])
+      answers.push(await cluster.admin.get(path));
+    expect(answers.filter(({ text }) => text.includes(key) || text.includes('PRIVATE KEY'))).toEqual([]);
+    expect((await set({ chain, key: null })).status).toBe(202);
+    expect(await told()).toEqual({ chain, key });
+    await set(null);
+    expect(await told()).toBeNull();
   });
 });

@@ -254,3 +254,18 @@ describe('the watch over dispatch', () => {
     expect(await raised()).toEqual(['sms-link', 'sms-link']);
   });
 });
+
+describe('a rebalance', () => {
+  it('asks the gateway with too many binds to keep its share', async () => {
+    const { database, admin } = cluster;
+    await hearGateway(database, { machineId: FIRST, epoch: 20 }, []);
+    await hearGateway(database, { machineId: SECOND, epoch: 21 }, []);
+    const binds = [{ accountId: account, count: 5 }];
+    await database.rows('UPDATE sms.gateway SET status = status || $2 WHERE machine_id = $1', [SECOND, { binds }]);
+    expect((await admin.post('/sms/rebalances', undefined)).body).toEqual({ ending: 2 });
+    expect(await database.rows('SELECT keep_binds AS keep FROM sms.gateway ORDER BY machine_id')).toEqual([
+      { keep: null },
+      { keep: 3 },
+    ]);
+  });
+});

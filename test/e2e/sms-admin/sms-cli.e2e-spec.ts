@@ -116,6 +116,7 @@ describe('directorate sms', () => {
     const status = await done('sms', 'status');
     expect(status).toContain('Queue: 0 messages, none waits. In doubt: 0.');
     expect(status).toMatch(/provider +up +sms-1/);
+    expect(await done('sms', 'rebalance')).toContain('spread evenly');
     const way = await done('sms', 'route-test', '07700 900555', '--account', 'shop');
     expect(way).toContain('+447700900555 takes the route britain and the link provider.');
   });

@@ -10,6 +10,7 @@ import { MessagesService } from './messages/messages.service.js';
 import { OutgoingMessages } from './messages/outgoing.js';
 import { ReceivedSearch } from './messages/received-search.js';
 import { SmsStatusController } from './status/status.controller.js';
+import { SmsRebalancing } from './status/rebalancing.js';
 import { SmsStatus } from './status/sms-status.js';
 import { SmsTakeovers } from './status/takeovers.js';
 import { RouteTrials } from './trials/route-trials.js';
@@ -22,7 +23,7 @@ import { SmsTrialsController } from './trials/trials.controller.js';
   controllers: [MessagesController, SmsStatusController, SmsTrialsController],
   providers: [
     ...[MessageSearch, ReceivedSearch, MessagesService, OutgoingMessages],
-    ...[SmsStatus, SmsTakeovers, RouteTrials, SmsWatch],
+    ...[SmsStatus, SmsRebalancing, SmsTakeovers, RouteTrials, SmsWatch],
   ],
   exports: [OutgoingMessages, SmsStatus],
 })

@@ -3,7 +3,6 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
 
 const LOOK_MS = 3_000;
-/** It counts every message that is kept. */
 const COUNT_MS = 30_000;
 const ALL = { params: { query: { limit: 500 } } } as const;
 
@@ -52,6 +51,8 @@ export const smsMessageQuery = (id: string) =>
     queryFn: () => answerOf(api.GET('/api/v1/sms/messages/{id}', { params: { path: { id } } })),
     refetchInterval: LOOK_MS,
   });
+
+export const rebalanceSms = (): Promise<Schemas['SmsRebalanceView']> => answerOf(api.POST('/api/v1/sms/rebalances'));
 
 /** What decides about messages, and says for how many it did. */
 export const decideSms = (body: Schemas['DecideSmsMessages']): Promise<Schemas['DecidedSmsMessagesView']> =>

@@ -41,9 +41,50 @@ describe(Credentials.name, () => {
     expect(waits).toEqual([0, 0, 0, 0, 0, 1, 2, 4, 8, 16, 32, 64]);
     expect([await check('right'), await check('wrong', '10.0.0.2')]).toEqual(['ok', 'unauthenticated']);
   });
+
+  it('does not tell an address that is locked which password is right', async () => {
+    for (let guess = 0; guess < 5; guess += 1) await check('wrong', '10.0.0.3');
+    expect(await check('right', '10.0.0.3')).toBe('too-many-requests');
+    nowMs += 1000;
+    expect(await check('right', '10.0.0.3')).toBe('ok');
+  });
 });
 
 describe(Allowances.name, () => {
+  it.each([
+    [[100, 0, 0], 100],
+    [[50, 25, 20], 95],
+    [[500, 0, 0], 100],
+    [[200, 200, 200], 100],
+    [[500, 50, 10], 100],
+  ])('lets an account with 100 a second that tries %j at three gateways send %i', (tries, wanted) => {
+    const limited = { ...account, messagesPerSecond: 100, messagesPerDay: null };
+    const gateways = tries.map((perSecond) => ({ perSecond, allowances: new Allowances(() => nowMs) }));
+    const isTaken = (allowances: Allowances): boolean => {
+      try {
+        allowances.take(limited);
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    const second = (): number => {
+      let taken = 0;
+      for (let ms = 0; ms < 1000; ms += 1, nowMs += 1) {
+        taken += gateways.filter(
+          ({ perSecond, allowances }) => ms % (1000 / perSecond) === 0 && isTaken(allowances),
+        ).length;
+      }
+      const demands = gateways.map(({ allowances }) => allowances.demand()[0]?.count ?? 0);
+      const total = demands.reduce((sum, count) => sum + count);
+      gateways.forEach(({ allowances }, place) =>
+        allowances.learn([], [], [{ id: 'a', count: total - (demands[place] ?? 0) }]),
+      );
+      return taken;
+    };
+    expect(Array.from({ length: 5 }, second).at(-1)).toBeCloseTo(wanted, -1);
+  });
+
   it('counts binds and messages over all gateways', () => {
     const allowances = new Allowances();
     allowances.learn([{ id: 'a', count: 1 }], [{ id: 'a', count: 1 }]);

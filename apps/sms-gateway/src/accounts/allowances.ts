@@ -1,17 +1,21 @@
 import type { JournalAnswer, SmsAccount } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { Rate } from '../shared/rate.js';
+import { RateShare } from './rate-share.js';
 
 type Counts = JournalAnswer<'beat'>['accepted'];
 
 /** How much accounts may still send and how often they may bind, over all gateways as far as the last second tells. */
 export class Allowances {
-  private readonly rates = new Map<string, Rate>();
+  private readonly shares = new Map<string, RateShare>();
   private accepted = new Map<string, number>();
   private elsewhere: ReadonlyMap<string, number> = new Map();
   private readonly own = new Map<string, number>();
 
-  learn(accepted: Counts, bindsElsewhere: Counts): void {
+  constructor(private readonly nowMs: () => number = () => performance.now()) {}
+
+  learn(accepted: Counts, bindsElsewhere: Counts, demandElsewhere: Counts = []): void {
+    const demand = new Map(demandElsewhere.map(({ id, count }) => [id, count]));
+    for (const [id, share] of this.shares) share.elsewhere = demand.get(id) ?? 0;
     this.accepted = new Map(accepted.map(({ id, count }) => [id, count]));
     this.elsewhere = new Map(bindsElsewhere.map(({ id, count }) => [id, count]));
   }
@@ -19,10 +23,7 @@ export class Allowances {
   /** Counts a message, or says why it is one too many. */
   take({ id, name, messagesPerSecond, messagesPerDay }: SmsAccount): void {
     if (messagesPerSecond !== null) {
-      const rate = this.rates.get(id) ?? new Rate(messagesPerSecond);
-      rate.change(messagesPerSecond);
-      this.rates.set(id, rate);
-      if (!rate.take()) {
+      if (!this.shareOf(id, messagesPerSecond).take(messagesPerSecond)) {
         throw new DomainError('too-many-requests', `${name} may send ${messagesPerSecond} messages a second.`, {
           ...{ hint: 'Send the message again a little later.', retryAfterSeconds: 1 },
         });
@@ -37,6 +38,19 @@ export class Allowances {
       });
     }
     this.accepted.set(id, count);
+  }
+
+  /** Messages per second that accounts have tried to send here since this was last asked. */
+  demand(): { accountId: string; count: number }[] {
+    return [...this.shares]
+      .map(([accountId, share]) => ({ accountId, count: share.measure() }))
+      .filter(({ count }) => count > 0);
+  }
+
+  private shareOf(id: string, limit: number): RateShare {
+    const share = this.shares.get(id) ?? new RateShare(limit, this.nowMs);
+    this.shares.set(id, share);
+    return share;
   }
 
   /** False: all binds of the account are taken. */

@@ -14,8 +14,8 @@ const KNOWN_MAX = 10_000;
 
 /** Says whose request or bind it is. Whoever guesses waits longer each time; so does nobody else. */
 export class Credentials {
-  /** A hash that takes its time is computed once for each password that is right. */
-  private readonly known = new Map<string, string>();
+  /** Right passwords by their slow hash, with the addresses that have shown them: only these pass while they are locked. */
+  private readonly known = new Map<string, { readonly digest: string; readonly addresses: Set<string> }>();
   /** Many requests may come with the same password before it is known. */
   private readonly checking = new Map<string, Promise<boolean>>();
   private readonly key = randomBytes(32).toString('base64');
@@ -30,7 +30,8 @@ export class Credentials {
   async check(name: string, password: string, address: string): Promise<SmsAccount> {
     const account = this.accounts().get(name);
     const digest = hashOf('sha256', this.key + password, 'base64');
-    if (account === undefined || this.known.get(account.passwordHash) !== digest) {
+    const known = this.known.get(account?.passwordHash ?? '');
+    if (account === undefined || known?.digest !== digest || !known.addresses.has(address)) {
       const place = `${name} ${address}`;
       this.refuseLocked(place);
       if (account === undefined || !(await this.isRight(password, digest, account.passwordHash))) {
@@ -38,8 +39,7 @@ export class Credentials {
         throw new DomainError('unauthenticated', 'The account or its password is not right.');
       }
       this.misses.delete(place);
-      if (this.known.size >= KNOWN_MAX) this.known.clear();
-      this.known.set(account.passwordHash, digest);
+      this.remember(account.passwordHash, digest, address);
     }
     if (isInNetworks(address, account.networks)) return account;
     throw new DomainError('forbidden', `The account ${name} may not come from ${address}.`, {
@@ -47,7 +47,15 @@ export class Credentials {
     });
   }
 
+  private remember(hash: string, digest: string, address: string): void {
+    if (this.known.size >= KNOWN_MAX) this.known.clear();
+    const addresses = this.known.get(hash)?.addresses ?? new Set<string>();
+    if (addresses.size >= KNOWN_MAX) addresses.clear();
+    this.known.set(hash, { digest, addresses: addresses.add(address) });
+  }
+
   private isRight(password: string, digest: string, hash: string): Promise<boolean> {
+    if (this.known.get(hash)?.digest === digest) return Promise.resolve(true);
     const key = `${hash} ${digest}`;
     const known = this.checking.get(key);
     if (known !== undefined) return known;

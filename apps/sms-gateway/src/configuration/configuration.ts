@@ -1,6 +1,7 @@
 import { watch } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { createSecureContext } from 'node:tls';
 import {
   type SmsAccount,
   type SmsGatewayFile,
@@ -12,10 +13,18 @@ import { messageOf } from '#libs/errors';
 import type { Complaints } from '#libs/nest-kit';
 import { BlockedNumbers, SmsRouter } from '#libs/sms';
 
+/** A certificate chain and its key. */
+export interface Papers {
+  readonly cert: string;
+  readonly key: string;
+}
+
 /** What the file says, ready for use with each message. */
 export interface Settled {
   readonly file: SmsGatewayFile;
   readonly section: SmsSection;
+  /** Of the settings; null: there are none that TLS can use. */
+  readonly papers: Papers | null;
   readonly router: SmsRouter;
   readonly blocked: BlockedNumbers;
   readonly accounts: ReadonlyMap<string, SmsAccount>;
@@ -72,6 +81,18 @@ export class Configuration {
     this.leave();
   }
 
+  private papersOf({ settings: { certificate = null } }: SmsSection): Papers | null {
+    if (certificate === null) return null;
+    const papers = { cert: certificate.chain, key: certificate.key };
+    try {
+      createSecureContext(papers);
+      return papers;
+    } catch (error) {
+      this.complaints.tell(`The certificate of the SMS settings cannot be used: ${messageOf(error)}`);
+      return this.settled?.papers ?? null;
+    }
+  }
+
   private async read(): Promise<void> {
     const text = await readFile(this.path, 'utf8');
     if (text === this.text) return;
@@ -80,6 +101,7 @@ export class Configuration {
     this.text = text;
     this.settled = {
       ...{ file, section, router: new SmsRouter(section), blocked: new BlockedNumbers(section.blockLists) },
+      papers: this.papersOf(section),
       accounts: new Map(section.accounts.map((account) => [account.name, account])),
       accountsById: new Map(section.accounts.map((account) => [account.id, account])),
       keywords: new Map(section.keywords.map((keyword) => [keyword.id, keyword])),

@@ -1,66 +1,67 @@
-import { type DynamicModule, type LoggerService, Module } from '@nestjs/common';
-import { NestFactory } from '@nestjs/core';
-import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { randomUUID } from 'node:crypto';
-import { Credentials } from '../accounts/credentials.js';
-import { Configuration } from '../configuration/configuration.js';
-import { Intake } from '../intake/intake.js';
-import { JournalClient } from '../journal/journal-client.js';
-import { Received } from '../received/received.js';
-import { HEALTH, type Health, HealthController } from './health.controller.js';
-import { MessagesController } from './messages.controller.js';
-import { ProblemFilter } from './problem.filter.js';
-import { ReceiptsController } from './receipts.controller.js';
+import type { LoggerService } from '@nestjs/common';
+import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer, type Server } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { messageOf } from '#libs/errors';
+import type { Papers } from '../configuration/configuration.js';
+import { type HttpParts, openHttp } from './http-app.js';
 
-export interface HttpParts {
-  readonly credentials: Credentials;
-  readonly intake: Intake;
-  readonly journal: JournalClient;
-  readonly configuration: Configuration;
-  readonly received: Received;
-  readonly health: Health;
-}
+const closeAfter = (_request: IncomingMessage, response: ServerResponse): void =>
+  void response.setHeader('connection', 'close');
 
-const BODY_LIMIT_BYTES = 4 * 1024 * 1024;
-/** Longer than programs rest between two requests. */
-const KEEP_ALIVE_MS = 65_000;
+/** Where clients of the API come in, with and without TLS. */
+export class HttpDoor {
+  private app: NestFastifyApplication | null = null;
+  private secure: Server | null = null;
+  private shown: Papers | null = null;
 
-@Module({})
-class HttpModule {
-  static with({ credentials, intake, journal, configuration, received, health }: HttpParts): DynamicModule {
-    return {
-      module: HttpModule,
-      controllers: [MessagesController, ReceiptsController, HealthController],
-      providers: [
-        { provide: Credentials, useValue: credentials },
-        { provide: Intake, useValue: intake },
-        { provide: JournalClient, useValue: journal },
-        { provide: Configuration, useValue: configuration },
-        { provide: Received, useValue: received },
-        { provide: HEALTH, useValue: health },
-      ],
-    };
+  constructor(
+    private readonly parts: HttpParts,
+    private readonly complain: (complaint: string) => void,
+  ) {}
+
+  async listen(port: number, logger: LoggerService | false): Promise<number> {
+    this.app = await openHttp(this.parts, port, logger);
+    return (this.app.getHttpServer().address() as AddressInfo).port;
   }
-}
 
-/** The gateway's API, listening. */
-export async function openHttp(
-  parts: HttpParts,
-  port: number,
-  logger: LoggerService | false,
-): Promise<NestFastifyApplication> {
-  const adapter = new FastifyAdapter({
-    ...{
-      skipMiddie: true,
-      bodyLimit: BODY_LIMIT_BYTES,
-      keepAliveTimeout: KEEP_ALIVE_MS,
-      genReqId: () => randomUUID().replaceAll('-', ''),
-    },
-  });
-  const app = await NestFactory.create<NestFastifyApplication>(HttpModule.with(parts), adapter, {
-    ...{ logger, abortOnError: false },
-  });
-  app.useGlobalFilters(new ProblemFilter());
-  await app.listen(port, '::');
-  return app;
+  /** Listens with TLS while there is a certificate; a port that was taken is tried again. */
+  review(port: number, papers: Papers | null): void {
+    if (papers === null) {
+      this.secure?.close();
+      this.secure = null;
+    } else if (this.secure === null) this.openSecure(port, papers);
+    else if (papers !== this.shown) this.secure.setSecureContext(papers);
+    this.shown = papers;
+  }
+
+  /** False: each answer ends its connection, so that the director chooses a gateway for the next request. */
+  keepAlive(isWanted: boolean): void {
+    const server = this.app?.getHttpServer().off('request', closeAfter);
+    if (!isWanted) server?.prependListener('request', closeAfter);
+  }
+
+  closeIdle(): void {
+    this.app?.getHttpServer().closeIdleConnections();
+    this.secure?.closeIdleConnections();
+  }
+
+  async stop(): Promise<void> {
+    this.secure?.close();
+    await this.app?.close();
+  }
+
+  private openSecure(port: number, papers: Papers): void {
+    const plain = this.app?.getHttpServer();
+    if (plain === undefined) return;
+    const { keepAliveTimeout } = plain;
+    const secure = createServer({ ...papers, keepAliveTimeout }, (request, response) =>
+      plain.emit('request', request, response),
+    );
+    this.secure = secure.listen(port, '::').on('error', (error) => {
+      if (!secure.listening) this.secure = null;
+      this.complain(`HTTPS on port ${port}: ${messageOf(error)}`);
+    });
+  }
 }

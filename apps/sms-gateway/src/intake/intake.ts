@@ -35,7 +35,8 @@ export interface IntakeOptions {
   readonly now: () => Settled;
   readonly dispatcher: Pick<Dispatcher, 'accept'>;
   readonly allowances: Allowances;
-  readonly isDraining: () => boolean;
+  /** It is out of service, and takes nothing. */
+  readonly isClosed: () => boolean;
 }
 
 /** How long a message that comes again is known by its key: as long as the manager's API remembers its own. */
@@ -52,9 +53,14 @@ export class Intake {
 
   constructor(private readonly options: IntakeOptions) {}
 
-  async take(account: SmsAccount, submission: Submission, via: 'http' | 'smpp' | 'mail'): Promise<Accepted> {
-    const { allowances, dispatcher, isDraining, now } = this.options;
-    if (isDraining()) throw tryAgain('This gateway is being taken out of service.');
+  async take(
+    account: SmsAccount,
+    submission: Submission,
+    via: 'http' | 'smpp' | 'mail',
+    id = newId(),
+  ): Promise<Accepted> {
+    const { allowances, dispatcher, isClosed, now } = this.options;
+    if (isClosed()) throw tryAgain('This gateway is being taken out of service.');
     const { section } = now();
     const to = this.recipientOf(submission.to);
     const { text, encoding, parts } = writtenText(submission);
@@ -63,7 +69,7 @@ export class Intake {
     if (submission.dueInMs > LONGEST_DELAY_MS) throw fault('invalid-input', '/sendAt', 'must be within thirty days');
     // Written out: with each message, objects put together from others cost more than all else here.
     const message: NewMessage = {
-      id: newId(),
+      id,
       accountId: account.id,
       class: kind,
       from: senderOf(submission.from, account),

@@ -132,6 +132,8 @@ export class JournalClient {
         this.trouble = 'the connection to the manager broke';
       } catch (error) {
         this.trouble = `${address}: ${messageOf(error)}`;
+        // A manager without its database refuses the greeting, and leaves the connection open.
+        this.connection?.destroy();
       }
       this.socket = null;
       if (this.hasEnded) return;

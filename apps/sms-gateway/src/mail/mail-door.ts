@@ -4,6 +4,7 @@ import type { SmsAccount } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { isInNetworks } from '#libs/sms';
 import type { Credentials } from '../accounts/credentials.js';
+import type { Papers } from '../configuration/configuration.js';
 import { type Intake, KEY_MS, tryAgain } from '../intake/intake.js';
 import { readMail } from './mail-text.js';
 import { replyOf } from './replies.js';
@@ -32,13 +33,16 @@ const CLOSE_MS = 5000;
 /** Where programs and devices come in that know e-mail only: a listener on each port that accounts name. */
 export class MailDoor {
   private readonly servers = new Map<number, SMTPServer>();
+  private papers: Papers | null = null;
 
   constructor(private readonly options: MailDoorOptions) {}
 
   /** Listens where accounts want it now, and nowhere else; a port that was taken is tried again. */
-  review(): void {
+  review(papers: Papers | null): void {
+    const isRenewed = papers?.cert !== this.papers?.cert;
+    this.papers = papers;
     const wanted = new Set([...this.options.accounts().values()].flatMap(({ mailPort }) => mailPort ?? []));
-    for (const [port, server] of this.servers) if (!wanted.has(port)) this.close(port, server);
+    for (const [port, server] of this.servers) if (isRenewed || !wanted.has(port)) this.close(port, server);
     for (const port of wanted) if (!this.servers.has(port)) this.open(port);
   }
 
@@ -54,8 +58,9 @@ export class MailDoor {
         authOptional: true,
         allowInsecureAuth: true,
         authMethods: ['PLAIN', 'LOGIN'],
-        disabledCommands: ['STARTTLS'],
       },
+      // Clients use STARTTLS where it is offered, and many give up on a certificate that they do not trust.
+      ...(this.papers ?? { disabledCommands: ['STARTTLS'] }),
       ...{ size: SIZE_BYTES, maxRecipients: MOST_RECIPIENTS, maxClients: MOST_CLIENTS, closeTimeout: CLOSE_MS },
       ...{ disableReverseLookup: true, logger: false, name: 'directorate', banner: 'SMS gateway' },
       onAuth: ({ username = '', password }, session, answer) =>

@@ -1,4 +1,4 @@
-/** So much at a time, and a rate over all; what is not used within a tenth of a second is gone, but for one. */
+/** So much at a time, and a rate over all; what is not used within `burstSeconds` is gone, but for one. */
 export class Rate {
   private tokens: number;
   private atMs: number;
@@ -7,13 +7,14 @@ export class Rate {
   constructor(
     private perSecond: number | null,
     private readonly nowMs: () => number = () => performance.now(),
+    private readonly burstSeconds = 0.1,
   ) {
     this.tokens = this.most;
     this.atMs = nowMs();
   }
 
   private get most(): number {
-    return Math.max(1, (this.perSecond ?? 0) / 10);
+    return Math.max(1, (this.perSecond ?? 0) * this.burstSeconds);
   }
 
   change(perSecond: number | null): void {

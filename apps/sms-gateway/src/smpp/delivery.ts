@@ -1,5 +1,6 @@
 import type { SmsNotice } from '#libs/contracts';
 import { type Body, DATA_CODING, HAS_HEADER, type Optional, segmentText, userDataOf } from '#libs/smpp';
+import { groupOf } from '../shared/new-id.js';
 import { receiptTime } from './smpp-time.js';
 
 type Content = SmsNotice['content'];
@@ -24,7 +25,9 @@ export function deliveriesOf(content: Content): Delivery[] {
     const dataCoding = DATA_CODING[segmented.encoding];
     return parts.map((shortMessage) => [{ ...shared, shortMessage, esmClass, dataCoding }, {}]);
   }
-  const { messageId, from, to, state, acceptedAt, at } = content;
+  // A client knows all messages of a submit_multi by one id, and tells their receipts apart by the number.
+  const messageId = groupOf(content.messageId) ?? content.messageId;
+  const { from, to, state, acceptedAt, at } = content;
   const [word, messageState] = ENDS[state] ?? ['UNKNOWN', 7];
   const isDelivered = state === 'delivered';
   const text = [

@@ -1,13 +1,17 @@
 import type { Socket } from 'node:net';
-import type { SmsAccount, SmsNotice } from '#libs/contracts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { SMS_CHECK_SYSTEM_ID, type SmsAccount, type SmsNotice } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { type Incoming, type PduOf, Session, STATUS } from '#libs/smpp';
+import { isInNetworks } from '#libs/sms';
 import type { Allowances } from '../accounts/allowances.js';
 import type { Credentials } from '../accounts/credentials.js';
 import type { Intake } from '../intake/intake.js';
-import type { JournalClient } from '../journal/journal-client.js';
+import { JournalAway, type JournalClient } from '../journal/journal-client.js';
 import { deliveriesOf } from './delivery.js';
+import { statusOf } from './status-of.js';
 import { submissionOf } from './submission.js';
+import { idsOf, submitMulti } from './submit-multi.js';
 
 export interface ClientOptions {
   readonly credentials: Credentials;
@@ -21,31 +25,17 @@ export interface ClientOptions {
   readonly complain: (complaint: string) => void;
 }
 
+type Bind = PduOf<'bind_transmitter' | 'bind_receiver' | 'bind_transceiver'>;
+
 const BINDS = new Set(['bind_transmitter', 'bind_receiver', 'bind_transceiver']);
 /** Whoever connects and says nothing is not waited for. */
 const BIND_MS = 10_000;
+const LOOK_MS = 10;
 const SYSTEM_ID = 'directorate';
-/** ESME_RQUERYFAIL, section 5.1.3. */
-const UNKNOWN_MESSAGE = 0x67;
+/** ESME_RQUERYFAIL and ESME_RCANCELFAIL, section 5.1.3. */
+const [UNKNOWN_MESSAGE, NOT_CANCELLED] = [0x67, 0x11];
 const FINAL_STATES: Readonly<Record<string, number>> = {
   ...{ queued: 1, sending: 1, sent: 1, uncertain: 7, delivered: 2, failed: 5, expired: 3, cancelled: 4 },
-};
-
-const statusOf = (error: unknown): number => {
-  if (error instanceof RangeError) return STATUS.submitFailed;
-  if (!(error instanceof DomainError)) return STATUS.systemError;
-  if (error.code === 'too-many-requests') return STATUS.throttled;
-  if (error.code === 'unavailable') return STATUS.systemError;
-  switch (error.faults[0]?.pointer) {
-    case '/to':
-      return STATUS.invalidDestination;
-    case '/from':
-      return STATUS.invalidSource;
-    case '/text':
-      return STATUS.invalidMessageLength;
-    default:
-      return STATUS.submitFailed;
-  }
 };
 
 /** One connection of a client that speaks SMPP. */
@@ -55,6 +45,8 @@ export class SmppClient {
   private readonly session: Session;
   private readonly address: string;
   private command = '';
+  private storing = 0;
+  private leaving: Promise<void> | null = null;
   private readonly timer: NodeJS.Timeout;
 
   constructor(
@@ -73,7 +65,7 @@ export class SmppClient {
 
   /** Whether it takes what is for its account. */
   get isReceiver(): boolean {
-    return this.account !== null && this.session.isOpen && this.command !== 'bind_transmitter';
+    return this.isStaying && this.session.isOpen && this.command !== 'bind_transmitter';
   }
 
   get waiting(): number {
@@ -88,98 +80,120 @@ export class SmppClient {
     }
   }
 
-  /** Ends the binds of an account that is gone, or has another password. */
+  /** Ends the binds of an account that is gone, has another password, or may no longer come from here. */
   review(): void {
     if (this.account === null) return;
     const now = this.options.accounts().get(this.account.id);
-    if (now?.passwordHash === this.account.passwordHash) this.account = now;
-    else void this.session.unbind();
+    if (now?.passwordHash === this.account.passwordHash && isInNetworks(this.address, now.networks)) this.account = now;
+    else void this.unbind();
   }
 
+  /** Throttles new messages and answers those that were begun first: a client sends again what it has no answer for. */
   unbind(): Promise<void> {
-    return this.session.unbind();
+    this.leaving ??= this.leave();
+    return this.leaving;
+  }
+
+  get isStaying(): boolean {
+    return this.account !== null && this.leaving === null;
+  }
+
+  private async leave(): Promise<void> {
+    while (this.storing > 0 && this.session.isOpen) await sleep(LOOK_MS);
+    await this.session.unbind();
   }
 
   private async take(request: Incoming): Promise<void> {
+    if (request.command === 'outbind' || request.command === 'alert_notification') return;
     try {
       if (isBind(request)) await this.bind(request);
-      else if (request.command === 'outbind' || request.command === 'alert_notification') return;
       else if (this.account === null) this.session.respond(request, { status: STATUS.invalidBindStatus });
-      else if (request.command === 'submit_sm' || request.command === 'data_sm')
+      else if (request.command === 'submit_sm' || request.command === 'data_sm' || request.command === 'submit_multi')
         await this.submit(request, this.account);
       else if (request.command === 'query_sm') await this.query(request, this.account);
       else if (request.command === 'cancel_sm') await this.cancel(request, this.account);
       else this.session.respond(request, { status: STATUS.invalidCommand });
     } catch (error) {
       this.options.complain(`a request of ${this.account?.name ?? this.address} failed: ${messageOf(error)}`);
-      this.session.close('a request failed');
+      if (error instanceof JournalAway) this.session.respond(request, { status: STATUS.systemError });
+      else this.session.close('a request failed');
     }
   }
 
-  private async bind(request: PduOf<'bind_transmitter' | 'bind_receiver' | 'bind_transceiver'>): Promise<void> {
-    const { credentials, allowances, refusal } = this.options;
-    const refuse = (status: number): void => this.session.respond(request, { status });
-    if (this.account !== null || refusal() !== null) {
-      refuse(this.account === null ? STATUS.systemError : STATUS.alreadyBound);
+  private async bind(request: Bind): Promise<void> {
+    if (this.command !== '') {
+      this.session.respond(request, { status: STATUS.alreadyBound });
       return;
     }
-    const { systemId, password } = request.body;
-    const account = await credentials.check(systemId, password, this.address).catch((error: unknown) => {
-      refuse(
-        error instanceof DomainError && error.code === 'too-many-requests' ? STATUS.throttled : STATUS.invalidPassword,
-      );
-      return null;
-    });
-    if (account === null || !this.session.isOpen) return;
-    if (!allowances.bind(account)) {
-      refuse(STATUS.bindFailed);
-      return;
-    }
-    clearTimeout(this.timer);
-    this.account = account;
     this.command = request.command;
-    this.session.respond(request, { body: { systemId: SYSTEM_ID }, optional: { interfaceVersion: 0x34 } });
-  }
-
-  private async submit(request: PduOf<'submit_sm' | 'data_sm'>, account: SmsAccount): Promise<void> {
-    if (this.command === 'bind_receiver') {
-      this.session.respond(request, { status: STATUS.invalidBindStatus });
+    const status = await this.admit(request.body);
+    if (status === STATUS.ok) {
+      this.session.respond(request, { body: { systemId: SYSTEM_ID }, optional: { interfaceVersion: 0x34 } });
       return;
     }
+    this.command = '';
+    this.session.respond(request, { status });
+  }
+
+  /** The status of the answer to a bind. */
+  private async admit({ systemId, password }: Bind['body']): Promise<number> {
+    const { credentials, allowances, refusal } = this.options;
+    if (refusal() !== null) return STATUS.systemError;
+    // It gets no account, and is closed in time like one that never bound.
+    if (systemId === SMS_CHECK_SYSTEM_ID) return STATUS.ok;
     try {
+      const account = await credentials.check(systemId, password, this.address);
+      if (!this.session.isOpen || !allowances.bind(account)) return STATUS.bindFailed;
+      clearTimeout(this.timer);
+      this.account = account;
+      return STATUS.ok;
+    } catch (error) {
+      return error instanceof DomainError && error.code === 'too-many-requests'
+        ? STATUS.throttled
+        : STATUS.invalidPassword;
+    }
+  }
+
+  private async submit(request: PduOf<'submit_sm' | 'data_sm' | 'submit_multi'>, account: SmsAccount): Promise<void> {
+    if (this.command === 'bind_receiver' || this.leaving !== null) {
+      this.session.respond(request, { status: this.leaving === null ? STATUS.invalidBindStatus : STATUS.throttled });
+      return;
+    }
+    this.storing += 1;
+    try {
+      if (request.command === 'submit_multi') {
+        this.session.respond(request, await submitMulti(request, account, this.options.intake));
+        return;
+      }
       const submission = submissionOf(request, account.callback !== null, Date.now());
       const { id } = await this.options.intake.take(account, submission, 'smpp');
       this.session.respond(request, { body: { messageId: id } });
     } catch (error) {
       if (!(error instanceof DomainError) && !(error instanceof RangeError)) this.options.complain(messageOf(error));
       this.session.respond(request, { status: statusOf(error) });
+    } finally {
+      this.storing -= 1;
     }
   }
 
   private async query(request: PduOf<'query_sm'>, { id: accountId }: SmsAccount): Promise<void> {
-    const id = request.body.messageId.toUpperCase();
-    const { message } = isUlid(id) ? await this.options.journal.ask('find', { accountId, id }) : { message: null };
     const { messageId } = request.body;
-    const answer = message === null ? { status: UNKNOWN_MESSAGE } : {};
-    this.session.respond(request, {
-      ...answer,
-      body: { messageId, messageState: FINAL_STATES[message?.state ?? ''] ?? 7 },
-    });
+    for (const id of idsOf(messageId)) {
+      const { message } = await this.options.journal.ask('find', { accountId, id });
+      if (message === null) continue;
+      this.session.respond(request, { body: { messageId, messageState: FINAL_STATES[message.state] ?? 7 } });
+      return;
+    }
+    this.session.respond(request, { status: UNKNOWN_MESSAGE, body: { messageId, messageState: 7 } });
   }
 
   private async cancel(request: PduOf<'cancel_sm'>, { id: accountId }: SmsAccount): Promise<void> {
-    const id = request.body.messageId.toUpperCase();
-    const { isCancelled } = isUlid(id)
-      ? await this.options.journal.ask('cancel', { accountId, id })
-      : { isCancelled: false };
-    // ESME_RCANCELFAIL, section 5.1.3.
-    this.session.respond(request, { status: isCancelled ? STATUS.ok : 0x11 });
+    let status = NOT_CANCELLED;
+    for (const id of idsOf(request.body.messageId)) {
+      if ((await this.options.journal.ask('cancel', { accountId, id })).isCancelled) status = STATUS.ok;
+    }
+    this.session.respond(request, { status });
   }
 }
 
-const isUlid = (text: string): boolean => /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/.test(text);
-
-const isBind = (
-  request: Incoming,
-): request is Extract<Incoming, PduOf<'bind_transmitter' | 'bind_receiver' | 'bind_transceiver'>> =>
-  BINDS.has(request.command);
+const isBind = (request: Incoming): request is Extract<Incoming, Bind> => BINDS.has(request.command);

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer, type SecureContextOptions } from 'node:tls';
+import { createServer as createTlsServer, type SecureContextOptions, Server as TlsServer } from 'node:tls';
 import type { SmsNotice } from '#libs/contracts';
 import { type ClientOptions, SmppClient } from './smpp-client.js';
 
@@ -19,6 +19,11 @@ export class SmppDoor {
     await once(server, 'listening');
     this.servers.push(server);
     return (server.address() as AddressInfo).port;
+  }
+
+  /** For connections from now on. */
+  show(papers: SecureContextOptions): void {
+    for (const server of this.servers) if (server instanceof TlsServer) server.setSecureContext(papers);
   }
 
   /** Accounts that take messages here. */
@@ -44,6 +49,11 @@ export class SmppDoor {
   /** Ends all binds after what is under way; clients come back through the virtual IP, to another gateway. */
   async endBinds(): Promise<void> {
     await Promise.all([...this.clients].map((client) => client.unbind()));
+  }
+
+  /** Ends all binds but the `count` oldest. */
+  keepBinds(count: number): void {
+    for (const client of [...this.clients].filter(({ isStaying }) => isStaying).slice(count)) void client.unbind();
   }
 
   async stop(): Promise<void> {

@@ -176,6 +176,11 @@ export const smsSettings = z.object({
   /** Of texts and numbers; what remains is the counts. */
   keepDays: z.int().min(1).max(3650),
   mail: z.object({ host: line(253), port: port.min(1), from: line(254) }).nullable(),
+  /** What gateways show to their clients, as PEM; null or absent: HTTP and e-mail have no TLS. */
+  certificate: z
+    .object({ chain: z.string().max(65_536), key: z.string().max(32_768) })
+    .nullable()
+    .optional(),
 });
 
 /** All that a gateway has to know; the same on every node with the role `sms`. */
@@ -219,6 +224,11 @@ export const observedSmsGateway = z.object({
   detail: line(300),
   binds: z.array(z.object({ accountId: id, count: z.int().min(1) })).max(10_000),
   acceptedPerSecond: z.number().min(0),
+  /** Messages per second that accounts with a limit try to send here. */
+  demand: z
+    .array(z.object({ accountId: id, count: z.int().min(1) }))
+    .max(10_000)
+    .optional(),
   queued: z.int().min(0),
   oldestQueuedSeconds: z.number().min(0),
   links: z.array(observedSmsLink).max(1000),

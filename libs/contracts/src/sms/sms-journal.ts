@@ -229,6 +229,10 @@ export const journalAnswers = {
     links: z.array(z.object({ linkId: id, trouble: line(300).nullable(), outstanding: z.int() })),
     /** Binds of accounts at other gateways. */
     binds: counted,
+    /** Messages per second that accounts try to send at other gateways. */
+    demand: counted.optional(),
+    /** Told once: the gateway ends the binds that it has beyond so many. */
+    keepBinds: z.int().min(0).nullable().optional(),
     /** Messages since midnight, UTC. */
     accepted: counted,
     sent: counted,

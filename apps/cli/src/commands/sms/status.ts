@@ -7,6 +7,7 @@ import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';
 import { renderTable, type Column } from '../../output/table.js';
+import { readText } from '../../text-file.js';
 import { accountOf } from './messages.js';
 
 const GATEWAYS: readonly Column<Schemas['SmsGatewayView']>[] = [
@@ -48,7 +49,7 @@ const TAKEOVERS: readonly Column<Schemas['SmsTakeoverView']>[] = [
   { heading: 'WHY', cell: ({ reason }) => reason },
 ];
 
-/** `sms status | balance | takeovers | route-test | settings`. */
+/** `sms status | balance | rebalance | takeovers | route-test | settings`. */
 export function addSmsStatus(sms: Command, sessionOf: SessionOf): void {
   sms
     .command('status')
@@ -75,6 +76,18 @@ export function addSmsStatus(sms: Command, sessionOf: SessionOf): void {
       const { accepted, states, balanced } = body;
       const counts = Object.fromEntries(states.map(({ state, messages }) => [state, messages]));
       session.printer.object(body, { accepted, ...counts, balanced });
+    });
+
+  sms
+    .command('rebalance')
+    .description('end the SMPP binds that gateways have above their share, so that their clients bind elsewhere')
+    .action(async (_options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const { body } = unwrap(await session.api.POST('/api/v1/sms/rebalances', { params: { header: idempotent() } }));
+      session.printer.text(
+        body.ending === 0 ? 'The binds are spread evenly.' : `Binds being ended: ${body.ending}.`,
+        body,
+      );
     });
 
   sms
@@ -121,10 +134,20 @@ function wayOf({ to, refusal, route, link }: Schemas['SmsRouteTrialView']): stri
 interface SettingsOptions extends ControlledOptions {
   readonly country?: string;
   readonly keepDays?: number;
+  readonly certificate?: string;
+  readonly key?: string;
   readonly validityMinutes?: number;
   readonly doubtUrgent?: SmsDoubtRule;
   readonly doubtNormal?: SmsDoubtRule;
   readonly doubtBulk?: SmsDoubtRule;
+}
+
+function certificateOf({ certificate, key }: SettingsOptions): Pick<Schemas['SmsSettingsSpec'], 'certificate'> {
+  if (certificate === undefined && key !== undefined) throw new UsageError('--key needs --certificate.');
+  if (certificate === undefined) return {};
+  if (certificate === 'none') return { certificate: null };
+  const chain = readText(certificate).text;
+  return { certificate: { chain, key: key === undefined ? chain : readText(key).text } };
 }
 
 function addSettings(sms: Command, sessionOf: SessionOf): void {
@@ -141,6 +164,8 @@ function addSettings(sms: Command, sessionOf: SessionOf): void {
   const update = asControlledChange(noun.command('update'))
     .description('change the settings; what is not named stays')
     .option('--country <code>', 'of numbers that are written without theirs, as DE; "none" refuses them')
+    .option('--certificate <file>', 'PEM chain that gateways show to clients with TLS; "none" removes it')
+    .option('--key <file>', 'its private key, unless that is in the same file')
     .option('--keep-days <days>', 'how long texts and numbers are kept', wholeNumber)
     .option('--validity-minutes <minutes>', 'how long a message is tried for', wholeNumber);
   for (const urgency of SMS_CLASSES) {
@@ -155,6 +180,7 @@ function addSettings(sms: Command, sessionOf: SessionOf): void {
       ...(doubtBulk === undefined ? {} : { bulk: doubtBulk }),
     };
     const spec = {
+      ...certificateOf(options),
       ...(country === undefined ? {} : { country: country === 'none' ? null : country.toUpperCase() }),
       ...(keepDays === undefined ? {} : { keepDays }),
       ...(validityMinutes === undefined ? {} : { validityMinutes }),

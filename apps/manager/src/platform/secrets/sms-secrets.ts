@@ -5,8 +5,13 @@ type Sms = NonNullable<DocumentSections['sms']>;
 /** The section with each of its secrets as `change` says; an empty one is none. */
 export function inSms(sms: Sms, change: (secret: string) => string): Sms {
   const changed = (secret: string): string => (secret === '' ? '' : change(secret));
+  const { certificate = null } = sms.settings;
   return {
     ...sms,
+    settings:
+      certificate === null
+        ? sms.settings
+        : { ...sms.settings, certificate: { ...certificate, key: changed(certificate.key) } },
     accounts: sms.accounts.map((account) => ({
       ...account,
       passwordHash: changed(account.passwordHash),

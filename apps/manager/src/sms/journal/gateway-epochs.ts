@@ -100,17 +100,23 @@ export async function openEpochs(pool: pg.Pool): Promise<OpenEpoch[]> {
   return rows.map(({ machineId, epoch }) => ({ machineId, epoch: Number(epoch) }));
 }
 
+/** Answers, once, how many binds an admin has asked the gateway to keep; null: all. */
 export async function keepStatus(
   pool: pg.Pool,
   { machineId, epoch }: OpenEpoch,
   status: ObservedSmsGateway,
   keepDays: number,
-): Promise<void> {
-  await pool.query({
+): Promise<number | null> {
+  const { rows } = await pool.query<{ keepBinds: number | null }>({
     name: 'sms-status',
-    text: `UPDATE sms.gateway SET status = $3, keep_days = $4, heard_at = now() WHERE machine_id = $1 AND epoch = $2 AND is_open`,
+    text: `UPDATE sms.gateway SET status = $3, keep_days = $4, heard_at = now() WHERE machine_id = $1 AND epoch = $2 AND is_open
+      RETURNING keep_binds AS "keepBinds"`,
     values: [machineId, epoch, status, keepDays],
   });
+  const keepBinds = rows[0]?.keepBinds ?? null;
+  if (keepBinds !== null)
+    await pool.query('UPDATE sms.gateway SET keep_binds = NULL WHERE machine_id = $1', [machineId]);
+  return keepBinds;
 }
 
 /** The longest that any gateway was told to keep texts for. */

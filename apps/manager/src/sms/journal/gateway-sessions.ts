@@ -81,12 +81,12 @@ export class GatewaySessions {
     return rightfulHolder(wishes, holder, nowMs);
   }
 
-  /** Binds of each account at all gateways but this one. */
-  bindsBeside(machineId: string): JournalAnswer<'beat'>['binds'] {
+  /** Binds or demand of each account at all gateways but this one. */
+  sumsBeside(machineId: string, what: 'binds' | 'demand'): JournalAnswer<'beat'>['binds'] {
     const counts = new Map<string, number>();
     for (const session of this.sessions.values()) {
       if (session.machineId === machineId) continue;
-      for (const { accountId, count } of session.status?.binds ?? []) {
+      for (const { accountId, count } of session.status?.[what] ?? []) {
         counts.set(accountId, (counts.get(accountId) ?? 0) + count);
       }
     }

@@ -156,7 +156,7 @@ export class JournalDesk {
     const { pool, nowMs } = this.options;
     const { sessions, leases } = this;
     sessions.take(session, request, nowMs());
-    await keepStatus(pool, session, request.status, request.keepDays);
+    const keepBinds = await keepStatus(pool, session, request.status, request.keepDays);
     await leases.release(session, request.releases);
     const isRightful = (linkId: string): boolean =>
       sessions.rightful(linkId, leases.holderOf(linkId), nowMs()) === session.machineId;
@@ -178,11 +178,13 @@ export class JournalDesk {
       rows.flatMap((row) => (row.kind === kind && row.id !== '' ? [{ id: row.id, count: row.count }] : []));
     return {
       leases: held,
+      keepBinds,
+      demand: sessions.sumsBeside(session.machineId, 'demand'),
       yields: held.flatMap(({ linkId, machineId }) =>
         machineId === session.machineId && !isRightful(linkId) ? [linkId] : [],
       ),
       links: sessions.linksBeside(session.machineId, (linkId) => leases.holderOf(linkId)),
-      ...{ binds: sessions.bindsBeside(session.machineId), accepted: counts('accepted'), sent: counts('sent') },
+      ...{ binds: sessions.sumsBeside(session.machineId, 'binds'), accepted: counts('accepted'), sent: counts('sent') },
       queued: queued.rows,
     };
   }

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { observedSmsGateway, type ObservedSmsGateway, type SmsState } from '#libs/contracts';
+import { observedSmsGateway, type ObservedSmsGateway } from '#libs/contracts';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { durationText } from '../../platform/common/duration.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { SmsLinkEntity } from '../configuration/links/link.entity.js';
 import { isGateway } from '../configuration/documents/sms-section.js';
+import { BalanceCounter, type Count } from './balance-counter.js';
 import { type SeenLink, statusOfLink } from './link-status.js';
 import type { SmsBalanceView, SmsGatewayView, SmsLinkStatusView, SmsQueueView, SmsStatusView } from './status.dto.js';
 
@@ -39,6 +40,8 @@ const QUEUE = `SELECT count(*) FILTER (WHERE due_at <= now())::int AS messages, 
 /** How SMS dispatch is now, by what its gateways say in the journal. */
 @Injectable()
 export class SmsStatus {
+  private readonly counter = new BalanceCounter((sql, values) => this.transactor.reader.query<Count[]>(sql, values));
+
   constructor(
     private readonly transactor: Transactor,
     private readonly machines: MachineRepository,
@@ -55,15 +58,8 @@ export class SmsStatus {
     return queue;
   }
 
-  /** Reads every message that is kept: not for each second. */
-  async balance(): Promise<SmsBalanceView> {
-    const rows = await preparedRows<{ accepted: string; state: SmsState; messages: string }>(
-      this.transactor.reader,
-      'SELECT accepted, state, messages FROM sms.balance',
-    );
-    const states = rows.map(({ state, messages }) => ({ state, messages: Number(messages) }));
-    const accepted = Number(rows[0]?.accepted ?? 0);
-    return { accepted, states, balanced: accepted === states.reduce((sum, { messages }) => sum + messages, 0) };
+  balance(): Promise<SmsBalanceView> {
+    return this.counter.read();
   }
 
   private async gateways(): Promise<HeardGateway[]> {

@@ -1,12 +1,14 @@
-import { Controller, Get, Query } from '@nestjs/common';
+import { Controller, Get, HttpCode, Post, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { RequireScope } from '../../platform/actor/auth.decorators.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { PageQuery } from '../../platform/http/lists/list.dto.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { Timeline } from '../../platform/http/lists/timeline.js';
-import { Lists, Refuses, Shows } from '../../platform/http/openapi.js';
+import { Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
+import { SmsRebalancing } from './rebalancing.js';
 import { SmsStatus } from './sms-status.js';
-import { SmsBalanceView, SmsStatusView, SmsTakeoverView } from './status.dto.js';
+import { SmsBalanceView, SmsRebalanceView, SmsStatusView, SmsTakeoverView } from './status.dto.js';
 import { SmsTakeovers } from './takeovers.js';
 
 const TAKEOVERS = new Timeline('sms-takeover', 'epoch:desc', /^\d{1,15}$/);
@@ -18,6 +20,7 @@ export class SmsStatusController {
   constructor(
     private readonly status: SmsStatus,
     private readonly takeovers: SmsTakeovers,
+    private readonly rebalancing: SmsRebalancing,
   ) {}
 
   /** Shows how long the queue is, and how gateways and links are now. */
@@ -34,6 +37,16 @@ export class SmsStatusController {
   @Refuses()
   balance(): Promise<SmsBalanceView> {
     return this.status.balance();
+  }
+
+  /** Ends the SMPP binds that gateways have above their share; their clients bind again through the virtual IP. */
+  @Post('rebalances')
+  @RequireScope('sms:write')
+  @HttpCode(200)
+  @Creates()
+  @Shows(SmsRebalanceView, 200, 'How many binds are ended.')
+  rebalance(@CurrentActor() actor: Actor): Promise<SmsRebalanceView> {
+    return this.rebalancing.begin(actor);
   }
 
   /** Lists the ends of gateways with what they left, newest first. */

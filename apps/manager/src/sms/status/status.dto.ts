@@ -90,6 +90,12 @@ export class SmsGatewayView {
   version!: string | null;
 }
 
+export class SmsRebalanceView {
+  /** Binds that gateways end within the next seconds; 0: they are spread evenly. */
+  @ApiProperty({ type: 'integer' })
+  ending!: number;
+}
+
 export class SmsQueueView {
   /** That could be sent now. */
   @ApiProperty({ type: 'integer' })

@@ -43,6 +43,9 @@ export const sms = {
     gatewayStates: { serving: 'Takes messages', draining: 'Drains', refusing: 'Refuses', down: 'Down' },
     perSecond: 'Messages per second',
     binds: 'Connections',
+    rebalance: 'Rebalance connections',
+    rebalanced: (count: number) =>
+      count === 0 ? 'The connections are spread evenly.' : `Connections being ended, to be opened elsewhere: ${count}.`,
     links: 'Links',
     noLinks: 'No link yet. A link leads to a provider or a modem.',
     link: 'Link',

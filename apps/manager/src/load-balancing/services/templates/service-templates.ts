@@ -1,3 +1,4 @@
+import { SMS_CHECK_SYSTEM_ID, SMS_PORTS } from '#libs/contracts';
 import type { Protocol } from '#libs/domain';
 import type { WrittenHealth } from '../health/health.schemas.js';
 import type { ServiceKind } from '../virtual-service.dto.js';
@@ -27,7 +28,7 @@ export interface ServiceTemplate {
 
 export const TEMPLATE_NAMES = [
   'http', 'https', 'smtp', 'submission', 'imap', 'imaps', 'pop3', 'pop3s', 'dns', 'ftp', 'ssh', 'mysql', 'sms-http', 'smpp',
-  'custom-port', 'port-range', 'firewall-mark', 'web', 'ftp-passive', 'ports',
+  'custom-port', 'port-range', 'firewall-mark', 'web', 'ftp-passive', 'ports', 'sms-smpp',
 ] as const; // prettier-ignore
 export type TemplateName = (typeof TEMPLATE_NAMES)[number];
 
@@ -97,10 +98,13 @@ export const TEMPLATES: readonly ServiceTemplate[] = [
     ...{ kind: 'http', target: '/health' },
   }),
   onPort(
-    ['smpp', 'SMPP', 'The gateways’ SMPP door. Clients stay bound for hours, so that only new binds are spread.'],
-    2775,
-    { kind: 'tcp' },
+    ['sms-smpp', 'SMS over SMPP', 'The gateways’ SMPP door; it must take a bind and answer enquire_link.'],
+    SMS_PORTS.smpp,
+    { kind: 'smpp', systemId: SMS_CHECK_SYSTEM_ID },
   ),
+  onPort(['smpp', 'SMPP', 'Any SMPP server. Clients stay bound for hours, so that only new binds are spread.'], 2775, {
+    kind: 'tcp',
+  }),
   {
     ...{ name: 'custom-port', title: 'Custom port', asks: ['protocol', 'port'], services: [] },
     description: 'Any protocol and port; TCP is checked by a connection.',

@@ -9,7 +9,7 @@ export interface SmsAccountSpec extends Omit<SmsAccount, 'id' | 'name'> {
   readonly enabled: boolean;
 }
 
-const OTHER_PORTS: readonly number[] = Object.values(SMS_PORTS);
+const OTHER_PORTS: readonly number[] = [SMS_PORTS.http, SMS_PORTS.smpp, SMS_PORTS.smppTls];
 const { mostBinds, messagesPerSecond, messagesPerDay, senders, class: urgency } = smsAccount.shape;
 
 const known = {
@@ -23,7 +23,7 @@ const known = {
     .max(100)
     .describe('Whence it may come; empty: from anywhere.'),
   mostBinds: mostBinds.describe('Binds at the same time, over all gateways.'),
-  messagesPerSecond: messagesPerSecond.describe('Null: as many as it likes.'),
+  messagesPerSecond: messagesPerSecond.describe('Over all gateways. Null: as many as it likes.'),
   messagesPerDay: messagesPerDay.describe('Null: as many as it likes.'),
   senders: senders.describe('Those that it may use; the first stands in where a message names none. Empty: any.'),
   class: urgency.describe('Of messages that do not say how urgent they are.'),

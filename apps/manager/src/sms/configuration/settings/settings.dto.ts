@@ -1,9 +1,8 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { IsDefined } from 'class-validator';
-import type { SmsSettings } from '#libs/contracts';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { FollowsSchema, ShowsSchema } from '../../../platform/schemas/follows-schema.js';
-import { writtenSettings, type WrittenSettings } from './settings.schemas.js';
+import { type ShownSettings, writtenSettings, type WrittenSettings } from './settings.schemas.js';
 
 export class PatchSmsSettings {
   @IsDefined()
@@ -14,5 +13,5 @@ export class PatchSmsSettings {
 
 export class SmsSettingsView extends ObjectView {
   @ShowsSchema('SmsSettings')
-  spec!: SmsSettings;
+  spec!: ShownSettings;
 }

@@ -1,6 +1,7 @@
 import { smsSettings, type SmsSettings } from '#libs/contracts';
 import { z } from 'zod';
 import { named } from '../../../platform/schemas/named-schemas.js';
+import { hiddenSecret, writtenSecret } from '../objects/written.js';
 
 const { country, doubt, validityMinutes, keepDays, mail } = smsSettings.shape;
 const rules = doubt.shape;
@@ -22,6 +23,10 @@ export const writtenSettings = named(
   z
     .strictObject({
       ...known,
+      certificate: z
+        .strictObject({ chain: z.string().max(65_536), key: writtenSecret(16_384) })
+        .nullable()
+        .describe('What gateways show to clients of HTTPS, STARTTLS and SMPP with TLS, as PEM; null: none.'),
       doubt: z
         .strictObject(rules)
         .partial()
@@ -31,7 +36,16 @@ export const writtenSettings = named(
 );
 export type WrittenSettings = z.input<typeof writtenSettings>;
 
-named('output', 'SmsSettings', z.strictObject({ ...known, doubt: z.strictObject(rules) }));
+const shownSettings = named(
+  'output',
+  'SmsSettings',
+  z.strictObject({
+    ...known,
+    doubt: z.strictObject(rules),
+    certificate: z.strictObject({ chain: z.string(), key: hiddenSecret }).optional(),
+  }),
+);
+export type ShownSettings = z.output<typeof shownSettings>;
 
 export const DEFAULT_SETTINGS: SmsSettings = {
   ...{ country: null, validityMinutes: 1440, keepDays: 90, mail: null },

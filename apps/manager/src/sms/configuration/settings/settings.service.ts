@@ -3,18 +3,29 @@ import type { SmsSettings } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
 import type { ChangeResult } from '../../../changes/changes.service.js';
+import { checkedPair } from '../../../hosting/sites/certificate.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { canonicalJson } from '../../../platform/common/canonical-json.js';
 import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';
 import { readEntities } from '../../../platform/database/prepared.js';
 import { assertMatches, type Precondition } from '../../../platform/http/headers/etag.js';
+import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import { SmsChangeParts } from '../objects/sms-change-parts.js';
 import { given } from '../objects/written.js';
-import type { PatchSmsSettings } from './settings.dto.js';
+import type { PatchSmsSettings, SmsSettingsView } from './settings.dto.js';
 import { SMS_SETTINGS_ID, SmsSettingsEntity } from './settings.entity.js';
-import { DEFAULT_SETTINGS } from './settings.schemas.js';
+import { DEFAULT_SETTINGS, type ShownSettings, type WrittenSettings } from './settings.schemas.js';
 
-const audited = (spec: SmsSettings): object => JSON.parse(canonicalJson(spec)) as object;
+const shown = ({ certificate = null, ...rest }: SmsSettings): ShownSettings =>
+  certificate === null ? rest : { ...rest, certificate: { chain: certificate.chain, key: null } };
+const viewOf = ({ id, revision, createdAt, updatedAt, spec }: SmsSettingsEntity): SmsSettingsView => ({
+  id,
+  revision,
+  createdAt,
+  updatedAt,
+  spec: shown(spec),
+});
+const audited = (spec: SmsSettings): object => JSON.parse(canonicalJson(shown(spec))) as object;
 
 /** What holds for all messages. */
 @Injectable()
@@ -22,7 +33,11 @@ export class SmsSettingsService {
   constructor(private readonly parts: SmsChangeParts) {}
 
   /** Revision 0: nobody has changed them yet. */
-  async get(tx: EntityManager = this.parts.transactor.reader): Promise<SmsSettingsEntity> {
+  async get(): Promise<SmsSettingsView> {
+    return viewOf(await this.stored(this.parts.transactor.reader));
+  }
+
+  private async stored(tx: EntityManager): Promise<SmsSettingsEntity> {
     const [row] = await readEntities(tx, SmsSettingsEntity, '');
     if (row !== undefined) return row;
     const now = this.parts.clock.now();
@@ -35,28 +50,40 @@ export class SmsSettingsService {
     input: PatchSmsSettings,
     precondition: Precondition,
     terms: ChangeTerms,
-  ): Promise<ChangeResult<SmsSettingsEntity>> {
+  ): Promise<ChangeResult<SmsSettingsView>> {
     return this.parts.changes.apply(this.modification(actor, input, precondition, terms));
   }
 
   modification(
     actor: Actor,
-    { spec: { doubt, ...written } }: PatchSmsSettings,
+    { spec: { doubt, certificate, ...written } }: PatchSmsSettings,
     precondition: Precondition,
     terms: ChangeTerms,
-  ): Change<SmsSettingsEntity> {
+  ): Change<SmsSettingsView> {
     return {
       ...{ actor, ...terms, action: 'sms-settings.update', title: 'Change the SMS settings' },
       work: async (tx) => {
         await lockUntilCommit(tx, 'sms');
-        const row = await this.get(tx);
+        const row = await this.stored(tx);
         assertMatches(precondition, row.revision);
         const before = row.spec;
         row.spec = { ...before, ...given(written), doubt: { ...before.doubt, ...given(doubt ?? {}) } };
+        if (certificate !== undefined)
+          row.spec.certificate = certificate === null ? null : await this.sealed(certificate, before);
         const object = await tx.save(row);
         const subject = { type: 'sms-settings', id: object.id, name: 'SMS settings' };
-        return { subject, before: audited(before), after: audited(object.spec), object };
+        return { subject, before: audited(before), after: audited(object.spec), object: viewOf(object) };
       },
     };
+  }
+
+  private async sealed(
+    { chain, key = null }: NonNullable<WrittenSettings['certificate']>,
+    before: SmsSettings,
+  ): Promise<SmsSettings['certificate']> {
+    if (key === null && before.certificate?.chain === chain.trim()) return before.certificate;
+    const pair = checkedPair({ chain, key: key ?? '' }, [], this.parts.clock.now(), '/spec/certificate');
+    if ('pointer' in pair) throw invalidInput([pair]);
+    return { chain: pair.chain, key: await this.parts.seal(pair.key) };
   }
 }

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { aboveShare } from './even-binds.js';
+
+it.each([
+  [[], []],
+  [[5], []],
+  [[0, 1, 0], []],
+  [[2, 3, 3], []],
+  [[0, 6], [3]],
+  [
+    [5, 0, 5],
+    [4, 3],
+  ],
+])('of gateways with %j binds, the fullest keep %j', (counts, shares) => {
+  expect(aboveShare(counts.map((binds) => ({ binds }))).map(({ share }) => share)).toEqual(shares);
+});

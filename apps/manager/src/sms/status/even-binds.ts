@@ -1,0 +1,10 @@
+/** The gateways that have more than their share of all binds, with that share. As few binds as possible have to move. */
+export function aboveShare<Gateway extends { readonly binds: number }>(
+  gateways: readonly Gateway[],
+): (Gateway & { readonly share: number })[] {
+  const total = gateways.reduce((sum, { binds }) => sum + binds, 0);
+  return [...gateways]
+    .sort((one, other) => other.binds - one.binds)
+    .map((gateway, place) => ({ ...gateway, share: Math.ceil((total - place) / gateways.length) }))
+    .filter(({ binds, share }) => binds > share);
+}

@@ -1,0 +1,45 @@
+import type { SmsAccount } from '#libs/contracts';
+import { type Body, type PduOf, STATUS } from '#libs/smpp';
+import type { Intake } from '../intake/intake.js';
+import { groupOf, memberId, newGroupId } from '../shared/new-id.js';
+import { statusOf } from './status-of.js';
+import { submissionOf } from './submission.js';
+
+/** ESME_RINVNUMDESTS and ESME_RINVDLNAME, section 5.1.3. */
+const [NO_DESTINATIONS, UNKNOWN_LIST] = [0x33, 0x34];
+const MOST_DESTINATIONS = 255;
+
+/** Takes a message for each number. The answer names those that were refused, and is a refusal itself when all were. */
+export async function submitMulti(
+  request: PduOf<'submit_multi'>,
+  account: SmsAccount,
+  intake: Pick<Intake, 'take'>,
+): Promise<{ status: number; body?: Body<'submit_multi_resp'> }> {
+  const { destinations, ...shared } = request.body;
+  const groupId = newGroupId();
+  const results = await Promise.all(
+    destinations.map(async (destination, place) => {
+      if ('list' in destination) return { ton: 0, npi: 0, address: destination.list, status: UNKNOWN_LIST };
+      try {
+        const single = { ...request, command: 'submit_sm', body: { ...shared, destination } } as const;
+        const submission = submissionOf(single, account.callback !== null, Date.now());
+        return (await intake.take(account, submission, 'smpp', memberId(groupId, place))).id;
+      } catch (error) {
+        return { ...destination, status: statusOf(error) };
+      }
+    }),
+  );
+  const unsuccessful = results.filter((result) => typeof result !== 'string');
+  const id = results.find((result) => typeof result === 'string');
+  if (id !== undefined) return { status: STATUS.ok, body: { messageId: groupOf(id) ?? id, unsuccessful } };
+  // A wrong number must not keep the client from trying the others again.
+  const passing = unsuccessful.find(({ status }) => status === STATUS.systemError || status === STATUS.throttled);
+  return { status: (passing ?? unsuccessful[0])?.status ?? NO_DESTINATIONS };
+}
+
+/** The ids of the messages that a client's message_id may stand for. */
+export function idsOf(messageId: string): string[] {
+  const id = messageId.toUpperCase();
+  if (!/^[0-7][0-9A-HJKMNP-TV-Z]{25}$/.test(id)) return [];
+  return groupOf(id) === id ? Array.from({ length: MOST_DESTINATIONS }, (_, place) => memberId(id, place)) : [id];
+}
