@@ -4,6 +4,8 @@ import type { StateFolder } from '../shared/state-folder.js';
 
 const HOME = 'home';
 const FILE = 'gateway.json';
+/** The one place where the gateway writes. */
+const MODEMS = 'modems';
 /** The only way into the home that does not lead through folders of root; proc_pid_cwd(5). */
 const INSIDE = '/proc/self/cwd';
 /** The package makes it. A checkout has `nobody` instead. */
@@ -30,8 +32,9 @@ export class GatewayHome {
 
   async prepare(): Promise<void> {
     await this.folder.prepare();
-    await mkdir(this.path, { recursive: true });
+    await mkdir(join(this.path, MODEMS), { recursive: true });
     await chmod(this.path, 0o755);
+    await chmod(join(this.path, MODEMS), 0o777);
   }
 
   read(): Promise<string | null> {

@@ -13,6 +13,7 @@ import { SmsPart } from './sms.part.js';
 
 /** A program that says whose file it has read and what it may do, and takes its time to end. */
 const PROGRAM = `const read = (path) => require('node:fs').readFileSync(path, 'utf8');
+require('node:fs').mkdirSync(__dirname + '/modems/one', { recursive: true });
 console.log('run', JSON.parse(read(process.argv[2])).machineId, read('/proc/self/status').replace(/\\s+/g, ' '));
 process.on('SIGTERM', () => setTimeout(() => process.exit(0), 200)); setInterval(() => undefined, 1000);`;
 
