@@ -262,7 +262,7 @@ describe('a rebalance', () => {
     await hearGateway(database, { machineId: SECOND, epoch: 21 }, []);
     const binds = [{ accountId: account, count: 5 }];
     await database.rows('UPDATE sms.gateway SET status = status || $2 WHERE machine_id = $1', [SECOND, { binds }]);
-    expect((await admin.post('/sms/rebalances', undefined)).body).toEqual({ ending: 2 });
+    expect((await admin.post('/sms/rebalances', {})).body).toEqual({ ending: 2 });
     expect(await database.rows('SELECT keep_binds AS keep FROM sms.gateway ORDER BY machine_id')).toEqual([
       { keep: null },
       { keep: 3 },
