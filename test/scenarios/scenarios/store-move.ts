@@ -44,7 +44,7 @@ interface Moves {
 /** Asks for the same again and again until the file is there, one line for each answer: time, number, status, text. */
 async function ask(cluster: ScenarioCluster, end: string, url: string): Promise<string[][]> {
   const one = `curl -s -m 150 -w ' %{http_code}' -H 'Host: ${DOMAIN}' "${url}"`;
-  const line = `n=0; until [ -e ${end} ]; do n=$((n+1)); answer=$(${one}); echo "$(date +%s%3N) $n $answer"; sleep 0.02; done`;
+  const line = `n=0; until [ -e ${end} ]; do n=$((n+1)); answer=$(${one}); echo "$(date +%s%3N) $n $answer"; sleep 0.2; done`;
   const { stdout } = await cluster.client.exec(['sh', '-c', line], { timeoutMs: MOVES * LIMIT_MS });
   return stdout.trim().split('\n').map((text) => text.split(' ')); // prettier-ignore
 }
@@ -140,7 +140,7 @@ async function prove(cluster: ScenarioCluster, measure: Measure): Promise<void> 
   );
   const html = '/srv/www/moving/html';
   await eventually('the folder', LIMIT_MS, async () => (await asUser(node, site.uid, `test -w ${html}`))[0] === 0);
-  const fill = `for n in $(seq ${FILES}); do head -c 20000 /dev/urandom > ${html}/file-$n; done; printf page > ${html}/page`;
+  const fill = `head -c ${FILES * 20_000} /dev/urandom | split -b 20000 - ${html}/file-; printf page > ${html}/page`;
   expectEqual(
     await asUser(node, site.uid, `${fill}; cat > ${html}/write.php <<'END'\n${WRITER}\nEND`),
     [0, ''],

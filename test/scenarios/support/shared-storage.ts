@@ -118,6 +118,6 @@ export const stateOn = ({ mounts }: Pick<StoreStatus, 'mounts'>, node: string): 
 /** Runs a line of shell as the user of a site, who needs no account here; exit status and all that it said. */
 export async function asUser(machine: LabMachine, uid: number, line: string): Promise<[number, string]> {
   const user = ['setpriv', '--reuid', String(uid), '--regid', String(uid), '--clear-groups'];
-  const { exitCode, stdout, stderr } = await machine.exec([...user, 'sh', '-c', line]);
+  const { exitCode, stdout, stderr } = await machine.exec([...user, 'sh', '-c', line], { timeoutMs: READY_LIMIT_MS });
   return [exitCode, `${stdout}${stderr}`.trim()];
 }
