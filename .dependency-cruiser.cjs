@@ -2,9 +2,10 @@
 /** The wings of the manager: each may use those before it. */
 const wings = [
   ...['platform', 'records', 'fleet', 'changes', 'load-balancing', 'hosting'],
-  ...['membership', 'access', 'sms', 'monitoring', 'administration'],
+  ...['membership', 'access', 'sms', 'redundancy', 'monitoring', 'administration'],
 ];
-const pure = '^libs/(domain|ipvs|net|checks|pool|join-key|contracts|errors|adopt|keepalived|smpp|sms|storage)/';
+const pure =
+  '^libs/(domain|ipvs|net|checks|pool|join-key|contracts|errors|adopt|keepalived|smpp|sms|storage|redundancy)/';
 module.exports = {
   forbidden: [
     {

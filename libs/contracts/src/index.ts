@@ -5,6 +5,8 @@ export * from './check-transport.js';
 export * from './pool.js';
 export * from './director-settings.js';
 export * from './failover.js';
+export * from './redundancy/arbiter.js';
+export * from './redundancy/writer-roles.js';
 export * from './storage.js';
 export * from './sites.js';
 export * from './sms/sms-configuration.js';

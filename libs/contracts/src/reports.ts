@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { commandOutcome } from './commands.js';
 import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
+import { observedArbiter } from './redundancy/arbiter.js';
+import { observedWriterRole } from './redundancy/writer-roles.js';
 import { nodeLoad } from './node-load.js';
 import { observedSite } from './sites.js';
 import { statisticsReport } from './statistics.js';
@@ -203,6 +205,9 @@ export const machineReport = z.object({
   sitesOmitted: z.int().min(0).optional(),
   /** Virtual IPs that it carries with other directors. Only to managers whose document has that section; absent: none. */
   failover: observedFailover.optional(),
+  /** Each only while its document has the section of that name. */
+  arbiter: observedArbiter.optional(),
+  writerRoles: z.array(observedWriterRole).max(256).optional(),
   /** Only directors know; empty elsewhere. */
   schedulers: z.array(line(20)).max(50),
   /** What the kernel's IPVS can do and how it is set; null on machines that direct nothing. */

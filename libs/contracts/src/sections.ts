@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { failoverSection } from './failover.js';
+import { arbiterSection } from './redundancy/arbiter.js';
+import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { smsSection } from './sms/sms-configuration.js';
 import { keptStore, mountedStore, outsideCopy, siteCopy } from './storage.js';
@@ -23,6 +25,10 @@ export const documentSections = z.object({
   sms: smsSection.optional(),
   /** Virtual IPs that it and other directors carry among themselves; they are not in `addresses`. */
   failover: failoverSection.optional(),
+  /** Who votes on writer roles. */
+  arbiter: arbiterSection.optional(),
+  /** What it may do while no other machine does. */
+  writerRoles: writerRolesSection.optional(),
 });
 export type DocumentSections = z.infer<typeof documentSections>;
 
@@ -35,6 +41,8 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   outsideCopies: 'moves of sites to and from filers outside',
   sms: 'SMS gateway',
   failover: 'automatic takeover between directors',
+  arbiter: 'voting on writer roles',
+  writerRoles: 'writer roles',
 };
 
 /** The sections that a program of this release knows. */
