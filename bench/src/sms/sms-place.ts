@@ -72,7 +72,8 @@ export class SmsPlace {
     const place = new SmsPlace(
       dir,
       postgres,
-      new pg.Pool({ connectionString: postgres.url }),
+      // Its connections may still be closing when PostgreSQL is stopped.
+      new pg.Pool({ connectionString: postgres.url }).on('error', () => undefined),
       [gateway, journal],
       Number(http),
       Number(smpp),
