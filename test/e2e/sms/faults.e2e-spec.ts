@@ -1,0 +1,97 @@
+import 'reflect-metadata';
+import { execFileSync } from 'node:child_process';
+import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Logger } from '@nestjs/common';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
+import { GatewayProcess } from './harness/gateway-process.js';
+import { Provider } from './harness/provider.js';
+import { ask } from './harness/sms-api.js';
+import { linkTo, SmsCluster } from './harness/sms-cluster.js';
+
+const DISK_BYTES = 100 * 1024 ** 2;
+const DAY_MS = 86_400_000;
+let cluster: SmsCluster;
+let provider: Provider;
+let owner: Gateway;
+
+type Door = Pick<GatewayProcess, 'ports'>;
+const post = ({ ports }: Door, text: string) => ask(ports.http, 'POST', '/messages', { to: '+447700900123', text });
+const serving = ({ ports }: Door) =>
+  vi.waitFor(async () => expect((await ask(ports.http, 'GET', '/health')).status).toBe(200));
+const sent = (stem: string): string[] => provider.sent.map(({ text }) => text).filter((text) => text.startsWith(stem));
+
+beforeAll(async () => {
+  Logger.overrideLogger(['fatal']);
+  provider = await new Provider().start();
+  const link = linkTo(provider.transport(10));
+  cluster = await SmsCluster.start({ links: [link] });
+  const file = await cluster.join('owner');
+  await cluster.configure({ links: [{ ...link, nodeIds: [cluster.machineId('owner')] }] });
+  owner = new Gateway(file);
+  await owner.start(false);
+  await serving(owner);
+});
+afterAll(async () => {
+  await owner.stop();
+  await provider.stop();
+  await cluster.stop();
+});
+
+describe('what was accepted reaches the provider', () => {
+  it('once, when the gateway that took it is killed and another one has the link', async () => {
+    const other = await GatewayProcess.start(await cluster.join('other'));
+    onTestFinished(() => other.end('SIGKILL'));
+    await serving(other);
+    const texts = Array.from({ length: 50 }, (_, place) => `killed ${place}`);
+    const posted = Promise.all(texts.map((text) => post(other, text)));
+    const killed = posted.then(() => other.end('SIGKILL'));
+    provider.answers = () => killed.then(() => provider.newId());
+    expect((await posted).filter(({ status }) => status !== 202)).toEqual([]);
+    await expect.poll(() => sent('killed').toSorted()).toEqual(texts.toSorted());
+  });
+
+  it.each([DAY_MS, -DAY_MS])('once, when the clock of gateway and journal jumps by %i ms', async (byMs) => {
+    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + byMs, shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    const text = `clock ${byMs}`;
+    const { body } = await post(owner, text);
+    const told = async () => (await ask(owner.ports.http, 'GET', `/messages/${String(body['id'])}`)).body['state'];
+    await expect.poll(told).toBe('sent');
+    expect(sent(text)).toEqual([text]);
+  });
+
+  it.runIf(process.getuid?.() === 0)('after the disk was full, which clients are told as "try again"', async () => {
+    const { dir, postgres } = cluster.stores;
+    const disk = join(dir, 'pg/data/base');
+    await postgres.stop();
+    await rename(disk, `${disk}-former`);
+    await mkdir(disk);
+    execFileSync('/usr/bin/mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES}`, 'small', disk]);
+    onTestFinished(async () => {
+      await postgres.stop();
+      execFileSync('/usr/bin/cp', ['-a', `${disk}/.`, `${disk}-former`]);
+      execFileSync('/usr/bin/umount', ['-l', disk]);
+      await rename(`${disk}-former`, disk);
+      await postgres.start();
+    });
+    execFileSync('/usr/bin/cp', ['-a', `${disk}-former/.`, disk]);
+    await postgres.start();
+    await vi.waitFor(async () => expect((await post(owner, 'with room')).status).toBe(202));
+    await expect(writeFile(join(disk, 'filler'), Buffer.alloc(DISK_BYTES))).rejects.toThrow('ENOSPC');
+
+    const accepted: string[] = [];
+    let status = 202;
+    while (status === 202 && accepted.length < 2000) {
+      const text = `full ${accepted.length}`;
+      ({ status } = await post(owner, text));
+      if (status === 202) accepted.push(text);
+    }
+    expect(status).toBe(503);
+
+    await rm(join(disk, 'filler'));
+    await vi.waitFor(async () => expect((await post(owner, 'full no more')).status).toBe(202));
+    await expect.poll(() => new Set(sent('full'))).toEqual(new Set([...accepted, 'full no more']));
+  });
+});
