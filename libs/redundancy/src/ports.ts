@@ -1,9 +1,17 @@
 import type { WriterRole } from '#libs/contracts';
 
+export interface Clock {
+  now(): Date;
+  /** Milliseconds that never go back; leases are timed by nothing else. */
+  monotonicMs(): number;
+  /** Resolves after the time or as soon as the signal is aborted; never rejects. */
+  sleep(ms: number, signal?: AbortSignal): Promise<void>;
+}
+
 export interface Entry {
   readonly key: string;
   readonly value: string;
-  /** Of a role's key this is its epoch. */
+  /** Of the key that a role's winner writes, this is the epoch. */
   readonly createRevision: number;
   /** Null: it stays until it is removed. */
   readonly leaseId: string | null;
@@ -51,6 +59,9 @@ export interface Gate {
 
 /** What a driver is told of the arbiter's view. */
 export interface RoleSight {
+  /** False: the arbiter cannot be asked, and epoch and record are the last that it said, if it said any. */
+  readonly isKnown: boolean;
+  /** It can be this very machine, as an earlier agent or term left it: that is no right to serve. */
   readonly holderId: string | null;
   readonly epoch: number;
   /** What a holder last wrote for its successors, such as which standby has all commits; null: none ever did. */
@@ -75,7 +86,7 @@ export interface Term {
 export interface RoleDriver {
   /** About once a second while it is not the holder: keeps it ready, and answers why it could not take over; null: it could. */
   standBy(role: WriterRole, sight: RoleSight): Promise<string | null>;
-  /** The gate opens when this has resolved; when it rejects, the role is given up. */
+  /** The gate opens when this has resolved; when it rejects, the role is given up. Again when `services` change. */
   activate(role: WriterRole, term: Term): Promise<void>;
   /** About once a second while it is the holder: answers why it does not serve; null: it does. */
   serve(role: WriterRole, term: Term): Promise<string | null>;

@@ -1,0 +1,103 @@
+import { z } from 'zod';
+import { SWITCH_CAUSES } from '#libs/contracts';
+import type { Move } from '../decisions/standing.js';
+import type { Entry, RoleSight } from '../ports.js';
+import { Cell, PREFIX } from './cell.js';
+
+const ofTerm = z.object({ roleId: z.string(), epoch: z.int() });
+const cause = z.enum(SWITCH_CAUSES).catch('failure');
+
+/** All that a running agent claims and says; it vanishes with its lease. */
+const seat = z.object({
+  machineId: z.string(),
+  holds: z.array(z.object({ roleId: z.string(), addresses: z.array(z.string()) })),
+  readyFor: z.array(z.string()),
+  offers: z.array(ofTerm.extend({ machineId: z.string(), cause })),
+  accepts: z.array(ofTerm),
+});
+
+/** Who last won a role; it outlasts the winner. */
+const win = z.object({
+  machineId: z.string(),
+  fromMachineId: z.string().nullable(),
+  cause,
+  atMs: z.number(),
+  damping: z.object({ penalty: z.number(), isDamped: z.boolean() }),
+});
+
+export type Seat = z.infer<typeof seat>;
+export type Win = z.infer<typeof win>;
+
+/** What the arbiter held at one moment. Making it throws when a seat is illegible, as that seat might hold anything. */
+export class Board {
+  private readonly entries: ReadonlyMap<string, Entry>;
+  /** By key, the last written first. */
+  private readonly seats: ReadonlyMap<string, Seat>;
+  private readonly wins = new Map<string, Win & { readonly epoch: number }>();
+
+  constructor(entries: readonly Entry[]) {
+    const under = (folder: string): Entry[] => entries.filter(({ key }) => key.startsWith(`${PREFIX}${folder}/`));
+    const seats = under('seat').sort((a, b) => b.createRevision - a.createRevision);
+    this.entries = new Map(entries.map((entry) => [entry.key, entry]));
+    this.seats = new Map(seats.map(({ key, value }) => [key, seat.parse(JSON.parse(value))]));
+    for (const { key, value, createRevision } of under('win')) {
+      this.wins.set(key.split('/')[2] ?? '', { ...win.parse(JSON.parse(value)), epoch: createRevision });
+    }
+  }
+
+  isMadeOf(entries: readonly Entry[]): boolean {
+    const isKnown = ({ key, createRevision, value }: Entry): boolean => {
+      const known = this.entries.get(key);
+      return known?.createRevision === createRevision && known.value === value;
+    };
+    return entries.length === this.entries.size && entries.every(isKnown);
+  }
+
+  cell(folder: 'seat' | 'win' | 'record', id: string): Cell {
+    return new Cell(this.entries, `${folder}/${id}`);
+  }
+
+  /** Whoever claims a role or an address replaces it, so each claim is made in full knowledge of all others. */
+  turn(): Cell {
+    return new Cell(this.entries, 'turn');
+  }
+
+  seat(seatId: string): Seat | undefined {
+    return this.seats.get(this.cell('seat', seatId).entry?.key ?? '');
+  }
+
+  /** That of its latest agent: the seat of one that was killed stays until its lease ends. */
+  seatOf(machineId: string | undefined): Seat | undefined {
+    return [...this.seats.values()].find((one) => one.machineId === machineId);
+  }
+
+  winOf(roleId: string): (Win & { readonly epoch: number }) | undefined {
+    return this.wins.get(roleId);
+  }
+
+  sightOf(roleId: string): RoleSight {
+    const holder = [...this.seats.values()].find(({ holds }) => holds.some((hold) => hold.roleId === roleId));
+    return {
+      isKnown: true,
+      holderId: holder?.machineId ?? null,
+      epoch: this.winOf(roleId)?.epoch ?? 0,
+      record: this.cell('record', roleId).entry?.value ?? null,
+    };
+  }
+
+  offerOf(roleId: string): Move | null {
+    const won = this.winOf(roleId);
+    return this.seatOf(won?.machineId)?.offers.find((one) => one.roleId === roleId && one.epoch === won?.epoch) ?? null;
+  }
+
+  isAccepted(roleId: string, machineId: string): boolean {
+    const epoch = this.winOf(roleId)?.epoch;
+    return this.seatOf(machineId)?.accepts.some((one) => one.roleId === roleId && one.epoch === epoch) ?? false;
+  }
+
+  /** The role that has each claimed address. */
+  claims(): Map<string, string> {
+    const holds = [...this.seats.values()].flatMap((one) => one.holds);
+    return new Map(holds.flatMap(({ roleId, addresses }) => addresses.map((address) => [address, roleId] as const)));
+  }
+}

@@ -1,0 +1,157 @@
+import type { ObservedWriterRole } from '#libs/contracts';
+import type { Board, Win } from '../board/board.js';
+import { CALM, dampedForMs, dampingAfter } from '../decisions/damping.js';
+import { offerOf } from '../decisions/offer.js';
+import { moveReason, placeReason } from '../decisions/reasons.js';
+import { rankOf, type Cause, type Move, type Standing } from '../decisions/standing.js';
+import type { Successor } from '../decisions/succession.js';
+import { Stopwatch } from './durations.js';
+import type { KeeperOptions } from './options.js';
+import type { RoleRunner } from './role-runner.js';
+
+/** What one look at the arbiter has shown. */
+export interface Survey {
+  readonly board: Board;
+  readonly standings: readonly Standing[];
+  readonly lines: ReadonlyMap<string, readonly Successor[]>;
+  /** The role that has each claimed address. */
+  readonly claims: ReadonlyMap<string, string>;
+  /** For how long the arbiter has been answering this machine. */
+  readonly sightedMs: number;
+  readonly runnerOf: (roleId: string) => RoleRunner | undefined;
+}
+
+/** What this machine wants to tell the arbiter about a role. */
+export interface Intent {
+  readonly offer?: Move | null;
+  readonly isAccepting?: boolean;
+  readonly win?: Win;
+}
+
+/** So long each better successor is waited for: it may have died just now, or have another document. */
+const PATIENCE_MS = 3000;
+/** After an outage of the arbiter, last holders get this long to come back for their roles. */
+const GRACE_MS = 2000;
+const UNASKED = 'The arbiter cannot be asked.';
+
+const asLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 500);
+
+/** Applies the decisions to one role on this machine, and measures the times that they need. */
+export class Candidacy {
+  private readonly epochAge: Stopwatch;
+  private readonly waiting: Stopwatch;
+  private readonly troubled: Stopwatch;
+  private readonly regularReady: Stopwatch;
+  private preemptedAtEpoch: number | null = null;
+  private reason = UNASKED;
+  private contested: string | null = null;
+  private dampedUntil: string | null = null;
+
+  constructor(
+    private readonly options: KeeperOptions,
+    readonly runner: RoleRunner,
+  ) {
+    this.epochAge = new Stopwatch(options.clock);
+    this.waiting = new Stopwatch(options.clock);
+    this.troubled = new Stopwatch(options.clock);
+    this.regularReady = new Stopwatch(options.clock);
+  }
+
+  /** Ends the terms that have to end for it, and answers what to ask of the arbiter. */
+  consider(standing: Standing, survey: Survey): Intent {
+    const { role, epoch, holderId, lastHolderId, offer } = standing;
+    const next = survey.lines.get(role.id)?.[0];
+    const last = survey.board.winOf(role.id);
+    const dampedMs = dampedForMs(last?.damping ?? CALM);
+    const isDamped = last !== undefined && this.ageMs(last, epoch) < dampedMs;
+    const taken = role.addresses.find(({ address }) => (survey.claims.get(address) ?? role.id) !== role.id);
+    this.dampedUntil = isDamped ? new Date(last.atMs + dampedMs).toISOString() : null;
+    this.contested = taken === undefined ? null : `The address ${taken.address} is still held for another role.`;
+    this.reason = placeReason(standing, next, isDamped);
+    const waitedMs = this.waiting.msAt([epoch, holderId, next?.machineId].join());
+    if (this.runner.state === 'active') return { offer: this.offer(standing, survey, isDamped) };
+    // The offer stands until the next epoch, so that the others leave the role to the heir.
+    return {
+      ...this.succeed(standing, survey, waitedMs),
+      offer: lastHolderId === this.options.machineId ? offer : null,
+    };
+  }
+
+  report(arbiterFault: string | null): ObservedWriterRole {
+    const { role, state, since, sight, switches, tenure, reason } = this.runner;
+    const fault = tenure === null && arbiterFault !== null ? `The arbiter cannot be asked: ${arbiterFault}` : null;
+    const trouble = fault ?? this.runner.trouble() ?? this.contested;
+    const isHeld = tenure?.isOver() === false;
+    const settledReason = sight.isKnown ? this.reason : UNASKED;
+    return {
+      id: role.id,
+      state,
+      since: since.toISOString(),
+      holderId: isHeld ? this.options.machineId : sight.holderId,
+      epoch: isHeld ? tenure.won.epoch : sight.epoch,
+      trouble: trouble === null ? null : asLine(trouble),
+      reason: asLine(state === 'starting' || state === 'stopping' ? reason : settledReason),
+      dampedUntil: this.dampedUntil,
+      switches,
+    };
+  }
+
+  /** The holder serves until its heir has answered, so an heir that is dead or disagrees costs nothing. */
+  private offer(standing: Standing, { board, standings }: Survey, isDamped: boolean): Move | null {
+    const { runner } = this;
+    const { role, epoch, readyIds } = standing;
+    const trouble = runner.trouble();
+    const troubledMs = this.troubled.msAt(trouble === null ? null : epoch);
+    const isRegularReady = readyIds.some((machineId) => rankOf(role, machineId) === 'regular');
+    const offer = offerOf(standing, standings, {
+      cause: board.winOf(role.id)?.cause ?? 'failure',
+      heldMs: runner.heldMs(),
+      troubledMs: trouble === null ? 0 : troubledMs,
+      regularReadyMs: this.regularReady.msAt(isRegularReady ? epoch : null),
+      isDamped,
+    });
+    if (offer !== null && offer.machineId === standing.offer?.machineId && board.isAccepted(role.id, offer.machineId)) {
+      if (offer.cause === 'failure') runner.fail(`It was given up: ${trouble ?? ''}`);
+      else runner.end(moveReason(role, offer));
+    }
+    return offer;
+  }
+
+  private succeed(standing: Standing, survey: Survey, waitedMs: number): Intent {
+    const { machineId } = this.options;
+    const { role, epoch, holderId, lastHolderId } = standing;
+    const line = survey.lines.get(role.id) ?? [];
+    const place = line.findIndex((one) => one.machineId === machineId);
+    const own = line[place];
+    if (own === undefined || this.contested !== null) return {};
+    const displaced = own.displacedId === null ? undefined : survey.runnerOf(own.displacedId);
+    if (displaced !== undefined && displaced.heldMs() < displaced.role.minimumHoldSeconds * 1000) return {};
+    if (holderId !== null) return { isAccepting: true };
+    const isEarly = own.cause === 'failure' && lastHolderId !== machineId && survey.sightedMs < GRACE_MS;
+    if (isEarly || waitedMs < place * PATIENCE_MS || !this.runner.mayCampaign()) return {};
+    if (own.displacedId === null) {
+      return { win: this.win(standing, survey.board, this.preemptedAtEpoch === epoch ? 'preemption' : own.cause) };
+    }
+    this.preemptedAtEpoch = epoch;
+    displaced?.end(`It makes room for ${role.name}, which is more important.`);
+    return {};
+  }
+
+  private win({ role, epoch, lastHolderId }: Standing, board: Board, cause: Cause): Win {
+    const { machineId, clock } = this.options;
+    const last = board.winOf(role.id);
+    const hasRegularFailed =
+      (cause === 'failure' || cause === 'preemption') &&
+      lastHolderId !== machineId &&
+      rankOf(role, lastHolderId) === 'regular';
+    const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasRegularFailed);
+    return { machineId, fromMachineId: lastHolderId, cause, atMs: clock.now().getTime(), damping };
+  }
+
+  /** The holder has timed its win itself. Others need the wall clock for the time before they looked. */
+  private ageMs({ atMs }: Win, epoch: number): number {
+    const seenMs = this.epochAge.msAt(epoch);
+    if (this.runner.tenure?.won.epoch === epoch) return this.runner.heldMs();
+    return Math.max(seenMs, this.options.clock.now().getTime() - atMs);
+  }
+}

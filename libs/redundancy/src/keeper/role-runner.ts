@@ -1,0 +1,294 @@
+import type { ObservedWriterRole, RoleSwitch, WriterRole } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { moveReason } from '../decisions/reasons.js';
+import { rankOf } from '../decisions/standing.js';
+import type { RoleAddress, RoleDriver, RoleSight } from '../ports.js';
+import type { Gates } from './gates.js';
+import type { KeeperOptions } from './options.js';
+import { Pause } from './pause.js';
+import type { Tenure } from './tenure.js';
+
+export interface RunnerContext extends KeeperOptions {
+  readonly gates: Gates;
+  /** Ends the terms that are in doubt, and brings the gate in line with the others. */
+  readonly enforce: () => void;
+  /** There is something to tell the arbiter. */
+  readonly wake: () => void;
+}
+
+/** The role has left the document, this machine has left its candidates, or the agent stops. */
+export type Departure = 'removed' | 'dismissed' | 'stopped';
+
+const DEPARTURE_REASONS: Record<Departure, string> = {
+  removed: 'The role was removed.',
+  dismissed: 'This machine is no longer a candidate.',
+  stopped: 'The agent stops.',
+};
+
+const CHECK_MS = 1000;
+const LONGEST_CHECK_MS = 15_000;
+const LONGEST_START_MS = 600_000;
+const LONGEST_STOP_MS = 60_000;
+const FIRST_REST_MS = 5000;
+const LONGEST_REST_MS = 60_000;
+const EARLY_ANNOUNCEMENTS = 3;
+const ANNOUNCEMENT_MS = 30_000;
+const SWITCHES_KEPT = 8;
+
+/** Calls the driver of one role, one call after the other. Nothing that keeps the lease or the gate waits for it. */
+export class RoleRunner {
+  state: ObservedWriterRole['state'] = 'standby';
+  since: Date;
+  /** Of the last change of state. */
+  reason = '';
+  switches: RoleSwitch[] = [];
+  tenure: Tenure | null = null;
+  departure: Departure | null = null;
+  isRunning = false;
+  sight: RoleSight = { isKnown: false, holderId: null, epoch: 0, record: null };
+  /** The driver's last answer, and what it had been told as a standby. */
+  private verdict: { readonly trouble: string | null; readonly sight?: RoleSight } | null = null;
+  private checkingSinceMs: number | null = null;
+  private isStopped = false;
+  private failures = 0;
+  private rest = { fromMs: 0, forMs: -Infinity, reason: '' };
+  private announced = { addresses: '', times: 0, atMs: 0 };
+  private readonly pause: Pause;
+
+  constructor(
+    private readonly context: RunnerContext,
+    public role: WriterRole,
+  ) {
+    this.since = context.clock.now();
+    this.pause = new Pause(context.clock);
+  }
+
+  follow(role: WriterRole): void {
+    this.role = role;
+    this.departure = null;
+    if (this.isRunning) this.pause.wake();
+    else void this.run();
+  }
+
+  leave(departure: Departure): void {
+    this.departure = departure;
+    this.verdict = null;
+    this.end(DEPARTURE_REASONS[departure]);
+    this.pause.wake();
+  }
+
+  /** A departure that is under way keeps its kind, but a driver that fails is no longer asked for ever. */
+  stop(): void {
+    this.isStopped = true;
+    this.leave(this.departure ?? 'stopped');
+  }
+
+  /** Null: the arbiter cannot be asked. */
+  see(sight: RoleSight | null): void {
+    const next = sight ?? { ...this.sight, isKnown: false, holderId: null };
+    if (JSON.stringify(next) === JSON.stringify(this.sight)) return;
+    this.sight = next;
+    if (this.tenure === null) this.pause.wake();
+  }
+
+  begin(tenure: Tenure): void {
+    this.tenure = tenure;
+    this.announced = { addresses: '', times: 0, atMs: 0 };
+    this.enter('starting', tenure, moveReason(this.role, tenure.won.win));
+    this.pause.wake();
+  }
+
+  /** Shuts the gate at once; the driver is stopped as soon as its present call returns. */
+  end(reason: string): void {
+    const { tenure } = this;
+    if (tenure === null || tenure.isOver()) return;
+    tenure.endedMs = this.nowMs();
+    this.context.enforce();
+    tenure.tellDriver(reason);
+    this.enter('stopping', tenure, reason);
+    this.pause.wake();
+  }
+
+  /** Ends the term and stands back, longer each time, so that others get their turn. */
+  fail(reason: string): void {
+    if (this.tenure?.isOver() !== false) return;
+    this.rest = { fromMs: Infinity, forMs: Math.min(LONGEST_REST_MS, FIRST_REST_MS * 2 ** this.failures++), reason };
+    this.end(reason);
+  }
+
+  endIfOverdue(): void {
+    if (this.tenure === null) return;
+    if (!this.tenure.won.session.isTrusted()) this.end('The arbiter has not confirmed its lease.');
+    if (this.state !== 'starting') return;
+    // A check from its time as a standby can still be in the way.
+    const limitMs = this.checkingSinceMs === null ? LONGEST_START_MS : LONGEST_CHECK_MS;
+    if (this.heldMs() > limitMs) this.fail(`It did not start within ${limitMs / 1000} s.`);
+  }
+
+  heldMs(): number {
+    return this.tenure === null ? 0 : this.nowMs() - this.tenure.won.beganMs;
+  }
+
+  /** Whether others have to wait. A driver that does not stop is left behind its shut gate, like a dead holder. */
+  keepsRole(): boolean {
+    return this.tenure !== null && this.nowMs() - (this.tenure.endedMs ?? Infinity) < LONGEST_STOP_MS;
+  }
+
+  trouble(): string | null {
+    const nowMs = this.nowMs();
+    if (nowMs < this.rest.fromMs + this.rest.forMs) return this.rest.reason;
+    if (nowMs - (this.checkingSinceMs ?? nowMs) > LONGEST_CHECK_MS) {
+      return this.verdict?.trouble ?? `Its check has been running for more than ${LONGEST_CHECK_MS / 1000} s.`;
+    }
+    if (this.verdict === null) return this.tenure === null ? 'It has not been checked yet.' : null;
+    return this.verdict.trouble;
+  }
+
+  isReady(): boolean {
+    return this.departure === null && this.tenure === null && this.trouble() === null;
+  }
+
+  /** The driver has agreed in knowledge of the very holder, epoch and record that stand now. */
+  mayCampaign(): boolean {
+    return this.isReady() && this.sight.isKnown && this.verdict?.sight === this.sight;
+  }
+
+  needsAddresses(): boolean {
+    if (this.tenure !== null) return true;
+    return this.role.isPreloaded && rankOf(this.role, this.context.machineId) !== 'survivor';
+  }
+
+  openAddresses(): RoleAddress[] {
+    const { tenure } = this;
+    if (tenure === null || tenure.isOver() || tenure.services === null) return [];
+    return this.role.addresses.filter(({ address }) => tenure.addresses.includes(address));
+  }
+
+  private async run(): Promise<void> {
+    this.isRunning = true;
+    for (;;) {
+      await this.context.gates.arrange();
+      this.context.enforce();
+      try {
+        if (this.tenure?.isOver() === true) await this.windUp(this.tenure);
+        else if (this.tenure !== null) await this.hold(this.tenure);
+        else if (this.departure === null) await this.standBy();
+        else if (this.departure === 'stopped') break;
+        else await this.forget();
+      } catch (error) {
+        this.verdict = { trouble: `It could not be stopped: ${messageOf(error)}` };
+        if (this.isStopped && !this.keepsRole()) break;
+      }
+      await this.pause.take(CHECK_MS);
+    }
+    this.isRunning = false;
+  }
+
+  private async standBy(): Promise<void> {
+    const { role, sight, verdict } = this;
+    const gateTrouble = this.context.gates.troubleWith(role.addresses, this.needsAddresses() ? 'carried' : 'guarded');
+    const driverTrouble = await this.check((driver) => driver.standBy(role, sight));
+    const trouble = gateTrouble ?? driverTrouble;
+    this.verdict = { trouble, sight };
+    // The role was won on the strength of the answer before this one.
+    if (trouble !== null && sight === verdict?.sight) this.fail(trouble);
+    const isNewlyVacant = sight !== verdict?.sight && sight.holderId === null;
+    if (isNewlyVacant || (trouble === null) !== (verdict?.trouble === null)) this.context.wake();
+  }
+
+  private async hold(tenure: Tenure): Promise<void> {
+    if (tenure.services === null) {
+      await this.activate(tenure).catch((error: unknown) => this.fail(`It could not be started: ${messageOf(error)}`));
+      return;
+    }
+    this.announce();
+    const trouble = await this.check(async (driver) => {
+      const { role } = this;
+      if (tenure.services === role.services.join()) return driver.serve(role, tenure.term);
+      // A new service that does not start is trouble, but no reason to stop the others.
+      await driver.activate(role, tenure.term);
+      tenure.services = role.services.join();
+      return null;
+    });
+    this.verdict = { trouble: this.context.gates.troubleWith(this.role.addresses, 'open') ?? trouble };
+    if (this.verdict.trouble === null && this.heldMs() > LONGEST_REST_MS) this.failures = 0;
+  }
+
+  private async activate(tenure: Tenure): Promise<void> {
+    const { gates, clock, enforce, gapMs } = this.context;
+    await gates.arrange();
+    enforce();
+    if (tenure.isOver()) return;
+    const { role } = this;
+    const trouble = gates.troubleWith(role.addresses, 'carried');
+    if (trouble !== null) throw new Error(trouble);
+    await this.driver().activate(role, tenure.term);
+    tenure.services = role.services.join();
+    enforce();
+    if (this.state !== 'starting') return;
+    this.verdict = { trouble: gates.troubleWith(role.addresses, 'open') };
+    this.announce();
+    const { fromMachineId, cause } = tenure.won.win;
+    const measured = { at: clock.now().toISOString(), gapMs: gapMs?.(role, fromMachineId) ?? null };
+    this.switches = [{ epoch: tenure.won.epoch, fromMachineId, cause, ...measured }, ...this.switches];
+    this.switches.splice(SWITCHES_KEPT);
+    this.enter('active', tenure, 'It has started.');
+  }
+
+  private async windUp(tenure: Tenure): Promise<void> {
+    if (this.departure === 'removed') await this.forget();
+    else await this.driver().deactivate(this.role);
+    this.rest.fromMs = Math.min(this.rest.fromMs, this.nowMs());
+    this.tenure = null;
+    this.verdict = null;
+    this.enter('standby', tenure, 'It has stopped.');
+    this.pause.wake();
+    this.context.wake();
+  }
+
+  private async forget(): Promise<void> {
+    await this.context.drivers[this.role.kind]?.forget(this.role);
+    this.verdict = null;
+    if (this.departure !== null) this.departure = 'stopped';
+    this.pause.wake();
+  }
+
+  private async check(ask: (driver: RoleDriver) => Promise<string | null>): Promise<string | null> {
+    this.checkingSinceMs = this.nowMs();
+    try {
+      return await ask(this.driver());
+    } catch (error) {
+      return messageOf(error);
+    } finally {
+      this.checkingSinceMs = null;
+    }
+  }
+
+  /** Announcements get lost, so they are repeated; that also makes up for one that could not be sent. */
+  private announce(): void {
+    const open = this.openAddresses();
+    const addresses = JSON.stringify(open);
+    const times = addresses === this.announced.addresses ? this.announced.times : 0;
+    const isDue = times < EARLY_ANNOUNCEMENTS || this.nowMs() - this.announced.atMs >= ANNOUNCEMENT_MS;
+    if (open.length === 0 || !isDue) return;
+    this.announced = { addresses, times: times + 1, atMs: this.nowMs() };
+    this.context.gate.announce(open).catch(() => undefined);
+  }
+
+  private enter(state: ObservedWriterRole['state'], tenure: Tenure, reason: string): void {
+    this.state = state;
+    this.since = this.context.clock.now();
+    this.reason = reason;
+    this.context.onEvent?.({ role: this.role, state, epoch: tenure.won.epoch, reason });
+  }
+
+  private driver(): RoleDriver {
+    const driver = this.context.drivers[this.role.kind];
+    if (driver === undefined) throw new Error(`This agent cannot hold a role of the kind ${this.role.kind}.`);
+    return driver;
+  }
+
+  private nowMs(): number {
+    return this.context.clock.monotonicMs();
+  }
+}
