@@ -1,0 +1,72 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { whatIf } from '#libs/redundancy';
+import { simulate } from '../scenarios/simulator/commands.js';
+import { histories } from '../scenarios/simulator/histories.js';
+import { World } from '../scenarios/simulator/world.js';
+
+const FOLDER = join(import.meta.dirname, '../scenarios/simulated');
+const STEPS = Number(process.env['EXPLORE_STEPS'] ?? 100_000);
+const SEED = Number(process.env['EXPLORE_SEED'] ?? 1);
+
+describe('simulated writer roles', () => {
+  it.each(readdirSync(FOLDER).filter((name) => !name.endsWith('.md')))('%s', async (name) => {
+    const { log } = await simulate(readFileSync(join(FOLDER, name, 'commands'), 'utf8').split('\n'));
+    const [path, text] = [join(FOLDER, name, 'expected.log'), `${log.join('\n')}\n`];
+    if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(path, text);
+    expect(text).toBe(readFileSync(path, 'utf8'));
+  });
+
+  it('does nothing at all once the last role is gone', async () => {
+    const { time, arbiter } = await simulate(['role web on=a,s', 'wait 3', 'remove web', 'wait 2']);
+    const { steps } = time;
+    await time.advance(60_000, () => undefined);
+    expect(time.steps).toBe(steps);
+    expect(arbiter.read('roles/seat/')).toEqual([]);
+  });
+
+  it('foretells that every role is lost with the majority of the voters', async () => {
+    const { roles } = await simulate(['role web on=a,s']);
+    const voters = ['a', 's', 'witness'].map((machineId) => ({ machineId, isAlive: machineId !== 'witness' }));
+    const situation = {
+      holders: new Map([['web', 'a']]),
+      unready: new Map<string, string[]>(),
+      voters,
+      now: new Date(0),
+    };
+    const section = { roles: [...roles.values()], disabledUntil: null };
+    expect(whatIf(section, situation, 's')).toMatchObject([{ outcome: 'lost', toMachineId: null }]);
+    expect(whatIf(section, situation, 'witness')).toMatchObject([{ outcome: 'stays', toMachineId: 'a' }]);
+  });
+});
+
+describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
+  it('finds no history that breaks an invariant or leaves a role unserved', async () => {
+    const seen = { steps: 0, terms: 0, commands: 0 };
+    const property = fc.asyncProperty(histories, async (lines) => {
+      const { time, invariants } = await simulate(lines);
+      seen.steps += time.steps;
+      seen.terms += invariants.writers.size;
+      seen.commands += invariants.acknowledged.length;
+    });
+    for (let seed = SEED; seen.steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1 });
+    expect(seen.terms).toBeGreaterThan(STEPS / 1000);
+    expect(seen.commands).toBeGreaterThan(STEPS / 1000);
+  });
+
+  it.each<[string, (world: World) => void, RegExp]>([
+    ['a gate that outlasts its margin', (world) => (world.machine('a').kernel.lingersMs = 1000), /two open gates/],
+    ['an arbiter that ignores conditions', (world) => (world.arbiter.ignoresConditions = true), /two (open|writers)/],
+    ['a standby that takes over without all commands', (world) => (world.ignoresRecord = true), /command is lost/],
+  ])('finds %s', async (_, damage, violation) => {
+    let found = '';
+    for (let seed = 1; seed <= 100 && !violation.test(found); seed++) {
+      const world = new World();
+      damage(world);
+      found = await simulate(fc.sample(histories, { seed, numRuns: 1 }).flat(), world).then(() => '', String);
+    }
+    expect(found).toMatch(violation);
+  });
+});

@@ -1,0 +1,74 @@
+import type { Condition, Entry, Write } from '#libs/redundancy';
+import type { Timeline } from './timeline.js';
+
+/** etcd as its clients see it, at its least forgiving: a lease ends on the very millisecond. */
+export class Arbiter {
+  hasQuorum = true;
+  /** A slow disk: so much later a commit takes effect. */
+  commitMs = 0;
+  isFull = false;
+  /** A defect, to show that the explorer finds it. */
+  ignoresConditions = false;
+  private revision = 0;
+  private granted = 0;
+  private readonly entries = new Map<string, Entry>();
+  private readonly leases = new Map<string, { readonly ms: number; endMs: number }>();
+
+  constructor(private readonly time: Timeline) {}
+
+  setQuorum(hasQuorum: boolean): void {
+    if (this.hasQuorum) this.expire();
+    // A new leader starts all leases anew.
+    else for (const id of this.leases.keys()) this.renew(id);
+    this.hasQuorum = hasQuorum;
+  }
+
+  answer<T>(question: () => T): T {
+    if (!this.hasQuorum) throw new Error('no leader');
+    this.expire();
+    return question();
+  }
+
+  grant(seconds: number): string {
+    if (this.isFull) throw new Error('no space');
+    const id = String(++this.granted);
+    this.leases.set(id, { ms: seconds * 1000, endMs: this.time.nowMs + seconds * 1000 });
+    return id;
+  }
+
+  renew(id: string): boolean {
+    const lease = this.leases.get(id);
+    if (lease !== undefined) lease.endMs = this.time.nowMs + lease.ms;
+    return lease !== undefined;
+  }
+
+  revoke(id: string): void {
+    this.leases.delete(id);
+    for (const { key, leaseId } of this.entries.values()) if (leaseId === id) this.entries.delete(key);
+  }
+
+  read(prefix: string): Entry[] {
+    return [...this.entries.values()].filter(({ key }) => key.startsWith(prefix));
+  }
+
+  commit(conditions: readonly Condition[], writes: readonly Write[]): number | null {
+    if (this.isFull) throw new Error('no space');
+    const holds = conditions.every(
+      ({ key, createRevision }) => (this.entries.get(key)?.createRevision ?? 0) === createRevision,
+    );
+    if (!holds && !this.ignoresConditions) return null;
+    if (writes.some(({ leaseId }) => leaseId !== undefined && !this.leases.has(leaseId)))
+      throw new Error('no such lease');
+    this.revision++;
+    for (const { key, value, leaseId } of writes) {
+      const createRevision = this.entries.get(key)?.createRevision ?? this.revision;
+      if (value === null) this.entries.delete(key);
+      else this.entries.set(key, { key, value, createRevision, leaseId: leaseId ?? null });
+    }
+    return this.revision;
+  }
+
+  private expire(): void {
+    for (const [id, { endMs }] of this.leases) if (endMs <= this.time.nowMs) this.revoke(id);
+  }
+}

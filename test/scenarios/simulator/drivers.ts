@@ -1,0 +1,84 @@
+import type { Clock, RoleDriver } from '#libs/redundancy';
+import type { Invariants } from './invariants.js';
+import type { Machine } from './machine.js';
+
+export interface Surroundings {
+  readonly machines: ReadonlyMap<string, Machine>;
+  readonly invariants: Invariants;
+  /** A defect, to show that the explorer finds it. */
+  readonly ignoresRecord: boolean;
+  say(text: string): void;
+}
+
+/** Services that take their time, and fail when they are told to. */
+export function identityDriver(world: Surroundings, machine: Machine, clock: Clock): RoleDriver {
+  const { faults, name } = machine;
+  const check = async (fault: 'unready' | 'ill'): Promise<string | null> => {
+    if (faults.check > 0) await clock.sleep(faults.check * 1000);
+    return faults[fault] > 0 ? `Its service is ${fault}.` : null;
+  };
+  return {
+    standBy: () => check('unready'),
+    serve: () => check('ill'),
+    activate: async (role, term) => {
+      world.invariants.writes(machine, role.id, term);
+      await clock.sleep(faults.start * 1000);
+      if (faults.unstartable > 0) throw new Error('its service fails');
+      if (role.services.length > 0) world.say(`${name} runs ${role.services.join(', ')}`);
+    },
+    deactivate: async () => {
+      await clock.sleep(faults.stop * 1000);
+      if (faults.unstoppable > 0) throw new Error('its service stays');
+    },
+    forget: (role) => {
+      world.say(`${name} forgets ${role.name}`);
+      return Promise.resolve();
+    },
+  };
+}
+
+const isConnected = ({ isOn, faults }: Machine): boolean => isOn && faults.mute === 0 && faults.deaf === 0;
+
+/**
+ * A synchronously replicated database. The record names the machines that have every acknowledged command. It heeds
+ * neither the gate nor the term's signal, so only the keeper's promises about epoch and record protect the commands.
+ */
+export function managerDriver(world: Surroundings, machine: Machine, clock: Clock): RoleDriver {
+  const services = identityDriver(world, machine, clock);
+  const { database, name } = machine;
+  let recorded: string | null = null;
+  return {
+    ...services,
+    standBy: async (role, sight) => {
+      const hasAll = world.ignoresRecord || (sight.record?.split(',').includes(name) ?? true);
+      return (await services.standBy(role, sight)) ?? (hasAll ? null : 'It lacks commands.');
+    },
+    activate: async (role, term) => {
+      await services.activate(role, term);
+      database.epoch = Math.max(database.epoch, term.epoch);
+      recorded = term.record;
+      world.invariants.promotes(machine, term.epoch);
+    },
+    serve: async (role, term) => {
+      const trouble = await services.serve(role, term);
+      if (database.epoch > term.epoch) return 'Its database has a newer epoch.';
+      const command = term.epoch * 1_000_000 + database.commands.length;
+      const commands = [...database.commands, command];
+      const copies = role.candidates
+        .flatMap(({ machineId }) => world.machines.get(machineId) ?? [])
+        .filter(
+          (one) => one === machine || (isConnected(one) && isConnected(machine) && one.database.epoch <= term.epoch),
+        );
+      for (const one of copies) Object.assign(one.database, { epoch: term.epoch, commands });
+      const record = copies.map((one) => one.name).join();
+      if (record !== recorded) {
+        recorded = null;
+        await term.writeRecord(record);
+        recorded = record;
+        world.say(`${name} records that all commands are on ${record}`);
+      }
+      world.invariants.acknowledges(command);
+      return trouble;
+    },
+  };
+}

@@ -1,0 +1,62 @@
+import fc from 'fast-check';
+
+const MACHINES = ['a', 'b', 's'];
+const ROLES = ['web', 'mail', 'manager'];
+
+const SET_UP = [
+  'role web on=a,s,+b addresses=192.0.2.1 priority=1 fallback=automatic stable=2 preloaded',
+  'role mail on=b,s addresses=192.0.2.2 priority=2 hold=2',
+  'role manager on=a,b addresses=192.0.2.3 group=managers fallback=automatic stable=1',
+];
+
+/** Safety would be easy if nobody served: once all is mended, every role has to be served again. */
+const RECOVERY = [
+  ...['arbiter up', 'enable', ...SET_UP, ...ROLES.map((role) => `unlock ${role}`)],
+  ...MACHINES.flatMap((machine) => [`mend ${machine}`, `thaw ${machine}`]),
+  ...['wait 15', ...MACHINES.map((machine) => `on ${machine}`), 'wait 30'],
+  ...ROLES.map((role) => `expect ${role} somebody`),
+];
+
+const any = (...words: (string | number)[]): fc.Arbitrary<string> => fc.constantFrom(...words.map(String));
+const line = (...parts: fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
+  fc.tuple(...parts).map((words) => words.join(' '));
+const machine = any(...MACHINES);
+const role = any(...ROLES);
+
+const network = any('mute', 'deaf', 'mute deaf', 'out=0.7', 'out=4', 'back=0.3', 'back=1.5', 'back=2.7');
+const commits = any('late=1', 'late=3.5', 'late=8', 'twice=0.5', 'twice=6', 'unanswered');
+const services = any('unready', 'ill', 'unstartable', 'unstoppable', 'start=5', 'stop=5', 'check=2');
+const knowledge = any('stale', 'stale', 'clock=86400', 'clock=-86400', 'clock=7');
+
+const happening = fc.oneof(
+  { weight: 4, arbitrary: line(any('off', 'kill', 'stop', 'freeze', 'freeze', 'jam'), machine) },
+  { weight: 6, arbitrary: line(any('set'), machine, fc.oneof(network, commits, services, knowledge)) },
+  { weight: 9, arbitrary: machine.map((name) => `mend ${name}\nthaw ${name}\non ${name}`) },
+  { weight: 1, arbitrary: line(any('arbiter'), any('down', 'full', 'slow 1', 'slow 4')) },
+  { weight: 3, arbitrary: any('arbiter up') },
+  { weight: 2, arbitrary: line(any('handover'), role, machine) },
+  { weight: 1, arbitrary: fc.oneof(line(any('lock'), role, machine, any(8)), any('disable 8')) },
+  {
+    weight: 2,
+    arbitrary: any(3, 3, 5, 12).map((lease) => ROLES.map((name) => `role ${name} lease=${lease}`).join('\n')),
+  },
+  {
+    weight: 2,
+    arbitrary: any(
+      'role web addresses=192.0.2.2\nrole mail addresses=192.0.2.1',
+      'role web addresses=192.0.2.1,192.0.2.9\nrole mail addresses=192.0.2.2',
+      'role web addresses=192.0.2.1\nrole mail addresses=192.0.2.2,192.0.2.9',
+      'role web on=s,b',
+      'remove mail',
+      SET_UP.join('\n'),
+    ),
+  },
+);
+
+/** Short waits let a fault strike between a question and its answer. */
+const wait = fc.oneof(fc.nat(10), fc.nat(500), fc.nat(6000), fc.nat(6000)).map((ms) => `wait ${ms / 1000}`);
+
+/** Random lines for `simulate`. One that breaks an invariant is shrunk, and can be saved as a scenario. */
+export const histories: fc.Arbitrary<string[]> = fc
+  .noBias(fc.array(fc.tuple(happening, wait), { maxLength: 150, size: 'max' }))
+  .map((steps) => [...SET_UP, ...steps.flat().flatMap((text) => text.split('\n')), ...RECOVERY]);

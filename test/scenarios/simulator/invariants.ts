@@ -1,0 +1,46 @@
+import type { Machine } from './machine.js';
+
+/** One writer per epoch, one open gate per address, no acknowledged command lost. */
+export class Invariants {
+  readonly acknowledged: number[] = [];
+  /** Who has started each role in each epoch. */
+  readonly writers = new Map<string, { readonly name: string; readonly term: object }>();
+  private newest: { readonly machine: Machine; readonly epoch: number } | undefined;
+  private violation: string | undefined;
+
+  writes(machine: Machine, roleId: string, term: { readonly epoch: number }): void {
+    const key = `${roleId} in epoch ${term.epoch}`;
+    const first = this.writers.get(key) ?? { name: machine.name, term };
+    if (first.term !== term) this.violation = `two writers of ${key}: ${first.name} and ${machine.name}`;
+    this.writers.set(key, first);
+  }
+
+  promotes(machine: Machine, epoch: number): void {
+    if (epoch > (this.newest?.epoch ?? 0)) this.newest = { machine, epoch };
+    this.findLoss();
+  }
+
+  acknowledges(command: number): void {
+    this.acknowledged.push(command);
+    this.findLoss();
+  }
+
+  /** Throws when one is broken; answers where each address is open. */
+  check(machines: Iterable<Machine>): Map<string, string> {
+    const open = new Map<string, string>();
+    for (const { name, kernel } of machines) {
+      for (const address of kernel.answering()) {
+        const other = open.get(address);
+        if (other !== undefined) this.violation = `two open gates for ${address}: ${other} and ${name}`;
+        open.set(address, name);
+      }
+    }
+    if (this.violation !== undefined) throw new Error(this.violation);
+    return open;
+  }
+
+  private findLoss(): void {
+    const kept = new Set(this.newest?.machine.database.commands);
+    if (this.acknowledged.some((command) => !kept.has(command))) this.violation = 'an acknowledged command is lost';
+  }
+}

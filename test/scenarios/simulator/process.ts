@@ -1,0 +1,83 @@
+import type { Clock, LeaseStore } from '#libs/redundancy';
+import type { Arbiter } from './arbiter.js';
+import type { Machine } from './machine.js';
+import { BEGINNING_MS, type Timeline } from './timeline.js';
+
+const TIMEOUT_MS = 3000;
+
+/** An agent's process: all that wakes it passes through here, so that it can be frozen or killed. */
+export class Process implements Clock {
+  state: 'running' | 'frozen' | 'dead' = 'running';
+  readonly store: LeaseStore;
+  private readonly waiting: (() => void)[] = [];
+
+  constructor(
+    private readonly time: Timeline,
+    private readonly machine: Machine,
+    private readonly arbiter: Arbiter,
+  ) {
+    const { faults } = machine;
+    this.store = {
+      grant: (seconds) => this.ask(() => arbiter.grant(seconds)),
+      renew: (id) => this.ask(() => arbiter.renew(id)),
+      revoke: (id) => this.ask(() => arbiter.revoke(id)),
+      read: (prefix) => this.ask(() => arbiter.read(prefix)),
+      commit: (conditions, writes) => {
+        const commit = (): number | null => arbiter.commit(conditions, writes);
+        if (faults.twice > 0) this.ask(commit, faults.twice * 1000).catch(() => undefined);
+        return this.ask(commit, faults.late * 1000 + arbiter.commitMs, faults.unanswered > 0);
+      },
+    };
+  }
+
+  now(): Date {
+    return new Date(BEGINNING_MS + this.time.nowMs + this.machine.faults.clock * 1000);
+  }
+
+  monotonicMs(): number {
+    return this.time.nowMs * this.machine.rate;
+  }
+
+  sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    if (signal?.aborted === true) return Promise.resolve();
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        signal?.removeEventListener('abort', wake);
+        resolve();
+      };
+      signal?.addEventListener('abort', wake);
+      this.after(Math.ceil(ms / this.machine.rate), wake);
+    });
+  }
+
+  after(ms: number, run: () => void): void {
+    this.time.after(ms, () => {
+      if (this.state === 'running') run();
+      else if (this.state === 'frozen') this.waiting.push(run);
+    });
+  }
+
+  thaw(): void {
+    if (this.state !== 'frozen') return;
+    this.state = 'running';
+    for (const run of this.waiting.splice(0)) this.after(0, run);
+  }
+
+  /** A question that has timed out may arrive all the same. */
+  private ask<T>(question: () => T, delayMs = 0, isUnanswered = false): Promise<T> {
+    const { mute, deaf, out, back } = this.machine.faults;
+    const isLost = mute > 0 || deaf > 0 || isUnanswered || (out + back) * 1000 + delayMs > TIMEOUT_MS;
+    return new Promise((resolve, reject) => {
+      if (isLost) this.after(TIMEOUT_MS, () => reject(new Error('no answer')));
+      if (mute > 0) return;
+      this.time.after(out * 1000 + delayMs, () => {
+        try {
+          const answer = this.arbiter.answer(question);
+          if (!isLost) this.after(back * 1000, () => resolve(answer));
+        } catch (error) {
+          if (!isLost && error instanceof Error) this.after(back * 1000, () => reject(error));
+        }
+      });
+    });
+  }
+}

@@ -1,0 +1,90 @@
+import type { WriterRole } from '#libs/contracts';
+import { RoleKeeper } from '#libs/redundancy';
+import { Arbiter } from './arbiter.js';
+import { identityDriver, managerDriver } from './drivers.js';
+import { Invariants } from './invariants.js';
+import { Kernel } from './kernel.js';
+import { HEALTHY, type Machine } from './machine.js';
+import { Process } from './process.js';
+import { Timeline } from './timeline.js';
+
+const CLOCK_RATES = [0.995, 1.005, 1];
+
+/** Machines that run the agents' own `RoleKeeper` on simulated time, kernels, services and network. */
+export class World {
+  readonly time = new Timeline();
+  readonly arbiter = new Arbiter(this.time);
+  readonly invariants = new Invariants();
+  readonly machines = new Map<string, Machine>();
+  readonly agents = new Map<string, { readonly process: Process; readonly keeper: RoleKeeper }>();
+  readonly roles = new Map<string, WriterRole>();
+  readonly log: string[] = [];
+  disabledUntil: string | null = null;
+  ignoresRecord = false;
+  /** The machine on which each address is open. */
+  open = new Map<string, string>();
+
+  say(text: string): void {
+    this.log.push(`${(this.time.nowMs / 1000).toFixed(2).padStart(8)}  ${text}`);
+  }
+
+  /** A machine exists and runs from its first mention. */
+  machine(name: string): Machine {
+    const known = this.machines.get(name);
+    if (known !== undefined) return known;
+    const machine: Machine = {
+      name,
+      kernel: new Kernel(this.time),
+      faults: { ...HEALTHY },
+      rate: CLOCK_RATES[this.machines.size % CLOCK_RATES.length] ?? 1,
+      isOn: true,
+      document: undefined,
+      database: { epoch: 0, commands: [] },
+    };
+    this.machines.set(name, machine);
+    this.start(machine);
+    return machine;
+  }
+
+  start(machine: Machine): void {
+    if (this.agents.has(machine.name)) return;
+    machine.isOn = true;
+    const process = new Process(this.time, machine, this.arbiter);
+    const keeper = new RoleKeeper({
+      machineId: machine.name,
+      store: process.store,
+      gate: machine.kernel,
+      clock: process,
+      drivers: { identity: identityDriver(this, machine, process), manager: managerDriver(this, machine, process) },
+      onEvent: ({ role, state, epoch, reason }) => {
+        const why = state === 'starting' || state === 'stopping' ? `, epoch ${epoch}: ${reason}` : '';
+        this.say(`${machine.name} ${role.name} ${state}${why}`);
+      },
+    });
+    this.agents.set(machine.name, { process, keeper });
+  }
+
+  kill(name: string): void {
+    const agent = this.agents.get(name);
+    if (agent !== undefined) agent.process.state = 'dead';
+    this.agents.delete(name);
+  }
+
+  async wait(seconds: number): Promise<void> {
+    for (const machine of this.machines.values()) {
+      if (machine.faults.stale === 0)
+        machine.document = { roles: [...this.roles.values()], disabledUntil: this.disabledUntil };
+      const agent = this.agents.get(machine.name);
+      // A gate that refuses shows in the report, too.
+      agent?.process.after(0, () => void agent.keeper.follow(machine.document).catch(() => undefined));
+    }
+    await this.time.advance(seconds * 1000, () => this.check());
+  }
+
+  private check(): void {
+    const open = this.invariants.check(this.machines.values());
+    for (const [address, name] of this.open) if (open.get(address) !== name) this.say(`${name} ${address} shut`);
+    for (const [address, name] of open) if (this.open.get(address) !== name) this.say(`${name} ${address} open`);
+    this.open = open;
+  }
+}
