@@ -53,6 +53,7 @@ const SERVICES = [
   'rpcbind.service',
   'quota.service',
   'gammu-smsd.service',
+  'etcd.service',
 ];
 
 /** What tests of the panel look at it with. */
@@ -82,6 +83,9 @@ export const SITES = [
 
 /** What the specs of modems need: the driver that is not ours. */
 export const MODEMS = [{ package: 'gammu-smsd', anyOf: ['/usr/bin/gammu-smsd'] }];
+
+/** What a voter runs. */
+export const ETCD = { package: 'etcd-server', anyOf: ['/usr/bin/etcd'] };
 
 const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived'] };
 
@@ -124,6 +128,7 @@ export const LAB = [
   ...STORAGE,
   ...SITES,
   KEEPALIVED,
+  ETCD,
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
   ...BROWSER,
 ];

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inOwnNetwork } from './own-network.mjs';
 import { fetchContents } from './package/contents.mjs';
-import { E2E, LAB, MODEMS, SITES } from './packages.mjs';
+import { E2E, ETCD, LAB, MODEMS, SITES } from './packages.mjs';
 import { bin, logFile, STATE } from './project.mjs';
 
 const MINUTE_MS = 60_000;
@@ -93,7 +93,13 @@ export const TIERS = [
     program: bin('oxlint'),
     args: [],
   },
-  { name: 'unit', what: 'specs beside the sources', lane: 'tests', packages: [...SITES, ...MODEMS], ...vitest('unit') },
+  {
+    name: 'unit',
+    what: 'specs beside the sources',
+    lane: 'tests',
+    packages: [...SITES, ...MODEMS, ETCD],
+    ...vitest('unit'),
+  },
   {
     name: 'packages',
     what: 'the Debian packages, unpacked',

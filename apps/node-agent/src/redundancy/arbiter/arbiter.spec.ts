@@ -1,0 +1,233 @@
+import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { connect } from 'node:tls';
+import { ulid } from 'ulid';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from '#libs/contracts';
+import { BackgroundProcesses } from '#libs/host';
+import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
+import { systemClock } from '../../shared/clock.js';
+import { Log } from '../../shared/log.js';
+import { StateFolder } from '../../shared/state-folder.js';
+import { type Arbiter, composeArbiter } from './compose-arbiter.js';
+import { readMembers } from './seat.js';
+import { VoterPaths } from './voter-paths.js';
+
+const ID = ulid();
+const NETWORK = `127.${randomInt(64, 128)}.${randomInt(256)}`;
+const root = await mkdtemp(join(tmpdir(), 'directorate-arbiter-'));
+const newCa = (): Promise<CaFiles> => createCa({ clusterId: ID, now: new Date(), years: 1 });
+const ca = await newCa();
+const soon = <T>(probe: () => T | Promise<T>): Promise<T> => vi.waitFor(probe, { timeout: 55_000, interval: 200 });
+
+/** An agent's share in the arbiter, with a real etcd on two addresses of the loopback. */
+class Machine {
+  voter: Voter;
+  readonly folder: string;
+  arbiter: Arbiter;
+  section: ArbiterSection | undefined;
+  isOn = true;
+
+  constructor(name: string, host: number) {
+    this.voter = { machineId: ulid(), name, addresses: [`${NETWORK}.${host}`, `${NETWORK}.${host + 100}`] };
+    this.folder = join(root, name, 'arbiter');
+    this.arbiter = this.compose();
+  }
+
+  compose(): Arbiter {
+    const nothing = (): void => undefined;
+    return composeArbiter({
+      ...{ folder: new StateFolder(join(root, this.voter.name)), bootId: 'boot', clock: systemClock },
+      ...{
+        log: new Log('error', nothing, () => new Date()),
+        random: Math.random,
+        onService: nothing,
+        onChange: nothing,
+      },
+    });
+  }
+
+  async sectionOf(members: readonly Machine[], generation: number, issuer = ca): Promise<ArbiterSection> {
+    const own = await issueServerCertificate({
+      ...{ ...issuer, now: new Date(), days: 2, ipAddresses: this.voter.addresses },
+      dnsNames: [nodeServerName(this.voter.machineId, ID)],
+    });
+    const voters = members.map(({ voter }) => voter);
+    return { id: ID, generation, voters, founders: generation === 1 ? voters : [], tls: { caPem: ca.caPem, ...own } };
+  }
+
+  async reconcile(): Promise<void> {
+    await this.arbiter.part.reconcile({ machineId: this.voter.machineId, sections: { arbiter: this.section } });
+  }
+
+  async pid(): Promise<number | undefined> {
+    return (await new BackgroundProcesses().find(`${this.folder}:etcd`))?.pid;
+  }
+
+  async signal(signal: NodeJS.Signals): Promise<void> {
+    const pid = await this.pid();
+    if (pid === undefined) throw new Error(`${this.voter.name} runs no etcd`);
+    process.kill(pid, signal);
+  }
+}
+
+const machines = [new Machine('a', 1), new Machine('b', 2), new Machine('c', 3), new Machine('d', 4)] as const;
+const [a, b, c, d] = machines;
+let timer: NodeJS.Timeout;
+
+async function tell(whom: readonly Machine[], voters: readonly Machine[], generation: number): Promise<void> {
+  for (const one of whom) one.section = await one.sectionOf(voters, generation);
+}
+const members = (): ReturnType<typeof readMembers> => readMembers(d.arbiter.part.paths());
+const seated = (voters: readonly Machine[]): Promise<void> =>
+  soon(async () => {
+    const reports = voters.map(({ arbiter }) => observedArbiter.parse(arbiter.report()));
+    expect(reports.map(({ trouble, voter }) => trouble ?? voter).sort()).toEqual(['follower', 'follower', 'leader']);
+    const voting = (await members()).filter(({ isLearner }) => !isLearner).map(({ name }) => name);
+    expect(voting.sort()).toEqual(voters.map(({ voter }) => voter.machineId).sort());
+  });
+const leader = (): Promise<Machine> =>
+  soon(() => {
+    const [one, second] = machines.filter(({ arbiter }) => arbiter.report()?.voter === 'leader');
+    if (one === undefined || second !== undefined) throw new Error('no single leader');
+    return one;
+  });
+
+beforeAll(() => {
+  timer = setInterval(() => {
+    for (const one of machines) if (one.isOn) void one.reconcile();
+  }, 400);
+});
+afterAll(async () => {
+  clearInterval(timer);
+  await Promise.all(machines.map(({ arbiter }) => arbiter.part.reconcile(null)));
+  await rm(root, { recursive: true, force: true });
+});
+
+describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
+  const { store } = d.arbiter;
+
+  it('does nothing on a machine that is told of none', async () => {
+    await d.reconcile();
+    await expect(store.read('roles/')).rejects.toThrow('no arbiter');
+    expect([d.arbiter.report(), await readdir(root)]).toEqual([undefined, []]);
+  });
+
+  it('is founded by two voters, and takes in the third that comes late', async () => {
+    await tell([a, b, d], [a, b, c], 1);
+    await soon(() => expect(d.arbiter.report()).toMatchObject({ id: ID, hasQuorum: true, voter: null }));
+    await tell(machines, [a, b, c], 2);
+    await seated([a, b, c]);
+    await soon(() => expect(d.arbiter.report()?.heartbeats.filter(({ isHeard }) => isHeard)).toHaveLength(6));
+  });
+
+  it('gives a key to one of two, until its lease is over', async () => {
+    const [key, leaseId] = ['roles/ä', await store.grant(300)];
+    const take = ({ arbiter }: Machine): Promise<number | null> =>
+      arbiter.store.commit([{ key, createRevision: 0 }], [{ key, value: '', leaseId }]);
+    const won = (await Promise.all([a, d].map(take))).filter((epoch) => epoch !== null);
+    expect(won).toHaveLength(1);
+    await store.commit(
+      [],
+      [
+        { key: 'roles0', value: 'kept' },
+        { key: 'roles/gone', value: 'x' },
+      ],
+    );
+    await store.commit([{ key, createRevision: won[0] ?? 0 }], [{ key: 'roles/gone', value: null }]);
+    expect(await store.read('roles/')).toEqual([{ key, value: '', createRevision: won[0], leaseId }]);
+    expect(await store.renew(leaseId)).toBe(true);
+    await store.revoke(leaseId);
+    await store.revoke(leaseId);
+    expect([await store.renew(leaseId), await store.read('roles/')]).toEqual([false, []]);
+    await expect(take(d)).rejects.toThrow('lease not found');
+  });
+
+  it('answers no certificate of another authority', async () => {
+    await expect(readMembers(new VoterPaths(await d.sectionOf([a, b, c], 2, await newCa())))).rejects.toThrow(
+      'no majority',
+    );
+  });
+
+  it('runs on through a new certificate and a restart of the agent', async () => {
+    const [pid, next] = [await a.pid(), a.compose()];
+    await next.load();
+    a.arbiter = next;
+    await seated([a, b, c]);
+    a.section = await a.sectionOf([a, b, c], 2);
+    const { certificatePem: cert, keyPem: key } = a.section.tls;
+    await soon(async () => {
+      const socket = connect({ host: `${NETWORK}.1`, port: ARBITER_PORTS.peer, ca: ca.caPem, cert, key });
+      await once(socket, 'secureConnect');
+      const shown = String(socket.getPeerX509Certificate()?.toString());
+      socket.destroy();
+      expect(fingerprintOf(shown)).toBe(fingerprintOf(cert));
+    });
+    expect(await a.pid()).toBe(pid);
+  });
+
+  it('passes the lead to the voter that holds nothing', async () => {
+    const first = await leader();
+    const [holder, free] = [a, b, c].filter((one) => one !== first);
+    await soon(async () => {
+      await first.arbiter.leadElsewhere([holder?.voter.machineId ?? '']);
+      expect(free?.arbiter.report()?.voter).toBe('leader');
+    });
+  });
+
+  it('keeps leases while its leader stands still, and renews none without a majority', async () => {
+    const [leaseId, first] = [await store.grant(300), await leader()];
+    await first.signal('SIGSTOP');
+    expect(await soon(() => store.renew(leaseId))).toBe(true);
+    await soon(() => expect(first.arbiter.report()?.voter).toBe('starting'));
+    const second = await leader();
+    const last = [a, b, c].find((one) => one !== first && one !== second);
+    await last?.signal('SIGSTOP');
+    await expect(store.renew(leaseId)).rejects.toThrow('no majority');
+    for (const one of [first, last]) await one?.signal('SIGCONT');
+    await seated([a, b, c]);
+  });
+
+  it('takes a voter with an emptied disk in as a new one', async () => {
+    const numberOf = async (): Promise<string | undefined> =>
+      (await members()).find(({ name }) => name === b.voter.machineId)?.ID;
+    const former = await soon(numberOf);
+    await b.signal('SIGKILL');
+    await rm(join(b.folder, 'data'), { recursive: true });
+    await soon(async () => expect([former, undefined]).not.toContain(await numberOf()));
+    await seated([a, b, c]);
+  });
+
+  it('replaces a lost voter, which does not take its seat back with its old document', async () => {
+    c.isOn = false;
+    await c.signal('SIGKILL');
+    await tell([a, b, d], [a, b, d], 3);
+    await seated([a, b, d]);
+    c.isOn = true;
+    await soon(() => expect(c.arbiter.report()?.trouble).toContain('other voters were chosen'));
+    await seated([a, b, d]);
+    expect(await store.read('roles0')).toMatchObject([{ value: 'kept', leaseId: null }]);
+  });
+
+  it('follows the addresses of a voter', async () => {
+    b.voter = { ...b.voter, addresses: [`${NETWORK}.102`] };
+    await tell([a, b, d], [a, b, d], 4);
+    await soon(async () =>
+      expect((await members()).map(({ peerURLs }) => peerURLs)).toContainEqual([`https://${NETWORK}.102:7483`]),
+    );
+  });
+
+  it('leaves no process, key or data, and is not founded again by voters that have lost all', async () => {
+    for (const one of machines) one.isOn = false;
+    await Promise.all(machines.map(({ arbiter }) => arbiter.part.reconcile(null)));
+    for (const one of machines)
+      expect([await one.pid(), await readdir(one.folder)]).toEqual([undefined, ['log', 'services.json']]);
+    a.isOn = true;
+    await soon(() => expect(a.arbiter.report()?.trouble).toContain('it has no data'));
+    expect(existsSync(join(a.folder, 'data'))).toBe(false);
+  });
+});

@@ -1,0 +1,79 @@
+import { z } from 'zod';
+import type { Condition, Entry, LeaseStore, Write } from '#libs/redundancy';
+import { confirmedTerm, type VoterPaths } from './voter-paths.js';
+
+// The gateway writes numbers of 64 bits as text, and leaves out what is zero, false or empty.
+const bytes = z
+  .string()
+  .default('')
+  .transform((value) => Buffer.from(value, 'base64').toString());
+const granted = z.object({ ID: z.string() });
+const renewed = z.object({
+  result: z.object({ header: z.object({ raft_term: z.string() }), TTL: z.coerce.number().default(0) }),
+});
+const range = z.object({
+  kvs: z
+    .array(z.object({ key: bytes, value: bytes, create_revision: z.coerce.number(), lease: z.string().optional() }))
+    .default([]),
+});
+const committed = z.object({
+  header: z.object({ revision: z.coerce.number() }),
+  succeeded: z.boolean().default(false),
+});
+
+const base64 = (value: string): string => Buffer.from(value).toString('base64');
+
+export class EtcdLeaseStore implements LeaseStore {
+  /** `paths` throws while this machine knows of no arbiter. */
+  constructor(private readonly paths: () => VoterPaths) {}
+
+  async grant(seconds: number): Promise<string> {
+    return granted.parse(await this.paths().ask((post) => post('lease/grant', { TTL: seconds }))).ID;
+  }
+
+  /** A leader renews without asking anybody, also one that was voted out while it stood still: so its term is confirmed afterwards. */
+  async renew(leaseId: string): Promise<boolean> {
+    return this.paths().ask(async (post) => {
+      const { result } = renewed.parse(await post('lease/keepalive', { ID: leaseId }));
+      if ((await confirmedTerm(post)) !== result.header.raft_term) throw new Error('the leader has changed meanwhile');
+      return result.TTL > 0;
+    });
+  }
+
+  async revoke(leaseId: string): Promise<void> {
+    await this.paths().ask((post) =>
+      post('lease/revoke', { ID: leaseId }).catch((error: unknown) => {
+        if (!String(error).includes('lease not found')) throw error;
+      }),
+    );
+  }
+
+  async read(prefix: string): Promise<readonly Entry[]> {
+    // No text has the byte 0xff.
+    const end = Buffer.concat([Buffer.from(prefix), Buffer.of(0xff)]).toString('base64');
+    const answer = await this.paths().ask((post) => post('kv/range', { key: base64(prefix || '\0'), range_end: end }));
+    return range
+      .parse(answer)
+      .kvs.map(({ key, value, create_revision: createRevision, lease }) => ({
+        key,
+        value,
+        createRevision,
+        leaseId: lease ?? null,
+      }));
+  }
+
+  async commit(conditions: readonly Condition[], writes: readonly Write[]): Promise<number | null> {
+    const compare = conditions.map(({ key, createRevision }) => ({
+      key: base64(key),
+      target: 'CREATE',
+      create_revision: String(createRevision),
+    }));
+    const success = writes.map(({ key, value, leaseId }) =>
+      value === null
+        ? { request_delete_range: { key: base64(key) } }
+        : { request_put: { key: base64(key), value: base64(value), lease: leaseId } },
+    );
+    const { header, succeeded } = committed.parse(await this.paths().tell('kv/txn', { compare, success }));
+    return succeeded ? header.revision : null;
+  }
+}

@@ -1,0 +1,74 @@
+import { isIPv6 } from 'node:net';
+import { ARBITER_PORTS, type ArbiterSection, type Voter, VOTERS_NEEDED } from '#libs/contracts';
+
+export interface Peer {
+  /** The machine's id; empty for one that was added and has never run. */
+  readonly name: string;
+  readonly peerURLs: readonly string[];
+}
+
+/** As etcd lists it. */
+export interface Member extends Peer {
+  readonly ID: string;
+  /** Empty: it has never run. */
+  readonly clientURLs: readonly string[];
+  readonly isLearner: boolean;
+}
+
+export type SeatStep =
+  | { readonly kind: 'stay' | 'wait' | 'forget' | 'add' }
+  | { readonly kind: 'found' | 'join'; readonly peers: readonly Peer[] }
+  | { readonly kind: 'remove' | 'promote' | 'update'; readonly member: Member };
+
+export interface SeatSight {
+  readonly hasData: boolean;
+  /** Null: no majority answers. */
+  readonly members: readonly Member[] | null;
+}
+
+export const urlsOf = (addresses: readonly string[], port: number): string[] =>
+  addresses.map((address) => `https://${isIPv6(address) ? `[${address}]` : address}:${port}`).sort();
+
+export const peerOf = ({ machineId, addresses }: Voter): Peer => ({
+  name: machineId,
+  peerURLs: urlsOf(addresses, ARBITER_PORTS.peer),
+});
+
+const isOf = (member: Member, voter: Voter): boolean =>
+  member.name === ''
+    ? peerOf(voter).peerURLs.some((url) => member.peerURLs.includes(url))
+    : member.name === voter.machineId;
+
+/** The next step of a voter to its seat. */
+export function planSeat(
+  self: Voter,
+  { voters, founders }: Pick<ArbiterSection, 'voters' | 'founders'>,
+  { hasData, members }: SeatSight,
+): SeatStep {
+  if (members === null) {
+    if (hasData) return { kind: 'stay' };
+    // Founded a second time, it would give out epochs that were given before.
+    const isFounder = founders.some(({ machineId }) => machineId === self.machineId);
+    return isFounder ? { kind: 'found', peers: founders.map(peerOf) } : { kind: 'wait' };
+  }
+  const member = members.find((one) => isOf(one, self));
+  if (member === undefined) {
+    if (hasData) return { kind: 'forget' };
+    if (members.length < VOTERS_NEEDED) return { kind: 'add' };
+    // etcd takes no new member while another one is away.
+    const former = members.find((one) => !voters.some((voter) => isOf(one, voter)));
+    return former === undefined ? { kind: 'wait' } : { kind: 'remove', member: former };
+  }
+  if (!hasData) {
+    // It has forgotten how it voted, and so may not vote under that number again.
+    if (member.clientURLs.length > 0) return { kind: 'remove', member };
+    const peers = members.map((one) => ({
+      name: one === member ? self.machineId : one.name || one.ID,
+      peerURLs: one.peerURLs,
+    }));
+    return { kind: 'join', peers };
+  }
+  if (member.isLearner) return { kind: 'promote', member };
+  const isAtHome = [...member.peerURLs].sort().join() === peerOf(self).peerURLs.join();
+  return isAtHome ? { kind: 'stay' } : { kind: 'update', member };
+}

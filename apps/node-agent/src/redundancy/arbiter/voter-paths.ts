@@ -1,0 +1,149 @@
+import type { IncomingMessage } from 'node:http';
+import { Agent, request } from 'node:https';
+import { text } from 'node:stream/consumers';
+import { createSecureContext } from 'node:tls';
+import { z } from 'zod';
+import { ARBITER_PORTS, type ArbiterSection } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { nodeServerName } from '#libs/pki';
+
+/** A voter at one of its addresses. */
+export interface VoterPath {
+  readonly machineId: string;
+  readonly name: string;
+  readonly address: string;
+}
+
+/** A call of etcd's JSON gateway, such as `kv/range`. */
+export type Post = (call: string, body: object) => Promise<unknown>;
+type Question<T> = (post: Post) => Promise<T>;
+
+const LIMIT_MS = 3000;
+/** When a path is silent for so long, the next one is asked as well. */
+const PATIENCE_MS = 300;
+/** A voter without a leader refuses at once instead of waiting for one. */
+const NEEDS_LEADER = { 'grpc-metadata-hasleader': 'true' };
+
+/** Calls that are streams, such as a renewal, tell a refusal inside of their answer. */
+const refusal = z.union([
+  z.object({ error: z.object({ message: z.string() }) }).transform(({ error }) => error),
+  z.object({ message: z.string() }),
+]);
+
+/** Reaches the arbiter by whichever voter and address answers. */
+export class VoterPaths {
+  readonly all: readonly VoterPath[];
+  private readonly agent: Agent;
+  /** The one that answered last is first, those that failed are last. */
+  private ranked: readonly VoterPath[];
+
+  /** Throws when certificate and key cannot be used. */
+  constructor(private readonly section: ArbiterSection) {
+    const { caPem: ca, certificatePem: cert, keyPem: key } = section.tls;
+    const secureContext = createSecureContext({ ca, cert, key });
+    this.agent = new Agent({ secureContext, keepAlive: true, maxFreeSockets: 4, timeout: 30_000 });
+    this.all = section.voters.flatMap(({ addresses, ...voter }) => addresses.map((address) => ({ ...voter, address })));
+    this.ranked = this.all;
+  }
+
+  /** For what may be asked twice: the first good answer counts. */
+  ask<T>(question: Question<T>): Promise<T> {
+    const waiting = this.inTurn();
+    const signal = AbortSignal.timeout(LIMIT_MS);
+    const faults = new Map<string, string>();
+    return new Promise((resolve, reject) => {
+      let timer: NodeJS.Timeout | undefined;
+      let open = 0;
+      let isAnswered = false;
+      const next = (): void => {
+        clearTimeout(timer);
+        if (isAnswered) return;
+        const path = signal.aborted ? undefined : waiting.shift();
+        if (path === undefined) {
+          if (open === 0)
+            reject(new Error(`no majority of the voters answers (${[...faults.values()].sort().join('; ')})`));
+          return;
+        }
+        open += 1;
+        timer = setTimeout(next, PATIENCE_MS);
+        this.askAt(path, question, signal).then(
+          (answer) => {
+            if (!isAnswered) this.ranked = [path, ...this.without(path)];
+            isAnswered = true;
+            clearTimeout(timer);
+            resolve(answer);
+          },
+          (error: unknown) => {
+            open -= 1;
+            faults.set(path.machineId, `${path.name}: ${messageOf(error)}`);
+            next();
+          },
+        );
+      };
+      next();
+    });
+  }
+
+  /** For what must not happen twice: it is sent once, to a voter that has just shown to be with the majority. */
+  async tell(call: string, body: object): Promise<unknown> {
+    const post = await this.ask((one) => confirmedTerm(one).then(() => one));
+    return post(call, body);
+  }
+
+  async askAt<T>(path: VoterPath, question: Question<T>, signal = AbortSignal.timeout(LIMIT_MS)): Promise<T> {
+    try {
+      return await question((call, body) => this.post(path, call, body, signal));
+    } catch (error) {
+      this.ranked = [...this.without(path), path];
+      throw error;
+    }
+  }
+
+  private without(path: VoterPath): VoterPath[] {
+    return this.ranked.filter((one) => one !== path);
+  }
+
+  /** Each voter by its best path, then each by its second. */
+  private inTurn(): VoterPath[] {
+    const round = (path: VoterPath): number =>
+      this.ranked.filter(({ machineId }) => machineId === path.machineId).indexOf(path);
+    return [...this.ranked].sort((one, other) => round(one) - round(other));
+  }
+
+  private async post(path: VoterPath, call: string, body: object, limit: AbortSignal): Promise<unknown> {
+    if (limit.aborted) throw new Error('no answer in time');
+    const outgoing = request({
+      ...{
+        host: path.address,
+        port: ARBITER_PORTS.client,
+        servername: nodeServerName(path.machineId, this.section.id),
+      },
+      ...{
+        method: 'POST',
+        path: `/v3/${call}`,
+        headers: call === 'maintenance/status' ? {} : NEEDS_LEADER,
+        agent: this.agent,
+      },
+    });
+    // Not the option `signal`: that stays with the socket, and would end a later request on it.
+    const end = (): void => void outgoing.destroy(new Error('no answer in time'));
+    limit.addEventListener('abort', end);
+    try {
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        outgoing.on('response', resolve).on('error', reject).end(JSON.stringify(body));
+      });
+      const answer: unknown = JSON.parse(await text(response));
+      if (response.statusCode === 200) return answer;
+      throw new Error(refusal.safeParse(answer).data?.message ?? `status ${response.statusCode ?? 0}`);
+    } finally {
+      limit.removeEventListener('abort', end);
+    }
+  }
+}
+
+const termed = z.object({ header: z.object({ raft_term: z.string() }) });
+
+/** The leader's term, by a read that a majority has to confirm. Afterwards this voter knows all that was decided before. */
+export async function confirmedTerm(post: Post): Promise<string> {
+  return termed.parse(await post('kv/range', { key: 'AA==' })).header.raft_term;
+}
