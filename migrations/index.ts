@@ -35,6 +35,7 @@ import { AlarmNotification1797960000000 } from './1797960000000-alarm-notificati
 import { CommonPauses1798159548000 } from './1798159548000-common-pauses.js';
 import { SiteRolls1798160297000 } from './1798160297000-site-rolls.js';
 import { SmsRebalance1798162059000 } from './1798162059000-sms-rebalance.js';
+import { Arbiter1798164107000 } from './1798164107000-arbiter.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -75,4 +76,5 @@ export const MIGRATIONS = [
   CommonPauses1798159548000,
   SiteRolls1798160297000,
   SmsRebalance1798162059000,
+  Arbiter1798164107000,
 ];

@@ -22,6 +22,7 @@ import { OperationsModule } from './records/operations/operations.module.js';
 import { PoliciesModule } from './load-balancing/policies/policies.module.js';
 import { ProbesModule } from './monitoring/probes/probes.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
+import { ArbiterModule } from './redundancy/arbiter/arbiter.module.js';
 import { SmsModule } from './sms/sms.module.js';
 import { RevisionsModule } from './changes/revisions/revisions.module.js';
 
@@ -44,6 +45,7 @@ export class AppModule {
         LoadBalancingModule,
         HostingModule,
         SmsModule,
+        ArbiterModule,
         ImportsModule,
         FleetModule,
         ProbesModule,

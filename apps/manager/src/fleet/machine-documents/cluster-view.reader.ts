@@ -13,10 +13,11 @@ import type {
 } from './cluster-view.js';
 
 type SectionReaders = { [K in keyof ContributedSections]: (tx: EntityManager) => Promise<ContributedSections[K]> };
-/** Sections of documents, by machine. */
+/** Sections of documents, by machine. `isPublished`: machines will be told this, so what was chosen for them may be written down. */
 type MachineSectionsReader = (
   tx: EntityManager,
   context: SectionContext,
+  isPublished: boolean,
 ) => Promise<ReadonlyMap<string, MachineSections>>;
 
 @Injectable()
@@ -37,7 +38,7 @@ export class ClusterViewReader {
   }
 
   /** All desired state as this transaction sees it. Machines that still join or already leave are not in it. */
-  async read(tx: EntityManager): Promise<ClusterView> {
+  async read(tx: EntityManager, isPublished = false): Promise<ClusterView> {
     const cluster = await readCluster(tx);
     const machines = await this.machines.list(tx);
     const context = {
@@ -52,14 +53,18 @@ export class ClusterViewReader {
       virtualServices: await this.section('virtualServices', tx),
       adoptions: await this.section('adoptions', tx),
       settings: await this.section('settings', tx),
-      sections: await this.sectionsOfMachines(tx, context),
+      sections: await this.sectionsOfMachines(tx, context, isPublished),
     };
   }
 
-  private async sectionsOfMachines(tx: EntityManager, context: SectionContext): Promise<Map<string, MachineSections>> {
+  private async sectionsOfMachines(
+    tx: EntityManager,
+    context: SectionContext,
+    isPublished: boolean,
+  ): Promise<Map<string, MachineSections>> {
     const sections = new Map<string, MachineSections>();
     for (const read of this.machineSections)
-      for (const [id, own] of await read(tx, context)) sections.set(id, { ...sections.get(id), ...own });
+      for (const [id, own] of await read(tx, context, isPublished)) sections.set(id, { ...sections.get(id), ...own });
     return sections;
   }
 

@@ -46,7 +46,7 @@ export class MachineStatesService extends MachineStatePublisher {
   async publish(tx: EntityManager, operationId: string, round: Round = 'first'): Promise<PublishedMachineState[]> {
     await this.states.takeTurn(tx);
     await this.recorder.record(tx, operationId);
-    const { view, standing } = await this.read(tx);
+    const { view, standing } = await this.read(tx, true);
     const passage = await this.gate?.pass(tx, view, standing.documents, { operationId, round });
     const { documents, changes } = rollOut(passage?.view ?? view, standing, operationId);
     const machines = new Map(view.machines.map((machine) => [machine.id, machine]));
@@ -76,7 +76,7 @@ export class MachineStatesService extends MachineStatePublisher {
   }
 
   async preview(tx: EntityManager): Promise<MachinePreview[]> {
-    const { view, standing } = await this.read(tx);
+    const { view, standing } = await this.read(tx, false);
     const foreseen = await this.gate?.foresee(tx, view, standing.documents);
     return foresee(foreseen ?? view, standing).map(({ before, after }) => {
       assertDirectable(after);
@@ -85,8 +85,8 @@ export class MachineStatesService extends MachineStatePublisher {
     });
   }
 
-  private async read(tx: EntityManager): Promise<{ view: ClusterView; standing: Standing }> {
-    const view = await this.views.read(tx);
+  private async read(tx: EntityManager, isPublished: boolean): Promise<{ view: ClusterView; standing: Standing }> {
+    const view = await this.views.read(tx, isPublished);
     const [documents, used] = [await this.states.newest(tx), await this.states.used(tx)];
     return { view, standing: { documents, used, changes: await this.changes.list(tx) } };
   }

@@ -1,4 +1,4 @@
-import type { MachineState, ServiceHealth } from '#libs/contracts';
+import type { ArbiterSection, MachineState, ServiceHealth } from '#libs/contracts';
 import { mapSecrets, secretsIn } from './check-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
@@ -21,6 +21,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
     ...pool.sorryServers.map((server) => server.health).filter((own) => own !== null),
   ]);
   const keys = (sections?.sites?.served ?? []).flatMap(({ tls }) => (tls === null ? [] : tls.keyPem));
+  if (sections?.arbiter !== undefined) keys.push(sections.arbiter.tls.keyPem);
   const inGateway: string[] = [];
   if (sections?.sms !== undefined) inSms(sections.sms, (secret) => (inGateway.push(secret), secret));
   return new Set([...secretsIn(healths), ...keys, ...inGateway].filter((secret) => secret.startsWith(SEALED)));
@@ -47,6 +48,12 @@ const inSections = (
   ...sections,
   ...(sections.sites === undefined ? {} : { sites: inSites(sections.sites, change) }),
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.sms) }),
+  ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),
+});
+
+const inArbiter = (section: ArbiterSection, { key }: Change): ArbiterSection => ({
+  ...section,
+  tls: { ...section.tls, keyPem: key(section.tls.keyPem) },
 });
 
 const inSites = ({ served }: Sites, { key }: Change): Sites => ({

@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable, Logger } from '@nestjs/common';
+import { type CaFiles, createCa, isDue, issueServerCertificate, nodeServerName } from '#libs/pki';
+import { Clock } from '../../platform/config/clock.js';
+import { SEALED } from '../../platform/secrets/seal-mark.js';
+import { SecretSeal } from '../../platform/secrets/secret-seal.js';
+import type { ArbiterRecord, Papers } from './arbiter-record.js';
+
+/** etcd reads its authority only when it starts, so that one lasts as long as the arbiter. */
+const AUTHORITY_YEARS = 100;
+const DAYS = 825;
+
+/** etcd lets everybody write whom its authority vouches for; that of the cluster vouches for every node. */
+@Injectable()
+export class ArbiterAuthority {
+  private readonly logger = new Logger(ArbiterAuthority.name);
+
+  constructor(
+    private readonly seal: SecretSeal,
+    private readonly clock: Clock,
+  ) {}
+
+  async create(arbiterId: string): Promise<CaFiles> {
+    const made = await createCa({ clusterId: `arbiter ${arbiterId}`, now: this.clock.now(), years: AUTHORITY_YEARS });
+    return { caPem: made.caPem, caKeyPem: SEALED + (await this.seal.seal(made.caKeyPem)) };
+  }
+
+  /** Those that the machine has, or new ones when they are due or for other addresses. */
+  async papersOf(
+    { id, authority, papers }: ArbiterRecord,
+    machineId: string,
+    addresses: readonly string[],
+  ): Promise<Papers | undefined> {
+    const [present, now] = [papers[machineId], this.clock.now()];
+    if (present !== undefined && isDeepStrictEqual(present.addresses, addresses) && !isDue(present.certificatePem, now))
+      return present;
+    const caKeyPem = await this.seal.open(authority.caKeyPem.slice(SEALED.length));
+    if (caKeyPem === null) {
+      this.logger.error(
+        "The arbiter's authority was sealed with another secrets.key: restore that file from a backup.",
+      );
+      return present;
+    }
+    const { certificatePem, keyPem } = await issueServerCertificate({
+      ...{ caPem: authority.caPem, caKeyPem, now, days: DAYS, ipAddresses: addresses },
+      dnsNames: [nodeServerName(machineId, id)],
+    });
+    return { certificatePem, keyPem: SEALED + (await this.seal.seal(keyPem)), addresses };
+  }
+}

@@ -1,0 +1,119 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import { type ArbiterSection, type Voter, VOTERS_NEEDED } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
+import type { EntityManager } from 'typeorm';
+import type { MachineSections, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import { isFresh } from '../../fleet/observations/freshness.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
+import { newId } from '../../platform/common/new-id.js';
+import { Clock } from '../../platform/config/clock.js';
+import { type RoleDefinition, RoleSources } from '../sources/role-sources.js';
+import { ArbiterAuthority } from './arbiter-authority.js';
+import { type ArbiterRecord, type Papers, readArbiter, writeArbiter } from './arbiter-record.js';
+import { chooseVoters } from './choose-voters.js';
+
+/** As many as a document has room for. */
+const MAX_PATHS = 16;
+
+/** Tells voters and candidates of the arbiter, as long as there is a writer role. */
+@Injectable()
+export class ArbiterSections {
+  constructor(
+    private readonly sources: RoleSources,
+    private readonly authority: ArbiterAuthority,
+    private readonly observations: ObservationStore,
+    private readonly clock: Clock,
+  ) {}
+
+  async read(tx: EntityManager, context: SectionContext, isPublished: boolean): Promise<Map<string, MachineSections>> {
+    const present = await readArbiter(tx);
+    const next = await this.next(present, await this.sources.read(tx, context), context);
+    if (isPublished && !isDeepStrictEqual(present, next)) await writeArbiter(tx, next);
+    if (next === null) return new Map();
+    const { authority, papers, ...shared } = next;
+    return new Map(
+      Object.entries(papers).map(([machineId, { certificatePem, keyPem }]) => {
+        const arbiter: ArbiterSection = { ...shared, tls: { caPem: authority.caPem, certificatePem, keyPem } };
+        return [machineId, { arbiter }];
+      }),
+    );
+  }
+
+  private async next(
+    present: ArbiterRecord | null,
+    roles: readonly RoleDefinition[],
+    context: SectionContext,
+  ): Promise<ArbiterRecord | null> {
+    if (roles.length === 0) return null;
+    const voters = this.choose(present, roles, context);
+    if (voters.length < (present === null ? VOTERS_NEEDED : 1)) return present;
+    const record = present ?? (await this.found(voters));
+    const isFounded = this.observations
+      .everyReport()
+      .some(({ arbiter }) => arbiter?.id === record.id && arbiter.hasQuorum);
+    const founders = isFounded ? [] : record.founders;
+    // The time, so that it also grows when this database was restored from a backup.
+    const generation = isDeepStrictEqual(voters, record.voters)
+      ? record.generation
+      : Math.max(record.generation + 1, this.clock.now().getTime());
+    const papers: Record<string, Papers> = {};
+    for (const { id } of context.machines) {
+      const voter = voters.find(({ machineId }) => machineId === id);
+      if (voter === undefined && !isCandidateOf(roles, id)) continue;
+      const own = await this.authority.papersOf(record, id, voter?.addresses ?? []);
+      if (own !== undefined) papers[id] = own;
+    }
+    return { ...record, generation, voters, founders, papers };
+  }
+
+  private async found(voters: Voter[]): Promise<ArbiterRecord> {
+    const id = newId(this.clock.now());
+    return { id, generation: 1, voters, founders: voters, authority: await this.authority.create(id), papers: {} };
+  }
+
+  private choose(present: ArbiterRecord | null, roles: readonly RoleDefinition[], context: SectionContext): Voter[] {
+    const presentIds = present?.voters.map(({ machineId }) => machineId) ?? [];
+    const eligible = context.machines
+      // A machine that joins anew tells its sections only with its first report.
+      .filter(
+        ({ id, sections = [], addresses }) =>
+          (presentIds.includes(id) || sections.includes('arbiter')) && addresses.length > 0,
+      )
+      .map((machine) => {
+        const seen = this.observations.of(machine.id);
+        const isHeard = isFresh(seen, this.clock.now());
+        const said = isHeard && presentIds.includes(machine.id) ? seen.report.arbiter : undefined;
+        return {
+          ...{ machine, machineId: machine.id, isHeard },
+          ...{ isWitness: machine.roles.includes('witness'), isCandidate: isCandidateOf(roles, machine.id) },
+          isVoting: said?.hasQuorum === true && (said.voter === 'leader' || said.voter === 'follower'),
+        };
+      });
+    return chooseVoters(presentIds, eligible).map(({ machine }) => ({
+      machineId: machine.id,
+      name: machine.name,
+      addresses: pathsTo(machine, roles, context),
+    }));
+  }
+}
+
+const isCandidateOf = (roles: readonly RoleDefinition[], id: string): boolean =>
+  roles.some(({ candidates }) => candidates.some(({ machineId }) => machineId === id));
+
+/** Its addresses but for those that move, or that others have as well, as that of a bridge for containers. */
+function pathsTo(
+  machine: ViewedMachine,
+  roles: readonly RoleDefinition[],
+  { machines, virtualIps, quorumIp }: SectionContext,
+): string[] {
+  const elsewhere = [...roles, ...machines.filter((other) => other !== machine)].flatMap(({ addresses }) => addresses);
+  const shared = new Set(
+    [...elsewhere, ...virtualIps, ...(quorumIp === null ? [] : [quorumIp])].map(({ address }) =>
+      canonicalAddress(address),
+    ),
+  );
+  const all = [...new Set(machine.addresses.map(({ address }) => canonicalAddress(address)))];
+  const own = all.filter((address) => !shared.has(address) && !address.startsWith('fe80:'));
+  return (own.length === 0 ? all : own).slice(0, MAX_PATHS);
+}

@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
+import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
+import { ReportNews } from '../../fleet/observations/report-news.js';
+import { SYSTEM } from '../../platform/actor/system-actor.js';
+import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { readArbiter } from './arbiter-record.js';
+
+const EVERY_MS = 60_000;
+
+/** Publishes what changes without an admin: the arbiter has been founded, a witness can have its seat, a certificate is due. */
+@Injectable()
+export class ArbiterWatch extends BackgroundLoop {
+  private readonly told = new Map<string, string>();
+
+  constructor(
+    private readonly news: ReportNews,
+    private readonly states: MachineStateRepository,
+    private readonly publisher: MachineStatePublisher,
+    private readonly operations: OperationsService,
+    private readonly transactor: Transactor,
+  ) {
+    super(EVERY_MS, EVERY_MS, 'News for the voters wait');
+  }
+
+  override onApplicationBootstrap(): void {
+    this.news.listen((machineId, { arbiter }) => {
+      const text = arbiter?.hasQuorum === true ? JSON.stringify([arbiter.id, arbiter.voter]) : '';
+      if (text !== '' && text !== this.told.get(machineId)) this.runSoon();
+      this.told.set(machineId, text);
+    });
+    super.onApplicationBootstrap();
+  }
+
+  protected async work(): Promise<void> {
+    if ((await readArbiter(this.transactor.reader)) === null) return;
+    await this.transactor.run(async (tx) => {
+      await this.states.takeTurn(tx);
+      const changed = await this.publisher.preview(tx);
+      if (changed.every(({ before, after }) => isDeepStrictEqual(before?.sections?.arbiter, after.sections?.arbiter)))
+        return;
+      const title = 'Bring the voters and their certificates up to date';
+      const { id } = await this.operations.create(tx, { kind: 'node.follow', title, actor: SYSTEM, steps: [] });
+      await this.publisher.publish(tx, id, 'later');
+    });
+  }
+}

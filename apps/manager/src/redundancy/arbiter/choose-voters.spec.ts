@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import { chooseVoters } from './choose-voters.js';
+
+/** `w…` is a witness, `c…` a candidate; `+` votes, `-` is silent. */
+function choice(present: string, members: string): string {
+  const eligible = members.split(' ').map((word) => ({
+    ...{ machineId: word.slice(0, 2), isWitness: word.startsWith('w'), isCandidate: word.startsWith('c') },
+    ...{ isHeard: !word.endsWith('-'), isVoting: word.endsWith('+') },
+  }));
+  return chooseVoters(present.split(' '), eligible)
+    .map(({ machineId }) => machineId)
+    .join(' ');
+}
+
+describe(chooseVoters.name, () => {
+  it.each([
+    ['takes witnesses, then candidates', '', 'n1 c1 c2 c3 w1', 'w1 c1 c2'],
+    ['takes any member rather than a silent one', '', 'c1 c2 w1- n1', 'c1 c2 n1'],
+    ['keeps a silent voter', 'c1 c2 n1', 'c1+ c2+ n1- c3', 'c1 c2 n1'],
+    ['fills the seat of one that was removed', 'c1 c2 w1', 'c1+ c2+ n1', 'c1 c2 n1'],
+    ['goes on with two when nobody is left', 'c1 c2 w1', 'c1+ c2+', 'c1 c2'],
+    ['seats one new witness at a time', 'c1 c2 n1', 'c1+ c2+ n1+ w1 w2', 'w1 c1 c2'],
+    ['lets the second wait until the first votes', 'c1 c2 w1', 'c1+ c2+ n1 w1 w2', 'w1 c1 c2'],
+    ['gives a witness the seat of a lost voter', 'c1 c2 n1', 'c1- c2+ n1+ w1', 'w1 c2 n1'],
+    ['exchanges nobody without a majority', 'c1 c2 n1', 'c1- c2- n1 w1', 'c1 c2 n1'],
+    ['exchanges no witness for another', 'w1 w2 w3', 'w4 w1+ w2+ w3+', 'w1 w2 w3'],
+  ])('%s', (_what, present, members, expected) => {
+    expect(choice(present, members)).toBe(expected);
+  });
+});

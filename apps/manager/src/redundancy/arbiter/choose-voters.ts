@@ -1,0 +1,37 @@
+import { VOTERS_NEEDED } from '#libs/contracts';
+
+/** A member that could vote. */
+export interface Eligible {
+  readonly machineId: string;
+  readonly isWitness: boolean;
+  readonly isCandidate: boolean;
+  /** Its agent reports. */
+  readonly isHeard: boolean;
+  /** It says that it votes with the majority. */
+  readonly isVoting: boolean;
+}
+
+const rankOf = ({ isWitness, isCandidate }: Eligible): number => (isWitness ? 0 : isCandidate ? 1 : 2);
+const byMerit = (one: Eligible, other: Eligible): number =>
+  Number(other.isVoting) - Number(one.isVoting) ||
+  Number(other.isHeard) - Number(one.isHeard) ||
+  rankOf(one) - rankOf(other);
+
+/**
+ * Voters stay, also silent ones; free seats go to witnesses, then to candidates, then to any. A witness without a seat gets that of a
+ * voter that is none, but only while the two others vote. Witnesses come first in the answer: they are asked first, and offered the lead.
+ */
+export function chooseVoters<T extends Eligible>(presentIds: readonly string[], eligible: readonly T[]): T[] {
+  const ranked = [...eligible].sort(byMerit);
+  const kept = ranked.filter(({ machineId }) => presentIds.includes(machineId));
+  const others = ranked.filter((one) => !kept.includes(one));
+  const witness = others.find(({ isWitness, isHeard }) => isWitness && isHeard);
+  const yielding = kept.filter(({ isWitness }) => !isWitness).at(-1);
+  const staying = kept.filter((one) => one !== yielding);
+  const isExchanged =
+    witness !== undefined && kept.length === VOTERS_NEEDED && staying.every(({ isVoting }) => isVoting);
+  const chosen = (isExchanged ? [...staying, witness] : [...kept, ...others]).slice(0, VOTERS_NEEDED);
+  return eligible
+    .filter((one) => chosen.includes(one))
+    .sort((one, other) => Number(other.isWitness) - Number(one.isWitness));
+}

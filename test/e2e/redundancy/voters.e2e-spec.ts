@@ -1,0 +1,154 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { ulid } from 'ulid';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { type ArbiterSection, KNOWN_SECTIONS, type MachineState } from '#libs/contracts';
+import { MachineStatePublisher } from '../../../apps/manager/src/fleet/machine-documents/machine-state-publisher.js';
+import { SYSTEM } from '../../../apps/manager/src/platform/actor/system-actor.js';
+import { Clock } from '../../../apps/manager/src/platform/config/clock.js';
+import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
+import { OperationsService } from '../../../apps/manager/src/records/operations/operations.service.js';
+import { Voters } from '../../../apps/manager/src/redundancy/arbiter/voters.js';
+import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
+import { HandMachine } from '../harness/hand-machine.js';
+import { TestManager } from '../harness/manager.js';
+import { queueTls } from '../harness/queue-tls.js';
+import { Stores } from '../harness/stores.js';
+
+const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
+
+let stores: Stores;
+let manager: TestManager;
+let transactor: Transactor;
+let roles: RoleDefinition[] = [];
+const machines: HandMachine[] = [];
+const reporters: (() => Promise<void>)[] = [];
+const told = new Map<string, ArbiterSection | undefined>();
+let timer: NodeJS.Timeout | undefined;
+
+/** A member that has the same bridge for containers as all others, and says that it votes when it is told to. */
+async function join(name: string): Promise<void> {
+  const machine = await HandMachine.join(manager, stores, name);
+  const own = [`10.77.0.${10 + machines.push(machine)}`, '172.17.0.1'].map((address) => ({
+    address,
+    prefixLength: 24,
+  }));
+  const values = [machine.id, JSON.stringify(own), JSON.stringify({ ...AGENT, links: [] })];
+  await transactor.reader.query('UPDATE machine SET addresses = $2, facts = $3 WHERE id = $1', values);
+  const redis = await machine.connect();
+  await machine.work(async ({ commandId, type, payload }) => {
+    if (type === 'machine-state.apply') told.set(name, (payload as { state: MachineState }).state.sections?.arbiter);
+    await machine.answer(redis, commandId);
+  });
+  const addresses = own.map((one, index) => ({ ...one, device: `eth${index}`, mac: null, managed: false }));
+  reporters.push(() => {
+    const id = told.get(name)?.id;
+    const arbiter = { id, hasQuorum: true, voter: 'follower' as const, trouble: null, heartbeats: [] };
+    return machine.report(
+      redis,
+      machine.machineReport({ ...AGENT, addresses, ...(id === undefined ? {} : { arbiter }) }),
+    );
+  });
+}
+
+const publish = (): Promise<unknown[]> =>
+  transactor.run(async (tx) => {
+    const { id } = await manager.app
+      .get(OperationsService)
+      .create(tx, { kind: 'test', title: 'Test', actor: SYSTEM, steps: [] });
+    return manager.app.get(MachineStatePublisher).publish(tx, id);
+  });
+const voterNames = (): string | undefined =>
+  told
+    .get('a')
+    ?.voters.map(({ name }) => name)
+    .sort()
+    .join(' ');
+
+beforeAll(async () => {
+  stores = await Stores.start({ redisTls: queueTls });
+  manager = await TestManager.start(stores);
+  transactor = manager.app.get(Transactor);
+  manager.app.get(RoleSources).register(() => Promise.resolve(roles));
+});
+afterAll(async () => {
+  clearInterval(timer);
+  await Promise.all(machines.map((machine) => machine.leave()));
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('voters', () => {
+  it('must be three', async () => {
+    const check = (): Promise<void> => transactor.run((tx) => manager.app.get(Voters).assertPossible(tx));
+    for (const name of ['a', 'b']) await join(name);
+    await expect(check()).rejects.toThrow('need three voters, and the cluster has 2');
+    for (const name of ['c', 'd']) await join(name);
+    await check();
+  });
+
+  it('are chosen when the first role is published, not by a preview', async () => {
+    const role: RoleDefinition = {
+      ...{ id: ulid(), groupId: ulid(), name: 'mail', addresses: [], services: [], isPreloaded: false },
+      ...{ priority: 1, minimumHoldSeconds: 0, stableSeconds: 0 },
+      kind: 'identity',
+      fallback: 'manual',
+      candidates: machines
+        .slice(0, 2)
+        .map(({ id }, index) => ({ machineId: id, rank: index === 0 ? 'regular' : 'standby' })),
+    };
+    roles = [role];
+    await transactor.run((tx) => manager.app.get(MachineStatePublisher).preview(tx));
+    expect(await manager.app.get(Voters).read(transactor.reader)).toEqual([]);
+    await publish();
+    await expect.poll(() => told.size).toBe(4);
+    expect([voterNames(), told.get('d')]).toEqual(['a b c', undefined]);
+    expect(told.get('c')?.founders.flatMap(({ addresses }) => addresses)).toEqual([
+      '10.77.0.11',
+      '10.77.0.12',
+      '10.77.0.13',
+    ]);
+    expect(await publish()).toEqual([]);
+  });
+
+  it('get keys that the database has only sealed', async () => {
+    const { certificatePem = '', keyPem = '' } = told.get('a')?.tls ?? {};
+    expect(new X509Certificate(certificatePem).checkPrivateKey(createPrivateKey(keyPem))).toBe(true);
+    for (const table of ['arbiter', 'machine_state', 'command']) {
+      const rows = JSON.stringify(await manager.query(`SELECT * FROM ${table}`));
+      expect(rows).not.toContain('PRIVATE KEY');
+    }
+  });
+
+  it('may found the arbiter only until it has answered once', async () => {
+    timer = setInterval(() => {
+      for (const report of reporters) report().catch(() => undefined);
+    }, 500);
+    await expect.poll(() => told.get('c')?.founders).toEqual([]);
+  });
+
+  it('make room for a witness', async () => {
+    const admin = await manager.logIn();
+    const answer = await admin.patch(`/nodes/${machines[3]?.id ?? ''}`, { spec: { roles: ['witness'] } });
+    expect(answer.status).toBeLessThan(300);
+    await expect.poll(() => [voterNames(), told.get('c')]).toEqual(['a b d', undefined]);
+    expect(told.get('a')?.generation).toBeGreaterThan(1);
+  });
+
+  it('get a new certificate when theirs is due', async () => {
+    clearInterval(timer);
+    const now = vi.spyOn(manager.app.get(Clock), 'now').mockReturnValue(new Date(Date.now() + 600 * 86_400_000));
+    const changed = await transactor
+      .run((tx) => manager.app.get(MachineStatePublisher).preview(tx))
+      .finally(() => now.mockRestore());
+    const tls = changed.find(({ name }) => name === 'a')?.after.sections?.arbiter?.tls;
+    expect(tls?.caPem).toBe(told.get('a')?.tls.caPem);
+    expect(tls?.certificatePem).not.toBe(told.get('a')?.tls.certificatePem);
+  });
+
+  it('go with the last role', async () => {
+    roles = [];
+    await publish();
+    await expect.poll(() => [...told.values()].filter(Boolean)).toEqual([]);
+    expect(await manager.query('SELECT * FROM arbiter')).toEqual([]);
+  });
+});
