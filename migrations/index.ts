@@ -36,6 +36,7 @@ import { CommonPauses1798159548000 } from './1798159548000-common-pauses.js';
 import { SiteRolls1798160297000 } from './1798160297000-site-rolls.js';
 import { SmsRebalance1798162059000 } from './1798162059000-sms-rebalance.js';
 import { Arbiter1798164107000 } from './1798164107000-arbiter.js';
+import { WriterRoles1798164157000 } from './1798164157000-writer-roles.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -77,4 +78,5 @@ export const MIGRATIONS = [
   SiteRolls1798160297000,
   SmsRebalance1798162059000,
   Arbiter1798164107000,
+  WriterRoles1798164157000,
 ];

@@ -9,6 +9,7 @@ import { addChangeSets } from './commands/changes/change-sets.js';
 import { addCluster } from './commands/nodes/cluster.js';
 import { addCommands } from './commands/nodes/commands.js';
 import { addDirectorSettings } from './commands/services/director-settings.js';
+import { addRedundancy } from './commands/redundancy/redundancy.js';
 import { addDirectors } from './commands/services/directors.js';
 import { addDrains } from './commands/services/drains.js';
 import { addEvents } from './commands/monitoring/events.js';
@@ -89,6 +90,7 @@ export function buildCli(world: CliWorld): Command {
   addCatalogue(program, sessionOf);
   addDirectorSettings(program, sessionOf);
   addDirectors(program, sessionOf);
+  addRedundancy(program, sessionOf);
   addConnections(program, sessionOf);
   addOperations(program, sessionOf);
   addCommands(program, sessionOf);

@@ -13,6 +13,7 @@ import { ConfigModule } from './platform/config/config.module.js';
 import { DrainsModule } from './load-balancing/drains/drains.module.js';
 import { DirectorSettingsModule } from './load-balancing/director-settings/director-settings.module.js';
 import { FailoverModule } from './load-balancing/failover/failover.module.js';
+import { WriterRolesModule } from './redundancy/roles/writer-roles.module.js';
 import { FleetModule } from './fleet.module.js';
 import { HostingModule } from './hosting/hosting.module.js';
 import { IdempotencyModule } from './platform/idempotency/idempotency.module.js';
@@ -54,6 +55,7 @@ export class AppModule {
         ChangeSetsModule,
         DirectorSettingsModule,
         FailoverModule,
+        WriterRolesModule,
         PoliciesModule,
         SmsJournalModule,
         AdministrationModule,

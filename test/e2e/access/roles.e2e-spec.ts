@@ -25,6 +25,8 @@ const NOUNS: Readonly<Record<string, string>> = {
   },
   ...{
     'change-control': 'cluster',
+    redundancy: 'cluster',
+    'writer-roles': 'cluster',
     addresses: 'addresses',
     nodes: 'nodes',
     sizing: 'nodes',
@@ -289,7 +291,7 @@ describe('every route of the API', () => {
 });
 
 /** What these look for is in their query, in a director, or in a session. */
-const NEEDS_MORE = ['/api/v1/connections', '/api/v1/sessions/current'];
+const NEEDS_MORE = ['/api/v1/connections', '/api/v1/redundancy/what-if', '/api/v1/sessions/current'];
 const PANEL = fileURLToPath(new URL('../../../apps/panel/src', import.meta.url));
 
 interface PanelCall {

@@ -152,6 +152,7 @@ beforeAll(async () => {
     'PATCH /drains/{id}': [`/drains/${drain}`, { mode: 'firm' }],
     'DELETE /change-sets/{id}': [`/change-sets/${changeSet}`],
     'DELETE /change-sets/{id}/items/{itemId}': [`/change-sets/${changeSet}/items/${item}`],
+    'PATCH /redundancy': ['/redundancy', { spec: { outageToleranceSeconds: 30 } }],
     'PATCH /change-control': ['/change-control', { spec: {} }],
     'DELETE /join-requests/{id}': [`/join-requests/${joinRequest}`],
     'PATCH /nodes/{id}': [`/nodes/${NODE}`, { spec: { maintenance: true } }],

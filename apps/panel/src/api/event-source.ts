@@ -9,7 +9,7 @@ const TYPES: Readonly<Record<Schemas['EventType'], true>> = {
   'maintenance-started': true, 'node-changed': true, 'node-joined': true, 'node-quarantined': true,
   'node-readmitted': true, 'node-removed': true, 'node-state-changed': true, 'pool-changed': true,
   'revision-rolled-back': true, 'service-changed': true, 'service-quarantined': true, 'service-state-changed': true,
-  'virtual-ips-moved': true,
+  'virtual-ips-moved': true, 'redundancy-changed': true, 'role-switched': true,
 }; // prettier-ignore
 const SIGNS_OF_LIFE = ['ready', 'beat'] as const;
 const STREAM = '/api/v1/events/stream?beats=true&brief=true';

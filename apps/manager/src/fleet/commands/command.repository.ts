@@ -123,6 +123,7 @@ export class CommandRepository {
       tx,
       `SELECT 1 FROM node_task WHERE operation_id = $1 UNION ALL SELECT 1 FROM drain WHERE operation_id = $1
        UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1
+       UNION ALL SELECT 1 FROM writer_role_order WHERE move->>'operationId' = $1
        UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1`,
       [operationId],
     );

@@ -37,15 +37,20 @@ export class ClusterViewReader {
     this.machineSections.push(reader);
   }
 
-  /** All desired state as this transaction sees it. Machines that still join or already leave are not in it. */
-  async read(tx: EntityManager, isPublished = false): Promise<ClusterView> {
-    const cluster = await readCluster(tx);
+  /** What sections depend on: much less to read than the whole view. */
+  async context(tx: EntityManager): Promise<SectionContext> {
     const machines = await this.machines.list(tx);
-    const context = {
+    return {
       machines: machines.filter(({ state }) => state === 'member' || state === 'quarantined').map(viewOf),
       quorumIp: await this.section('quorumIp', tx),
       virtualIps: await this.section('virtualIps', tx),
     };
+  }
+
+  /** All desired state as this transaction sees it. Machines that still join or already leave are not in it. */
+  async read(tx: EntityManager, isPublished = false): Promise<ClusterView> {
+    const cluster = await readCluster(tx);
+    const context = await this.context(tx);
     return {
       clusterId: cluster.id,
       epoch: Math.max(1, cluster.epoch),

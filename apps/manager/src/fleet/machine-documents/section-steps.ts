@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DocumentSections, KeptStore, MountedStore, ServedSite, StoreBacking, StoreFolder } from '#libs/contracts';
 import { failoverSteps } from './failover-steps.js';
+import { arbiterSteps, roleSteps } from './role-steps.js';
 import { smsSteps } from './sms-steps.js';
 
 /** A step in words or as a command, and why it is needed. */
@@ -9,7 +10,7 @@ export interface PlannedStep {
   readonly reason: string;
 }
 
-/** What a machine will do about stores, sites, SMS and shared virtual IPs to come from one document to the next. */
+/** What a machine will do about stores, sites, SMS, shared virtual IPs and roles to come from one document to the next. */
 export function sectionSteps(before: DocumentSections, after: DocumentSections): PlannedStep[] {
   return [
     ...compared<KeptStore>(before.stores, after.stores, storeSteps),
@@ -20,6 +21,8 @@ export function sectionSteps(before: DocumentSections, after: DocumentSections):
     ...compared<ServedSite>(before.sites?.served, after.sites?.served, siteSteps),
     ...smsSteps(before.sms, after.sms),
     ...failoverSteps(before.failover, after.failover),
+    ...arbiterSteps(before.arbiter, after.arbiter),
+    ...roleSteps(before.writerRoles, after.writerRoles),
   ];
 }
 

@@ -11,5 +11,6 @@ import { Failover } from './failover.service.js';
   imports: [DatabaseModule, MachinesModule, MachineStatesModule, ObservationsModule, OutboxModule],
   controllers: [FailoverController],
   providers: [Failover],
+  exports: [Failover],
 })
 export class FailoverModule {}

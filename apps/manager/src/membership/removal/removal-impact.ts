@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { DocumentSections } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -17,6 +18,7 @@ export class RemovalImpact {
       ...(await this.lastServers(tx, machine.id)),
       ...(await this.lastDirector(tx, machine)),
       ...(await keptStores(tx, machine.id)),
+      ...(await rolesAndVote(tx, machine.id)),
     ];
     if (losses.length > 0) throw refusal(machine.name, losses);
   }
@@ -53,12 +55,32 @@ function refusal(name: string, losses: readonly string[]): DomainError {
   });
 }
 
-async function keptStores(tx: EntityManager, machineId: string): Promise<string[]> {
-  const rows = await rowsOf<{ name: string; sites: number }>(
+/** As the machine was told last. */
+async function rolesAndVote(tx: EntityManager, id: string): Promise<string[]> {
+  const [row] = await rowsOf<{ sections: DocumentSections | null }>(
+    tx,
+    `SELECT document->'sections' AS sections FROM machine_state WHERE machine_id = $1 ORDER BY revision DESC LIMIT 1`,
+    [id],
+  );
+  const { writerRoles, arbiter } = row?.sections ?? {};
+  const roles = (writerRoles?.roles ?? []).flatMap(({ name, candidates }) => {
+    const rank = candidates.find(({ machineId }) => machineId === id)?.rank;
+    return rank === undefined ? [] : `the role ${name} loses ${rank === 'regular' ? 'its regular node' : 'a standby'}`;
+  });
+  const isVoter = arbiter?.voters.some(({ machineId }) => machineId === id) === true;
+  return [...roles, ...(isVoter ? ['writer roles lack a voter until another node has taken its place'] : [])];
+}
+
+export function storesKeptBy(tx: EntityManager, machineId: string): Promise<{ name: string; sites: number }[]> {
+  return rowsOf(
     tx,
     `SELECT name, (SELECT count(*)::int FROM site WHERE store_id = store.id) AS sites FROM store WHERE node_id = $1
      ORDER BY name`,
     [machineId],
   );
+}
+
+async function keptStores(tx: EntityManager, machineId: string): Promise<string[]> {
+  const rows = await storesKeptBy(tx, machineId);
   return rows.map(({ name, sites }) => `nobody keeps the store ${name} with ${sites} site${sites === 1 ? '' : 's'}`);
 }

@@ -8,7 +8,7 @@ const flag = ({ value }: { value: unknown }): unknown =>
   value === 'true' || value === '1' ? true : value === 'false' || value === '0' ? false : value;
 
 export class ConfirmQuery extends ChangeQuery {
-  /** The name of the node: needed where a service would lose its last real server, or the cluster its last director. */
+  /** The name of the node: needed where a service would lose its last real server, the cluster its last director, or a role a candidate or a voter. */
   @Optional()
   @IsName()
   confirm?: string;

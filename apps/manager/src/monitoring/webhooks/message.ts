@@ -9,6 +9,8 @@ const PATHS: Readonly<Record<RecordedEvent['subject']['type'], string | null>> =
   'director-settings': null,
   store: '/api/v1/stores',
   site: '/api/v1/sites',
+  'writer-role': '/api/v1/writer-roles',
+  redundancy: null,
   'sms-account': '/api/v1/sms/accounts',
   'sms-link': '/api/v1/sms/links',
   'sms-route': '/api/v1/sms/routes',

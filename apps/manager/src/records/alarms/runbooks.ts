@@ -46,6 +46,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Or put the server back: "directorate drains cancel ID".',
     ],
   },
+  'heartbeat-path': {
+    meaning: 'Two living nodes do not hear each other by one of their networks.',
+    effect: 'No role moves because of that alone. One more fault may cut a node off.',
+    steps: [
+      '"directorate redundancy heartbeats" shows which addresses are silent, and for whom.',
+      'If nobody hears one address: look at the cable and the switch port of that node.',
+      'If it was never heard: look at the firewalls between the nodes.',
+    ],
+  },
   'hostile-script': {
     meaning: 'A node kept the queue from all others by a script that no agent of ours sends.',
     effect: 'The node may not use the queue any more. It goes on serving visitors as it is, and takes no changes.',
@@ -89,6 +98,50 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'On the manager: "directorate-manager doctor".',
       'Start it anew: systemctl restart directorate-redis. Nothing is lost: what waits is kept in PostgreSQL.',
       'If it ends again, the journal says why: most often memory or disk.',
+    ],
+  },
+  'role-damped': {
+    meaning: 'A role has failed over several times in a short while.',
+    effect:
+      'It is served, and still taken over after a failure. For a time it does not return to its regular node by itself.',
+    steps: [
+      '"directorate redundancy switches ROLE" shows when it moved; look at the log of the node that lost it.',
+      'If short outages are normal in your network: "directorate redundancy update --outage-tolerance 30s".',
+    ],
+  },
+  'role-drill': {
+    meaning: 'In its last drill a role did not reach the other node, or did not come back.',
+    effect: 'A real takeover may fail in the same way.',
+    steps: [
+      '"directorate redundancy roles ROLE" shows where it is now, and what is wrong with each candidate.',
+      'Mend that and run "directorate redundancy drill ROLE --wait": a good drill ends the alarm.',
+    ],
+  },
+  'role-on-standby': {
+    meaning: 'The regular node of a role has failed, restarted or lost its network, and another one took over.',
+    effect: 'The role is served. A standby that is taken protects no other role of the same or lower importance.',
+    steps: [
+      'Bring the regular node back; "directorate redundancy roles ROLE" says when it is ready.',
+      'With manual fallback, choose a quiet moment for "directorate redundancy handover ROLE NODE".',
+    ],
+  },
+  'role-quorum': {
+    meaning: 'A voter is missing. As an error: no majority of the voters answers.',
+    effect:
+      'With two of three voters nothing yet. Without a majority all roles stop, since no node knows that it is the only holder.',
+    steps: [
+      '"directorate redundancy status" says what is wrong with each voter. Each needs the package etcd-server.',
+      'Restart no other voter meanwhile.',
+      'If one is gone for good, remove its node while the other two work: another member gets its vote.',
+    ],
+  },
+  'role-unserved': {
+    meaning: 'Nobody holds a role, or its holder cannot serve it.',
+    effect: 'Its addresses or its services do not answer.',
+    steps: [
+      '"directorate redundancy roles ROLE" says what keeps each candidate from it.',
+      'If it is locked to a dead node: "directorate redundancy unlock ROLE".',
+      'If takeovers are disabled: "directorate redundancy enable", or hand the role over.',
     ],
   },
   'service-state': {
@@ -154,6 +207,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       '"directorate sms status" shows the link for which they wait.',
       'If it is up: more come in than it may send. Give the route another link, or ask the provider for more.',
       'If somebody sends very much at once, let that account be bulk: "directorate sms accounts update ACCOUNT --class bulk".',
+    ],
+  },
+  'standby-unready': {
+    meaning: 'A node that should stand by for a role is silent, or could not serve it.',
+    effect: 'Nothing now. If the holder fails, this node does not take over.',
+    steps: [
+      '"directorate redundancy roles" shows which roles are no longer protected.',
+      'On the node run "directorate-agent doctor".',
+      'If you are working on it, start its maintenance: that ends the alarm.',
     ],
   },
   'store-backup': {

@@ -17,7 +17,9 @@ export const EVENT_TYPES = [
   'node-readmitted',
   'node-removed',
   'node-state-changed',
+  'redundancy-changed',
   'revision-rolled-back',
+  'role-switched',
   'service-changed',
   'service-state-changed',
   'virtual-ips-moved',
@@ -38,7 +40,7 @@ export const CONFIGURATION_EVENTS: readonly EventType[] = [
 ];
 
 export const EVENT_SUBJECT_TYPES = [
-  ...(['node', 'virtual-service', 'manager'] as const),
+  ...(['node', 'virtual-service', 'manager', 'writer-role', 'redundancy'] as const),
   ...(['address', 'policy', 'director-settings', 'store', 'site'] as const),
   ...(['sms-account', 'sms-link', 'sms-route', 'sms-keyword', 'sms-block-list', 'sms-settings'] as const),
 ] as const;

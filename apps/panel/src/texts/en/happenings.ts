@@ -22,6 +22,8 @@ export const happenings = {
       'director-settings': 'Director settings',
       store: 'Stores',
       site: 'Sites',
+      'writer-role': 'Roles',
+      redundancy: 'Redundancy',
       'sms-account': 'SMS accounts',
       'sms-link': 'SMS links',
       'sms-route': 'SMS routes',

@@ -88,6 +88,7 @@ export class SilentMachines extends BackgroundLoop {
          AND operation.id IN (SELECT operation_id FROM command WHERE finished_at IS NULL AND type = 'machine-state.apply')
          AND NOT EXISTS (SELECT FROM node_task WHERE node_task.operation_id = operation.id)
          AND NOT EXISTS (SELECT FROM drain WHERE drain.operation_id = operation.id)
+         AND NOT EXISTS (SELECT FROM writer_role_order WHERE move->>'operationId' = operation.id)
        ORDER BY command.id`,
     );
   }

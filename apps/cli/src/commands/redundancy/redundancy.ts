@@ -1,0 +1,147 @@
+import type { Command } from 'commander';
+import { unwrap, type Schemas } from '#libs/api-client';
+import { asChange, type ChangeOptions, changeQuery, idempotent, settle } from '../../change.js';
+import type { SessionOf } from '../../cli.js';
+import { UsageError } from '../../exit-codes.js';
+import { duration } from '../../options.js';
+import { type Column, renderTable, safeText } from '../../output/table.js';
+import { nodeIdOf } from '../nodes/nodes.js';
+import { addWriterRoles, asTimed, settleOrder, type TimedOptions } from './writer-roles.js';
+
+const WEEKDAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
+
+const VOTERS: readonly Column<Schemas['VoterView']>[] = [
+  { heading: 'VOTER', cell: ({ name }) => name },
+  { heading: 'STATE', cell: ({ state }) => state },
+  { heading: 'TROUBLE', cell: ({ reason }) => reason },
+];
+const ADDRESSES: readonly Column<Schemas['RoleAddressView']>[] = [
+  { heading: 'ADDRESS', cell: ({ address }) => address },
+  { heading: 'ROLE', cell: ({ roleName }) => roleName },
+  ...(['answering', 'blocked', 'absent', 'unknown'] as const).map((wanted) => ({
+    heading: `${wanted.toUpperCase()} ON`,
+    cell: ({ nodes }: Schemas['RoleAddressView']) => nodes.flatMap(({ name, state }) => (state === wanted ? name : [])),
+  })),
+];
+const HEARTBEATS: readonly Column<Schemas['PeerHeartbeatsView']>[] = [
+  { heading: 'NODE', cell: ({ from }) => from.name },
+  { heading: 'PEER', cell: ({ to }) => to.name },
+  { heading: 'HEARD', cell: ({ beats }) => `${beats.filter(({ isHeard }) => isHeard).length} of ${beats.length}` },
+  {
+    heading: 'SILENT',
+    cell: ({ beats }) => beats.flatMap(({ isHeard, kind, address }) => (isHeard ? [] : `${kind} ${address}`)),
+  },
+  { heading: 'MEANING', cell: ({ meaning }) => meaning },
+];
+const CONSEQUENCES: readonly Column<Schemas['ConsequenceView']>[] = [
+  { heading: 'KIND', cell: ({ kind }) => kind },
+  { heading: 'NAME', cell: ({ name }) => name },
+  { heading: 'OUTCOME', cell: ({ outcome }) => outcome },
+  { heading: 'WHY', cell: ({ reason }) => reason },
+];
+
+/** `redundancy …`: roles that only one node may hold, and who takes them over. */
+export function addRedundancy(program: Command, sessionOf: SessionOf): void {
+  const noun = program
+    .command('redundancy')
+    .description('roles that one node holds at a time, and who takes them over');
+
+  noun
+    .command('status')
+    .alias('show')
+    .description('say whether every role would be taken over now, and if not, why not')
+    .action(async (_options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const { body } = unwrap(await session.api.GET('/api/v1/redundancy'));
+      session.printer.text(statusText(body), body);
+    });
+
+  noun
+    .command('heartbeats')
+    .description('show what the nodes hear of each other by each path, and what that means')
+    .action(async (_options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const { body } = unwrap(await session.api.GET('/api/v1/redundancy'));
+      session.printer.table(body, body.status.heartbeats, HEARTBEATS);
+    });
+
+  noun
+    .command('what-if <node>')
+    .description('say what would become of roles, virtual IPs, services and stores if a node died now')
+    .action(async (node: string, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const params = { query: { nodeId: await nodeIdOf(session, node) } };
+      const { body } = unwrap(await session.api.GET('/api/v1/redundancy/what-if', { params }));
+      if (body.consequences.length > 0) session.printer.table(body, body.consequences, CONSEQUENCES);
+      else session.printer.text(`No role, virtual IP, service or store depends on ${body.name}.`, body);
+    });
+
+  addWriterRoles(noun, sessionOf);
+  addSettings(noun, sessionOf);
+}
+
+function statusText({ spec: { outageToleranceSeconds, drill }, status }: Schemas['RedundancyView']): string {
+  const { isAvailable, reasons, takeover, voters, addresses } = status;
+  return [
+    isAvailable ? 'Available: every role would be taken over.' : 'Not available:',
+    ...reasons.map((reason) => `  ${safeText(reason)}`),
+    `Outage tolerance: ${outageToleranceSeconds} s. A takeover takes ${takeover.usualSeconds} s, at worst ${takeover.worstSeconds} s.`,
+    `Weekly drill: ${drill === null ? 'none' : `${drill.weekday}, ${drill.hourUtc}:00 UTC`}.`,
+    ...(voters.length === 0 ? [] : ['', renderTable(VOTERS, voters)]),
+    ...(addresses.length === 0 ? [] : ['', renderTable(ADDRESSES, addresses)]),
+  ].join('\n');
+}
+
+function scheduleOf(text: string): Schemas['DrillSchedule'] | null {
+  if (text === 'none') return null;
+  const [, day, hour] = /^([a-z]{3,})[ ,:]+([01]?\d|2[0-3])(?::00)?$/.exec(text.trim().toLowerCase()) ?? [];
+  const weekday = day === undefined ? undefined : WEEKDAYS.find((one) => one.startsWith(day));
+  if (weekday === undefined)
+    throw new UsageError('--drill takes a day and a full hour in UTC, such as "sun 03:00", or none.');
+  return { weekday, hourUtc: Number(hour) };
+}
+
+function addSettings(noun: Command, sessionOf: SessionOf): void {
+  asChange(noun.command('update'))
+    .description('change the settings; what is not named stays')
+    .option('--outage-tolerance <time>', 'how long a holder may be away until another one serves: 5s to 5m', duration)
+    .option('--drill <when>', 'drill all roles each week at this hour in UTC, such as "sun 03:00"; or none')
+    .action(async (options: ChangeOptions & { outageTolerance?: number; drill?: string }, command: Command) => {
+      const { outageTolerance, drill } = options;
+      const spec = {
+        ...(outageTolerance === undefined ? {} : { outageToleranceSeconds: outageTolerance }),
+        ...(drill === undefined ? {} : { drill: scheduleOf(drill) }),
+      };
+      if (Object.keys(spec).length === 0)
+        throw new UsageError('Say what shall change, such as --outage-tolerance 30s.');
+      const session = sessionOf(command);
+      const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
+      const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+      await settleOrder(
+        session,
+        unwrap(await session.api.PATCH('/api/v1/redundancy', { params, body: { spec } })).body,
+        options,
+      );
+    });
+
+  asTimed(noun.command('disable'), '24h')
+    .description('keep all roles from moving by themselves; it arms itself again')
+    .action(async (options: TimedOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = { header: idempotent(), query: changeQuery(options) };
+      const body = { minutes: options.for, reason: options.reason };
+      await settleOrder(
+        session,
+        unwrap(await session.api.POST('/api/v1/redundancy/disable', { params, body })).body,
+        options,
+      );
+    });
+
+  asChange(noun.command('enable'))
+    .description('arm takeovers again before the time is over')
+    .action(async (options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = { header: idempotent(), query: changeQuery(options) };
+      await settle(session, unwrap(await session.api.POST('/api/v1/redundancy/enable', { params })).body, options);
+    });
+}

@@ -1,0 +1,144 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { unwrap, type Schemas } from '#libs/api-client';
+import { asChange, type ChangeAnswer, type ChangeOptions, changeQuery, idempotent, settle } from '../../change.js';
+import type { SessionOf } from '../../cli.js';
+import { idOf, listAll, type ListQuery } from '../../lookup.js';
+import { duration } from '../../options.js';
+import { type Column, renderTable } from '../../output/table.js';
+import type { Session } from '../../session.js';
+import { nodeIdOf } from '../nodes/nodes.js';
+
+const ROLES: readonly Column<Schemas['WriterRoleView']>[] = [
+  { heading: 'ROLE', cell: ({ name }) => name },
+  { heading: 'STATE', cell: ({ state }) => state },
+  { heading: 'HOLDER', cell: ({ holder }) => holder?.name },
+  { heading: 'EPOCH', cell: ({ epoch }) => epoch },
+  { heading: 'PROTECTED', cell: ({ isProtected }) => isProtected },
+  { heading: 'WHY NOT', cell: ({ unprotectedReasons }) => unprotectedReasons.join(' ') },
+];
+const CANDIDATES: readonly Column<Schemas['RoleCandidateView']>[] = [
+  { heading: 'CANDIDATE', cell: ({ name }) => name },
+  { heading: 'RANK', cell: ({ rank }) => rank },
+  { heading: 'STATE', cell: ({ state }) => state },
+  { heading: 'READY', cell: ({ isReady }) => isReady },
+  { heading: 'WHY NOT', cell: ({ reason }) => reason },
+];
+const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
+  { heading: 'AT', cell: ({ at }) => at },
+  { heading: 'ROLE', cell: ({ roleName }) => roleName },
+  { heading: 'EPOCH', cell: ({ epoch }) => epoch },
+  { heading: 'FROM', cell: ({ from }) => from?.name },
+  { heading: 'TO', cell: ({ to }) => to.name },
+  { heading: 'CAUSE', cell: ({ cause, isDrill }) => (isDrill ? 'drill' : cause) },
+  { heading: 'ORDERED BY', cell: ({ orderedBy }) => orderedBy },
+  { heading: 'GAP MS', cell: ({ gapMs }) => gapMs },
+];
+const MOVES = [
+  ['handover', 'give a role to another node; --dry-run names every obstacle, or the gap to expect'],
+  ['drill', 'prove that another node can serve a role: hand it there and back'],
+] as const;
+
+export interface TimedOptions extends ChangeOptions {
+  /** In minutes. */
+  readonly for: number;
+  readonly reason: string;
+}
+
+function minutes(text: string): number {
+  // Elsewhere a bare number is seconds, which nobody would mean here.
+  if (!/[mhd]$/.test(text)) throw new InvalidArgumentError('It takes a time such as 15m, 4h or 1d.');
+  return duration(text) / 60;
+}
+
+/** Adds the options of an order that ends by itself. */
+export const asTimed = (command: Command, most: string): Command =>
+  asChange(command)
+    .requiredOption('--for <time>', `for how long, such as 30m or 4h; at most ${most}`, minutes)
+    .requiredOption('--reason <text>', 'what colleagues shall know');
+
+/** The hint of an order says what to expect of it, so a dry run shows it too. */
+export async function settleOrder(session: Session, answer: ChangeAnswer, options: ChangeOptions): Promise<void> {
+  if (answer.operation === null && answer.hint !== undefined) session.printer.note(answer.hint);
+  await settle(session, answer, options);
+}
+
+const rolePages =
+  (session: Session) =>
+  ({ q: _q, ...query }: ListQuery) =>
+    session.api.GET('/api/v1/writer-roles', { params: { query } });
+const roleIdOf = (session: Session, role: string): Promise<string> => idOf('role', role, rolePages(session));
+const nodeOf = async (session: Session, node: string | undefined): Promise<{ nodeId?: string }> =>
+  node === undefined ? {} : { nodeId: await nodeIdOf(session, node) };
+const orderFor = (id: string, options: ChangeOptions) => ({
+  path: { id },
+  header: idempotent(),
+  query: changeQuery(options),
+});
+
+/** `redundancy roles | switches | handover | drill | lock | unlock`. */
+export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
+  noun
+    .command('roles [role]')
+    .description('list who holds each role; of one role also its candidates')
+    .action(async (role: string | undefined, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      if (role === undefined) {
+        session.printer.list(await listAll(rolePages(session), {}), ROLES);
+        return;
+      }
+      const params = { path: { id: await roleIdOf(session, role) } };
+      const { body } = unwrap(await session.api.GET('/api/v1/writer-roles/{id}', { params }));
+      session.printer.text(`${renderTable(ROLES, [body])}\n\n${renderTable(CANDIDATES, body.candidates)}`, body);
+    });
+
+  noun
+    .command('switches [role]')
+    .description('list how roles have moved, newest first: who decided, the epoch, the gap')
+    .option('--limit <count>', 'at most so many', '20')
+    .action(async (role: string | undefined, options: { limit: string }, command: Command) => {
+      const session = sessionOf(command);
+      const only = role === undefined ? {} : { roleId: await roleIdOf(session, role) };
+      const page = (query: ListQuery) =>
+        session.api.GET('/api/v1/redundancy/switches', { params: { query: { ...query, ...only } } });
+      session.printer.list(await listAll(page, options), SWITCHES);
+    });
+
+  for (const [verb, about] of MOVES) {
+    asChange(noun.command(`${verb} <role> [node]`))
+      .description(about)
+      .action(async (role: string, node: string | undefined, options: ChangeOptions, command: Command) => {
+        const session = sessionOf(command);
+        const request = { params: orderFor(await roleIdOf(session, role), options), body: await nodeOf(session, node) };
+        await settleOrder(
+          session,
+          unwrap(await session.api.POST(`/api/v1/writer-roles/{id}/${verb}`, request)).body,
+          options,
+        );
+      });
+  }
+
+  asTimed(noun.command('lock <role> [node]'), '7d')
+    .description('tie a role to a node, or to its holder: nobody takes it over, even if that node dies')
+    .action(async (role: string, node: string | undefined, options: TimedOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = orderFor(await roleIdOf(session, role), options);
+      const body = { ...(await nodeOf(session, node)), minutes: options.for, reason: options.reason };
+      await settle(
+        session,
+        unwrap(await session.api.POST('/api/v1/writer-roles/{id}/lock', { params, body })).body,
+        options,
+      );
+    });
+
+  asChange(noun.command('unlock <role>'))
+    .description('end the lock of a role before its time is over')
+    .action(async (role: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = orderFor(await roleIdOf(session, role), options);
+      await settle(
+        session,
+        unwrap(await session.api.POST('/api/v1/writer-roles/{id}/unlock', { params })).body,
+        options,
+      );
+    });
+}

@@ -1,0 +1,58 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { ArbiterSection, WriterRole, WriterRolesSection } from '#libs/contracts';
+import type { PlannedStep } from './section-steps.js';
+
+const step = (command: string, reason: string): PlannedStep => ({ command, reason });
+
+/** What a machine will do about the voters. */
+export function arbiterSteps(before: ArbiterSection | undefined, after: ArbiterSection | undefined): PlannedStep[] {
+  if (isDeepStrictEqual(before?.voters, after?.voters)) return [];
+  if (after === undefined) return [step('leave the voters', 'no writer role concerns this machine any more')];
+  const names = after.voters.map(({ name }) => name).join(', ');
+  return [step(`use the voters ${names}`, 'they run etcd, and their majority says who holds a role')];
+}
+
+/** What a machine will do about writer roles. */
+export function roleSteps(
+  before: WriterRolesSection | undefined,
+  after: WriterRolesSection | undefined,
+): PlannedStep[] {
+  const known = new Map(before?.roles.map((role) => [role.id, role]));
+  const { roles = [], disabledUntil = null } = after ?? {};
+  const gone = [...known.values()].filter(({ id }) => !roles.some((role) => role.id === id));
+  const arming =
+    disabledUntil === null
+      ? step('take roles over again', 'takeovers are armed')
+      : step(`take no role over until ${disabledUntil}`, 'takeovers are disabled');
+  return [
+    ...(after === undefined || disabledUntil === (before?.disabledUntil ?? null) ? [] : [arming]),
+    ...roles.flatMap((role) => changeSteps(known.get(role.id), role)),
+    ...gone.map(({ name }) => step(`forget the role ${name}`, 'it concerns this machine no longer')),
+  ];
+}
+
+function changeSteps(was: WriterRole | undefined, is: WriterRole): PlannedStep[] {
+  const { name, candidates, lock, handover, leaseSeconds } = is;
+  if (was === undefined) {
+    return [step(`follow the role ${name}`, `one of ${candidates.map((one) => one.name).join(', ')} holds it`)];
+  }
+  const nameOf = (id: string): string => candidates.find(({ machineId }) => machineId === id)?.name ?? id;
+  const steps: PlannedStep[] = [];
+  if (!isDeepStrictEqual({ ...was, lock, handover, leaseSeconds }, is)) {
+    steps.push(step(`change the role ${name}`, 'its settings have changed'));
+  }
+  if (was.leaseSeconds !== leaseSeconds) {
+    steps.push(step(`lease ${name} for ${leaseSeconds} s`, 'the outage tolerance has changed'));
+  }
+  if (!isDeepStrictEqual(was.lock, lock)) {
+    steps.push(
+      lock === null
+        ? step(`unlock ${name}`, 'every candidate may hold it again')
+        : step(`lock ${name} to ${nameOf(lock.machineId)}`, `nobody else may hold it until ${lock.until}`),
+    );
+  }
+  if (handover !== null && !isDeepStrictEqual(was.handover, handover)) {
+    steps.push(step(`let ${nameOf(handover.toMachineId)} take ${name}`, 'it is handed over'));
+  }
+  return steps;
+}

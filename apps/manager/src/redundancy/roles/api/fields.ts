@@ -1,0 +1,19 @@
+import { applyDecorators } from '@nestjs/common';
+import { ApiProperty } from '@nestjs/swagger';
+import { IsInt, Matches, Max, Min } from 'class-validator';
+import { ULID } from '#libs/domain';
+import { IsLine } from '../../../platform/http/bodies/text.js';
+
+export const IsId = (): PropertyDecorator => Matches(ULID, { message: 'must be an id' });
+
+/** A whole number within limits, which the OpenAPI document names too. */
+export const Between = (minimum: number, maximum: number, { required = true } = {}): PropertyDecorator =>
+  applyDecorators(ApiProperty({ type: 'integer', minimum, maximum, required }), IsInt(), Min(minimum), Max(maximum));
+
+/** What colleagues read who find an order in force. */
+export const IsReason = (): PropertyDecorator =>
+  applyDecorators(
+    ApiProperty({ type: 'string', maxLength: 200, example: 'the switch gets new firmware' }),
+    IsLine(200),
+    Matches(/\S/, { message: 'must say why' }),
+  );

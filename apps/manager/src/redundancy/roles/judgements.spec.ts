@@ -1,0 +1,204 @@
+import { describe, expect, it } from 'vitest';
+import type { MachineReport, ObservedArbiter, ObservedWriterRole, WriterRole } from '#libs/contracts';
+import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
+import { judgeMove } from './orders/judge-move.js';
+import { heirOf } from './orders/pre-check.js';
+import { type Move, NO_ORDERS, type Orders } from './record/orders.js';
+import type { RedundancySettingsEntity } from './record/settings.entity.js';
+import { heartbeatViews } from './status/heartbeat-views.js';
+import { roleViews } from './status/role-views.js';
+import type { Scene } from './status/scene.js';
+import { dueDrill } from './watch/due-drill.js';
+import { roleAlarms } from './watch/role-alarms.js';
+import { forRoles, forVirtualIps } from './what-if/consequences.js';
+
+/** A Sunday. */
+const NOW = new Date('2026-03-01T03:30:00Z');
+const at = (minutes: number): string => new Date(NOW.getTime() + minutes * 60_000).toISOString();
+const NODES = ['a', 'b', 'witness'] as const;
+const ROLE: WriterRole = {
+  ...{ id: 'mail', name: 'mail', kind: 'identity', groupId: 'group', addresses: [], services: [], isPreloaded: false },
+  ...{
+    priority: 1,
+    minimumHoldSeconds: 0,
+    leaseSeconds: 3,
+    fallback: 'manual',
+    stableSeconds: 0,
+    lock: null,
+    handover: null,
+  },
+  candidates: [
+    { machineId: 'a', name: 'a', addresses: ['10.0.0.1'], rank: 'regular' },
+    { machineId: 'b', name: 'b', addresses: ['10.0.0.2'], rank: 'standby' },
+  ],
+};
+
+interface Node extends Partial<ObservedWriterRole>, Partial<Pick<ObservedArbiter, 'hasQuorum' | 'heartbeats'>> {
+  readonly ageMs?: number;
+  readonly isInMaintenance?: boolean;
+}
+interface Given extends Partial<Record<(typeof NODES)[number], Node>> {
+  readonly orders?: Partial<Orders>;
+  readonly isDisabled?: boolean;
+  readonly hourUtc?: number;
+}
+
+/** All is well and `a` holds the role, but for what is given. */
+function sceneOf(given: Given): Scene {
+  const observe = (id: (typeof NODES)[number]) => {
+    const { ageMs = 0, hasQuorum = true, heartbeats = [], ...own } = given[id] ?? {};
+    const word: ObservedWriterRole = {
+      ...{ id: 'mail', state: id === 'a' ? 'active' : 'standby', since: at(0), holderId: 'a', epoch: 5 },
+      ...{ trouble: null, reason: 'So it is.', dampedUntil: null, switches: [], ...own },
+    };
+    const report = { writerRoles: [word], arbiter: { hasQuorum, heartbeats, voter: 'follower', trouble: null } };
+    return { report: report as MachineReport, observedAt: new Date(NOW.getTime() - ageMs) };
+  };
+  const disabled = given.isDisabled === true ? { until: at(5), reason: 'firmware', by: 'admin' } : null;
+  const spec = { outageToleranceSeconds: 5, drill: { weekday: 'sunday', hourUtc: given.hourUtc ?? 3 } };
+  return {
+    ...{ now: NOW, voterIds: NODES, usualGapsMs: new Map() },
+    settings: { spec, disabled } as RedundancySettingsEntity,
+    section: { roles: [ROLE], disabledUntil: disabled?.until ?? null },
+    orders: new Map([['mail', { ...NO_ORDERS, ...given.orders }]]),
+    machines: new Map(NODES.map((id) => [id, { name: id, isInMaintenance: given[id]?.isInMaintenance ?? false }])),
+    observations: new Map(NODES.map((id) => [id, observe(id)])),
+  };
+}
+
+const DEAD = { ageMs: 60_000 };
+const CUT_OFF: Node = { hasQuorum: false, holderId: null, state: 'standby' };
+const TOOK_OVER: Node = {
+  ...{ state: 'active', holderId: 'b', epoch: 7 },
+  switches: [{ epoch: 7, fromMachineId: 'a', cause: 'failure', at: at(0), gapMs: null }],
+};
+/** What is heard of `b`: by ICMP and HTTP on the first path, then on the second. */
+const hears = (...heard: (0 | 1)[]): Node => ({
+  heartbeats: heard.map((one, index) => ({
+    ...{ machineId: 'b', address: index < 2 ? '10.0.0.2' : '10.1.0.2', kind: index % 2 === 0 ? 'icmp' : 'http' },
+    ...{ isHeard: one === 1, since: at(0) },
+  })),
+});
+
+describe(roleViews.name, () => {
+  it.each<[string, Given, string, string | undefined, boolean]>([
+    ['all is well', {}, 'active', 'a', true],
+    [
+      'the last report of a dead holder is still fresh',
+      { a: { ageMs: 4000 }, b: { holderId: null } },
+      'vacant',
+      undefined,
+      false,
+    ],
+    ['a standby that is cut off knows no holder', { a: { ageMs: 1000 }, b: CUT_OFF }, 'active', 'a', false],
+    ['the holder does not report', { a: DEAD }, 'unknown', 'a', false],
+    ['the standby took over', { a: DEAD, b: TOOK_OVER }, 'active', 'b', false],
+    ['the majority would die with the holder', { witness: DEAD }, 'active', 'a', false],
+  ])('tells how a role is when %s', (_what, given, ...expected) => {
+    const [role] = roleViews(sceneOf(given));
+    expect([role?.state, role?.holder?.name, role?.isProtected]).toEqual(expected);
+  });
+});
+
+describe(heartbeatViews.name, () => {
+  it.each<[string, Given]>([
+    ['well', { a: hears(0, 1, 0, 1) }],
+    ['path-cut', { a: hears(1, 1, 0, 0) }],
+    ['service-down', { a: hears(1, 0, 1, 0) }],
+    ['cut-apart', { a: hears(0, 0, 0, 0) }],
+    ['peer-gone', { a: hears(0, 0, 0, 0), b: DEAD }],
+    ['isolated', { a: { ...hears(0, 0, 0, 0), ...CUT_OFF } }],
+  ])('judges %s', (verdict, given) => {
+    expect(heartbeatViews(sceneOf(given))).toMatchObject([{ verdict }]);
+  });
+});
+
+describe(roleAlarms.name, () => {
+  it.each<[string, Given, string[]]>([
+    ['a dead standby', { b: DEAD }, ['role-quorum warning', 'standby-unready warning']],
+    ['a standby in maintenance', { b: { ...DEAD, isInMaintenance: true } }, []],
+    ['a standby while takeovers are disabled', { b: { trouble: 'full' }, isDisabled: true }, []],
+    ['a regular in maintenance', { a: { ...DEAD, isInMaintenance: true }, b: TOOK_OVER }, []],
+    [
+      'a holder that does not serve, even while disabled',
+      { a: { trouble: 'full' }, isDisabled: true },
+      ['role-unserved error'],
+    ],
+    ['a lost majority, once', { a: CUT_OFF, b: DEAD, witness: DEAD }, ['role-quorum error']],
+    ['damping', { b: { ...TOOK_OVER, dampedUntil: at(9) } }, ['role-on-standby warning', 'role-damped warning']],
+    ['a cut cable', { a: hears(1, 1, 0, 0) }, ['heartbeat-path warning']],
+  ])('judges %s', (_what, given, expected) => {
+    const scene = sceneOf(given);
+    expect(roleAlarms(scene, roleViews(scene)).map(({ code, severity }) => `${code} ${severity}`)).toEqual(expected);
+  });
+});
+
+describe(dueDrill.name, () => {
+  it.each<[string, Given, boolean]>([
+    ['in its hour', { orders: { lastDrill: { at: at(-10_080), failure: 'It failed.' } } }, true],
+    ['in no other hour', { hourUtc: 4 }, false],
+    ['only once', { orders: { lastDrill: { at: at(-20), failure: null } } }, false],
+    ['not while disabled', { isDisabled: true }, false],
+    ['not during a maintenance', { b: { isInMaintenance: true } }, false],
+    ['not without all voters', { witness: DEAD }, false],
+  ])('drills %s', (_when, given, isDue) => {
+    const scene = sceneOf(given);
+    expect(dueDrill(scene, roleViews(scene)) !== undefined).toBe(isDue);
+  });
+});
+
+describe(judgeMove.name, () => {
+  const move: Move = {
+    ...{ to: { nodeId: 'b', name: 'b' }, fromEpoch: 5, back: null, isDrill: false },
+    ...{ orderedAt: at(-6), by: 'admin', operationId: 'operation' },
+  };
+  const judged = (given: Given) => judgeMove(move, roleViews(sceneOf(given))[0], NOW);
+
+  it('waits longer for an heir that is starting', () => {
+    expect(judged({ b: { ...TOOK_OVER, state: 'starting' } })).toBeNull();
+  });
+
+  it('fails when the role came back, or is gone', () => {
+    expect(judged({ a: { epoch: 9 }, b: { trouble: 'no start' } })?.failure).toMatch(
+      /went to a instead of b.*no start/,
+    );
+    expect(judgeMove(move, undefined, NOW)?.failure).toContain('removed');
+  });
+});
+
+describe(heirOf.name, () => {
+  it('gives a standby no second role of its group', () => {
+    const roles = roleViews(sceneOf({}));
+    const others = roleViews(sceneOf({ b: TOOK_OVER })).map((role) => Object.assign(role, { id: 'web', name: 'web' }));
+    expect(() => roles.map((role) => heirOf(role, { isDrill: false }, others))).toThrow('b stands in for web already');
+  });
+});
+
+describe('the death of a node', () => {
+  it('costs a role that it does not hold when the majority goes with it', () => {
+    expect(forRoles(sceneOf({}), 'b')).toMatchObject([{ outcome: 'degraded' }]);
+    expect(forRoles(sceneOf({ witness: DEAD }), 'b')).toMatchObject([{ outcome: 'lost' }]);
+  });
+
+  it('moves a virtual IP only when a ready director shares it', () => {
+    const view = {
+      machines: NODES.map((id) => ({ id, roles: ['director'] })),
+      ...{ virtualIps: [{ address: '192.0.2.80' }], virtualServices: [] },
+    } as unknown as ClusterView;
+    const shared = (isReady: boolean) => ({
+      ...{ routerId: 1, addresses: ['192.0.2.80'], preferredDirectorId: null, isProtected: isReady, reason: null },
+      directors: ['a', 'b'].map((name) => ({
+        nodeId: name,
+        name,
+        isCarrier: name === 'a',
+        isReady,
+        since: null,
+        reason: null,
+      })),
+    });
+    expect(forVirtualIps(view, [], 'a')).toMatchObject([{ outcome: 'lost' }]);
+    expect(forVirtualIps(view, [shared(false)], 'a')).toMatchObject([{ outcome: 'lost' }]);
+    expect(forVirtualIps(view, [shared(true)], 'a')).toMatchObject([{ outcome: 'moves' }]);
+    expect(forVirtualIps(view, [shared(true)], 'b')).toMatchObject([{ outcome: 'degraded' }]);
+  });
+});

@@ -1,0 +1,51 @@
+import { Injectable } from '@nestjs/common';
+import type { Change } from '../../../changes/change.js';
+import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
+import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';
+import type { WriterRoleView } from '../api/writer-role.dto.js';
+import { NO_ORDERS, type Orders, writeOrders } from '../record/orders.js';
+import { RoleStatus } from '../status/role-status.js';
+import type { Scene } from '../status/scene.js';
+
+/** A role after an order; its epoch stands for a revision. */
+export interface OrderedRole {
+  readonly revision: number;
+  /** Null: it is gone. */
+  readonly role: WriterRoleView | null;
+}
+
+interface OrderChange extends Pick<Change<unknown>, 'actor' | 'dryRun' | 'action' | 'title' | 'announce'> {
+  readonly role: Pick<WriterRoleView, 'id' | 'name'>;
+  /** What is ordered from now on; it may refuse. */
+  readonly decide: (scene: Scene, before: Orders) => Partial<Orders>;
+}
+
+/** Changes the orders of a role like any other desired state: with a dry run, an operation and an audit entry. */
+@Injectable()
+export class OrderChanges {
+  constructor(
+    private readonly changes: ChangesService,
+    private readonly status: RoleStatus,
+  ) {}
+
+  apply({ role: { id, name }, decide, ...frame }: OrderChange): Promise<ChangeResult<OrderedRole>> {
+    return this.changes.apply({
+      ...frame,
+      work: async (tx) => {
+        // One order at a time: two roles must not be sent to the same standby.
+        await lockUntilCommit(tx, 'machine-documents');
+        const scene = await this.status.scene(tx);
+        const before = scene.orders.get(id) ?? NO_ORDERS;
+        const after = { ...before, ...decide(scene, before) };
+        await writeOrders(tx, id, after);
+        const role = (await this.status.roles(tx)).find((one) => one.id === id) ?? null;
+        return {
+          subject: { type: 'writer-role', id, name },
+          before,
+          after,
+          object: { revision: role?.epoch ?? 0, role },
+        };
+      },
+    });
+  }
+}

@@ -1,0 +1,76 @@
+import { DomainError } from '#libs/errors';
+import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
+import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
+import { lockText } from '../status/role-views.js';
+
+/** Every reason why a candidate could not be given a role now, locks aside; `all`: the roles of the cluster. */
+export function obstaclesOf(role: WriterRoleView, heir: RoleCandidateView, all: readonly WriterRoleView[]): string[] {
+  const rivals =
+    heir.rank === 'standby' ? all.filter(({ id, groupId }) => id !== role.id && groupId === role.groupId) : [];
+  const rival = rivals.find(({ holder, lock, move }) =>
+    [holder, lock, move].some((one) => one?.nodeId === heir.nodeId),
+  );
+  return [
+    ...(heir.reason === null ? [] : [heir.reason]),
+    ...(rival === undefined ? [] : [`${heir.name} stands in for ${rival.name} already.`]),
+  ];
+}
+
+export const underWay = ({ name, move }: WriterRoleView): string[] =>
+  move === null ? [] : [`${name} is on its way to ${move.name}.`];
+
+export function candidateOf({ name, candidates }: WriterRoleView, nodeId: string | undefined): RoleCandidateView {
+  const found = candidates.find((one) => one.nodeId === nodeId);
+  if (found !== undefined) return found;
+  const names = candidates.map((one) => one.name).join(', ');
+  throw invalidInput([{ pointer: '/nodeId', message: `must be one of the nodes that may hold ${name}: ${names}` }]);
+}
+
+export const refusal = (obstacles: readonly string[]): DomainError =>
+  new DomainError('conflict', obstacles.join(' '), {
+    hint: 'Nothing was changed. GET /api/v1/writer-roles shows who holds each role, and who is ready.',
+  });
+
+export interface Wish {
+  /** Absent: the best candidate that is ready. */
+  readonly nodeId?: string | undefined;
+  readonly isDrill: boolean;
+}
+
+/** The node to which a role can be handed over now; refuses with every obstacle. */
+export function heirOf(
+  role: WriterRoleView,
+  { nodeId, isDrill }: Wish,
+  all: readonly WriterRoleView[],
+): RoleCandidateView {
+  const named = nodeId === undefined ? role.candidates : [candidateOf(role, nodeId)];
+  const others = named.filter((one) => one.nodeId !== role.holder?.nodeId);
+  const heir = others.find((one) => obstaclesOf(role, one, all).length === 0);
+  const alone =
+    nodeId === undefined
+      ? `No other node may hold ${role.name}.`
+      : `${role.holder?.name ?? ''} holds ${role.name} already.`;
+  const obstacles = [
+    ...underWay(role),
+    ...lockText(role),
+    // A handover may rescue a role; a drill must not add to its trouble.
+    ...(isDrill && role.state !== 'active' ? [role.reason] : []),
+    ...(others.length === 0 ? [alone] : []),
+    ...(heir === undefined ? others.flatMap((one) => obstaclesOf(role, one, all)) : []),
+  ];
+  if (heir === undefined || obstacles.length > 0) throw refusal(obstacles);
+  return heir;
+}
+
+/** What to expect of the move of a role. */
+export function forecastOf({ name, move, expectedGapMs, fallback, candidates }: WriterRoleView): string | null {
+  if (move === null) return null;
+  const gap =
+    expectedGapMs === null ? 'while its services stop and start (not measured yet)' : `for about ${expectedGapMs} ms`;
+  const regular = candidates.find(({ rank }) => rank === 'regular');
+  const returns = !move.isDrill && fallback === 'automatic' && regular !== undefined && regular.nodeId !== move.nodeId;
+  return [
+    `${name} goes to ${move.name}${move.isDrill ? ' and back. Each time it' : '. It'} is silent ${gap}, and open connections end.`,
+    ...(returns ? [`It returns to ${regular.name} by itself unless you lock it.`] : []),
+  ].join(' ');
+}

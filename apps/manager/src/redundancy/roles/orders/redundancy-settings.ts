@@ -1,0 +1,86 @@
+import { Injectable } from '@nestjs/common';
+import type { Change } from '../../../changes/change.js';
+import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
+import type { Actor } from '../../../platform/actor/actor.js';
+import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
+import { canonicalJson } from '../../../platform/common/canonical-json.js';
+import { Clock } from '../../../platform/config/clock.js';
+import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';
+import { assertMatches, type Precondition } from '../../../platform/http/headers/etag.js';
+import { EventsService } from '../../../records/events/events.service.js';
+import type { DisableRedundancy, PatchRedundancy, RedundancyView } from '../api/redundancy.dto.js';
+import { inForce } from '../record/orders.js';
+import { readSettings, REDUNDANCY, type RedundancySettingsEntity } from '../record/settings.entity.js';
+import { RoleStatus } from '../status/role-status.js';
+import { disabledText } from '../status/role-views.js';
+
+type Frame = Pick<Change<unknown>, 'actor' | 'dryRun' | 'action' | 'title'>;
+type Settings = Pick<RedundancySettingsEntity, 'spec' | 'disabled'>;
+type Result = Promise<ChangeResult<RedundancyView>>;
+
+const ENABLE = { action: 'redundancy.enable', title: 'Arm the takeover of roles again' };
+const audited = ({ spec, disabled }: Settings): object => JSON.parse(canonicalJson({ spec, disabled })) as object;
+
+/** Changes what holds for all writer roles. */
+@Injectable()
+export class RedundancySettings {
+  constructor(
+    private readonly changes: ChangesService,
+    private readonly status: RoleStatus,
+    private readonly events: EventsService,
+    private readonly clock: Clock,
+  ) {}
+
+  patch(actor: Actor, input: PatchRedundancy, precondition: Precondition, dryRun: boolean): Result {
+    const frame = { actor, dryRun, action: 'redundancy.update', title: 'Change the redundancy settings' };
+    return this.change(frame, ({ revision, spec }) => {
+      assertMatches(precondition, revision);
+      const { outageToleranceSeconds = spec.outageToleranceSeconds, drill = spec.drill } = input.spec;
+      return { spec: { outageToleranceSeconds, drill: drill && { weekday: drill.weekday, hourUtc: drill.hourUtc } } };
+    });
+  }
+
+  disable(actor: Actor, { minutes, reason }: DisableRedundancy, dryRun: boolean): Result {
+    const frame = { actor, dryRun, action: 'redundancy.disable', title: 'Disable the takeover of roles' };
+    const until = new Date(this.clock.now().getTime() + minutes * 60_000).toISOString();
+    return this.change(frame, () => ({ disabled: { until, reason: reason.trim(), by: actor.userName } }));
+  }
+
+  enable(actor: Actor, dryRun: boolean): Result {
+    return this.change({ actor, dryRun, ...ENABLE }, () => ({ disabled: null }));
+  }
+
+  /** Ends a disabling whose time is over, unless it was renewed meanwhile. */
+  async expire(): Promise<void> {
+    const frame = { actor: SYSTEM_ACTOR, dryRun: false, ...ENABLE };
+    await this.change(frame, ({ disabled }) => ({ disabled: inForce(disabled, this.clock.now()) }));
+  }
+
+  private change(frame: Frame, decide: (before: RedundancySettingsEntity) => Partial<Settings>): Result {
+    let news: string | null = null;
+    return this.changes.apply({
+      ...frame,
+      work: async (tx) => {
+        await lockUntilCommit(tx, 'machine-documents');
+        const now = this.clock.now();
+        const settings = await readSettings(tx, now);
+        const [before, until] = [audited(settings), settings.disabled?.until];
+        await tx.save(Object.assign(settings, decide(settings)));
+        if (until !== settings.disabled?.until)
+          news = disabledText({ settings, now })[0] ?? 'Takeovers are armed again.';
+        return { subject: REDUNDANCY, before, after: audited(settings), object: await this.status.overview(tx) };
+      },
+      announce: async (tx) => {
+        if (news !== null) {
+          await this.events.record(tx, {
+            type: 'redundancy-changed',
+            severity: 'info',
+            subject: REDUNDANCY,
+            message: news,
+          });
+        }
+        return 0;
+      },
+    });
+  }
+}

@@ -1,0 +1,55 @@
+import { Injectable } from '@nestjs/common';
+import type { ChangeResult } from '../../../changes/changes.service.js';
+import type { Actor } from '../../../platform/actor/actor.js';
+import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
+import type { LockRole, WriterRoleView } from '../api/writer-role.dto.js';
+import { roleAmong } from '../status/role-status.js';
+import { roleViews } from '../status/role-views.js';
+import { OrderChanges, type OrderedRole } from './order-changes.js';
+import { candidateOf, obstaclesOf, refusal, underWay } from './pre-check.js';
+
+/** Ties roles to one node for a time. */
+@Injectable()
+export class RoleLocks {
+  constructor(private readonly changes: OrderChanges) {}
+
+  /** Replaces a lock that is there. */
+  lock(actor: Actor, role: WriterRoleView, input: LockRole, dryRun: boolean): Promise<ChangeResult<OrderedRole>> {
+    return this.changes.apply({
+      ...{ actor, role, dryRun, action: 'writer-role.lock', title: `Lock the role ${role.name}` },
+      decide: (scene) => {
+        const all = roleViews(scene);
+        const present = roleAmong(all, role.id);
+        const node = candidateOf(present, input.nodeId ?? present.holder?.nodeId);
+        const isThere = node.nodeId === present.holder?.nodeId;
+        const obstacles = [...underWay(present), ...(isThere ? [] : obstaclesOf(present, node, all))];
+        if (obstacles.length > 0) throw refusal(obstacles);
+        const until = new Date(scene.now.getTime() + input.minutes * 60_000).toISOString();
+        return {
+          lock: { nodeId: node.nodeId, name: node.name, until, reason: input.reason.trim(), by: actor.userName },
+        };
+      },
+    });
+  }
+
+  unlock(actor: Actor, role: WriterRoleView, dryRun: boolean): Promise<ChangeResult<OrderedRole>> {
+    const title = `Unlock the role ${role.name}`;
+    return this.changes.apply({
+      actor,
+      role,
+      dryRun,
+      action: 'writer-role.unlock',
+      title,
+      decide: () => ({ lock: null }),
+    });
+  }
+
+  /** Removes a lock that counts no longer, unless it was renewed meanwhile. Agents do not wait for this, but their clocks may be late. */
+  async expire(role: WriterRoleView): Promise<void> {
+    await this.changes.apply({
+      ...{ actor: SYSTEM_ACTOR, role, dryRun: false, action: 'writer-role.unlock' },
+      title: `End the lock of the role ${role.name}`,
+      decide: (scene) => ({ lock: roleAmong(roleViews(scene), role.id).lock }),
+    });
+  }
+}

@@ -1,0 +1,89 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import type { ChangeResult } from '../../../changes/changes.service.js';
+import type { Actor } from '../../../platform/actor/actor.js';
+import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
+import { OperationsService } from '../../../records/operations/operations.service.js';
+import type { WriterRoleView } from '../api/writer-role.dto.js';
+import { type Move, NO_ORDERS, readOrders, writeOrders } from '../record/orders.js';
+import { roleAmong } from '../status/role-status.js';
+import { roleViews } from '../status/role-views.js';
+import { type Scene, wordIn } from '../status/scene.js';
+import { judgeMove, stepOf } from './judge-move.js';
+import { OrderChanges, type OrderedRole } from './order-changes.js';
+import { heirOf, type Wish } from './pre-check.js';
+
+/** Handovers and drills. All of them is in the database: when the manager's own role moves, the next manager goes on. */
+@Injectable()
+export class RoleMoves {
+  constructor(
+    private readonly changes: OrderChanges,
+    private readonly operations: OperationsService,
+  ) {}
+
+  begin(actor: Actor, role: WriterRoleView, wish: Wish, dryRun: boolean): Promise<ChangeResult<OrderedRole>> {
+    const { isDrill } = wish;
+    return this.changes.apply({
+      ...{ actor, role, dryRun, action: isDrill ? 'writer-role.drill' : 'writer-role.handover' },
+      title: isDrill ? `Drill the takeover of ${role.name}` : `Hand the role ${role.name} over`,
+      decide: (scene) => {
+        const all = roleViews(scene);
+        const present = roleAmong(all, role.id);
+        const { nodeId, name } = heirOf(present, wish, all);
+        const way = { to: { nodeId, name }, fromEpoch: present.epoch, back: isDrill ? present.holder : null };
+        return { move: { ...way, isDrill, orderedAt: scene.now.toISOString(), by: actor.userName, operationId: null } };
+      },
+      announce: async (tx, operationId) => {
+        await this.attach(tx, role.id, operationId);
+        return 0;
+      },
+    });
+  }
+
+  /** Turns a drill round, or ends a move, when the reports say so. */
+  async follow(scene: Scene, roleId: string, move: Move, role: WriterRoleView | undefined): Promise<void> {
+    const ending = judgeMove(move, role, scene.now);
+    const { operationId, back, to, isDrill } = move;
+    if (ending === null || operationId === null) return;
+    const { failure } = ending;
+    const at = scene.now.toISOString();
+    const { name = roleId, epoch = 0 } = role ?? {};
+    const next =
+      failure === null && back !== null ? { ...move, to: back, back: null, fromEpoch: epoch, orderedAt: at } : null;
+    const gapMs = wordIn(scene, to.nodeId, roleId)?.switches.find((one) => one.epoch === epoch)?.gapMs ?? null;
+    const arrival = `${to.name} holds it in epoch ${epoch}${gapMs === null ? '' : `, after a gap of ${gapMs} ms`}.`;
+    // The order is withdrawn in any case: agents would follow it whenever its node gets ready, even days later.
+    await this.changes.apply({
+      ...{ actor: SYSTEM_ACTOR, role: { id: roleId, name }, dryRun: false, action: 'writer-role.follow' },
+      title: next === null ? `Close the handover of ${name}` : `Send ${name} back after its drill`,
+      decide: () => ({ move: next, ...(isDrill && next === null ? { lastDrill: { at, failure } } : {}) }),
+      announce: async (tx) => {
+        if (failure === null) await this.operations.complete(operationId, stepOf(move), arrival, tx);
+        if (next === null) await this.end(tx, operationId, failure);
+        else await this.operations.begin(operationId, stepOf(next), tx);
+        return 0;
+      },
+    });
+  }
+
+  /** From now on the move ends the operation, not the answers to its documents. */
+  private async attach(tx: EntityManager, roleId: string, operationId: string): Promise<void> {
+    const { move, ...others } = (await readOrders(tx)).get(roleId) ?? NO_ORDERS;
+    if (move === null) throw new Error(`The role ${roleId} has no move for operation ${operationId}`);
+    await writeOrders(tx, roleId, { ...others, move: { ...move, operationId } });
+    await this.operations.addStep(tx, operationId, { name: 'there', title: `${move.to.name} takes it over` });
+    if (move.back !== null)
+      await this.operations.addStep(tx, operationId, { name: 'back', title: `${move.back.name} takes it back` });
+    await this.operations.begin(operationId, 'there', tx);
+  }
+
+  private async end(tx: EntityManager, operationId: string, failure: string | null): Promise<void> {
+    for (const { name, finishedAt } of (await this.operations.get(operationId, tx)).steps) {
+      if (name.startsWith('apply:') && finishedAt === null)
+        await this.operations.skip(operationId, name, 'It has not answered.', tx);
+    }
+    if (failure === null) return this.operations.succeed(operationId, null, tx);
+    const hint = 'The order is withdrawn. GET /api/v1/writer-roles shows where the role is now.';
+    return this.operations.fail(operationId, { code: 'command-failed', message: failure, hint }, tx);
+  }
+}

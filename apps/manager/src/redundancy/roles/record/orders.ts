@@ -1,0 +1,45 @@
+import type { EntityManager } from 'typeorm';
+import { preparedRows } from '../../../platform/database/prepared.js';
+import type { RoleDrillView, RoleLockView, RoleNodeView } from '../api/writer-role.dto.js';
+
+/** A handover that is under way; a drill is two of them. */
+export interface Move {
+  readonly to: RoleNodeView;
+  readonly fromEpoch: number;
+  /** Where a drill leads afterwards; null: nowhere. */
+  readonly back: RoleNodeView | null;
+  readonly isDrill: boolean;
+  readonly orderedAt: string;
+  readonly by: string;
+  /** Null until the transaction that orders it has made the operation. */
+  readonly operationId: string | null;
+}
+
+/** What admins have ordered for a role. */
+export interface Orders {
+  readonly lock: RoleLockView | null;
+  readonly move: Move | null;
+  readonly lastDrill: RoleDrillView | null;
+}
+
+export const NO_ORDERS: Orders = { lock: null, move: null, lastDrill: null };
+
+/** An order whose time is over counts no longer, even before it is removed. */
+export const inForce = <T extends { readonly until: string }>(order: T | null, now: Date): T | null =>
+  order !== null && Date.parse(order.until) > now.getTime() ? order : null;
+
+/** By role. */
+export async function readOrders(tx: EntityManager): Promise<Map<string, Orders>> {
+  const rows = await preparedRows<Orders & { id: string }>(
+    tx,
+    'SELECT role_id AS id, lock, move, last_drill AS "lastDrill" FROM writer_role_order',
+  );
+  return new Map(rows.map(({ id, ...orders }) => [id, orders]));
+}
+
+export async function writeOrders(tx: EntityManager, roleId: string, { lock, move, lastDrill }: Orders): Promise<void> {
+  await tx.query('DELETE FROM writer_role_order WHERE role_id = $1', [roleId]);
+  if (lock === null && move === null && lastDrill === null) return;
+  const sql = 'INSERT INTO writer_role_order (role_id, lock, move, last_drill) VALUES ($1, $2, $3, $4)';
+  await tx.query(sql, [roleId, lock, move, lastDrill]);
+}

@@ -1,0 +1,64 @@
+import type { RoleCandidate, WriterRole, WriterRolesSection } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
+import type { MachineSections, SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
+import type { RoleDefinition } from '../../sources/role-sources.js';
+import { NO_ORDERS, type Orders } from './orders.js';
+import type { RedundancySettingsEntity } from './settings.entity.js';
+
+/** Of the outage tolerance, so much is left for the heir to notice the end of the lease and to begin. */
+const TAKING_SECONDS = 2;
+const PATHS_MAX = 16;
+
+export const leaseSecondsOf = (outageToleranceSeconds: number): number => outageToleranceSeconds - TAKING_SECONDS;
+
+/** All roles of the cluster as machines are told them. What names a machine that has left is left out. */
+export function sectionOf(
+  definitions: readonly RoleDefinition[],
+  { machines, virtualIps }: SectionContext,
+  { spec, disabled }: Pick<RedundancySettingsEntity, 'spec' | 'disabled'>,
+  orders: ReadonlyMap<string, Orders>,
+): WriterRolesSection {
+  const moving = new Set(
+    [...virtualIps, ...definitions.flatMap(({ addresses }) => addresses)].map(({ address }) =>
+      canonicalAddress(address),
+    ),
+  );
+  const candidateOf = ({ machineId, rank }: RoleDefinition['candidates'][number]): RoleCandidate[] => {
+    const machine = machines.find(({ id }) => id === machineId);
+    if (machine === undefined) return [];
+    const own = machine.addresses.map(({ address }) => canonicalAddress(address)).filter((one) => !moving.has(one));
+    return own.length === 0 ? [] : [{ machineId, name: machine.name, addresses: own.slice(0, PATHS_MAX), rank }];
+  };
+  const roles = definitions.flatMap((definition): WriterRole[] => {
+    const candidates = definition.candidates.flatMap(candidateOf);
+    if (candidates.length === 0) return [];
+    const may = (nodeId: string): boolean => candidates.some(({ machineId }) => machineId === nodeId);
+    const { lock, move } = orders.get(definition.id) ?? NO_ORDERS;
+    return [
+      {
+        ...definition,
+        candidates,
+        leaseSeconds: leaseSecondsOf(spec.outageToleranceSeconds),
+        lock: lock !== null && may(lock.nodeId) ? { machineId: lock.nodeId, until: lock.until } : null,
+        handover:
+          move !== null && may(move.to.nodeId) ? { toMachineId: move.to.nodeId, fromEpoch: move.fromEpoch } : null,
+      },
+    ];
+  });
+  return { roles, disabledUntil: disabled?.until ?? null };
+}
+
+/** Each candidate is told all roles of its groups, since they share their standbys. */
+export function byMachine({ roles, disabledUntil }: WriterRolesSection): Map<string, MachineSections> {
+  const groups = new Map<string, Set<string>>();
+  for (const { candidates, groupId } of roles) {
+    for (const { machineId } of candidates)
+      groups.set(machineId, (groups.get(machineId) ?? new Set<string>()).add(groupId));
+  }
+  return new Map(
+    [...groups].map(([machineId, own]) => [
+      machineId,
+      { writerRoles: { roles: roles.filter(({ groupId }) => own.has(groupId)), disabledUntil } },
+    ]),
+  );
+}

@@ -1,0 +1,114 @@
+import { Body, Controller, Get, HttpCode, Patch, Post, Query, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { FastifyReply } from 'fastify';
+import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
+import { Operates } from '../../changes/operates.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
+import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
+import { PreferWait } from '../../platform/http/headers/prefer.js';
+import type { Page } from '../../platform/http/lists/paginate.js';
+import { Changes, Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
+import { DisableRedundancy, PatchRedundancy, RedundancyView } from './api/redundancy.dto.js';
+import { WhatIfQuery, WhatIfView } from './api/what-if.dto.js';
+import { RoleSwitchesQuery, RoleSwitchView } from './api/writer-role.dto.js';
+import { RedundancySettings } from './orders/redundancy-settings.js';
+import { RoleStatus } from './status/role-status.js';
+import { SwitchRecord } from './watch/switch-record.js';
+import { WhatIf } from './what-if/what-if.js';
+
+const view = (redundancy: RedundancyView): Promise<RedundancyView> => Promise.resolve(redundancy);
+
+@ApiTags('redundancy')
+@RequireScope('cluster:read')
+@Controller('api/v1/redundancy')
+export class RedundancyController {
+  constructor(
+    private readonly status: RoleStatus,
+    private readonly settings: RedundancySettings,
+    private readonly record: SwitchRecord,
+    private readonly deaths: WhatIf,
+    private readonly answers: ChangeAnswers,
+  ) {}
+
+  /** Shows whether every writer role would be taken over now, and if not, why not; with voters, heartbeats and addresses. */
+  @Get()
+  @Shows(RedundancyView)
+  @Refuses()
+  async get(@Res({ passthrough: true }) reply: FastifyReply): Promise<RedundancyView> {
+    const redundancy = await this.status.overview();
+    void reply.header('etag', etagOf(redundancy.revision));
+    return redundancy;
+  }
+
+  /** Changes the outage tolerance, or the hour of the weekly drill. */
+  @Patch()
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Changes()
+  @Operates(RedundancyView)
+  async patch(
+    @CurrentActor() actor: Actor,
+    @IfMatch() precondition: Precondition,
+    @Body() input: PatchRedundancy,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<RedundancyView>> {
+    const result = await this.settings.patch(actor, input, precondition, query.dryRun);
+    const hint = ({ status: { takeover } }: RedundancyView): string =>
+      `A takeover takes ${takeover.usualSeconds} s, at worst ${takeover.worstSeconds} s, plus the start of the services.`;
+    return this.answers.give(reply, result, { waitSeconds, view, hint });
+  }
+
+  /** Keeps all writer roles from moving by themselves, for 24 hours at most. */
+  @Post('disable')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates()
+  @Operates(RedundancyView)
+  async disable(
+    @CurrentActor() actor: Actor,
+    @Body() input: DisableRedundancy,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<RedundancyView>> {
+    const result = await this.settings.disable(actor, input, query.dryRun);
+    const hint = (): string =>
+      'Holders still need a majority of the voters. Directors still take virtual IPs over from each other.';
+    return this.answers.give(reply, result, { waitSeconds, view, hint });
+  }
+
+  /** Arms the takeover of writer roles again before the time is over. */
+  @Post('enable')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates()
+  @Operates(RedundancyView)
+  async enable(
+    @CurrentActor() actor: Actor,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<RedundancyView>> {
+    return this.answers.give(reply, await this.settings.enable(actor, query.dryRun), { waitSeconds, view });
+  }
+
+  /** Lists the certificates of switches, newest first; the last 1000 of each role are kept. */
+  @Get('switches')
+  @Lists(RoleSwitchView)
+  @Refuses('invalid-input')
+  switches(@Query() query: RoleSwitchesQuery): Promise<Page<RoleSwitchView>> {
+    return this.record.page(query);
+  }
+
+  /** Says what would become of roles, virtual IPs, services and stores if a node died now. */
+  @Get('what-if')
+  @Shows(WhatIfView)
+  @Refuses('invalid-input', 'not-found')
+  whatIf(@Query() query: WhatIfQuery): Promise<WhatIfView> {
+    return this.deaths.of(query.nodeId);
+  }
+}

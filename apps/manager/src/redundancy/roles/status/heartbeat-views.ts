@@ -1,0 +1,61 @@
+import { groupBy } from '../../../platform/common/group-by.js';
+import type { HeartbeatView, PeerHeartbeatsView } from '../api/redundancy.dto.js';
+import { nodeIn, reportIn, type Scene } from './scene.js';
+
+/** What each node hears of each other. Heartbeats only explain: the lease alone decides who holds a role. */
+export function heartbeatViews(scene: Scene): PeerHeartbeatsView[] {
+  return [...scene.machines.keys()].flatMap((fromId) => {
+    const told = reportIn(scene, fromId)?.arbiter?.heartbeats ?? [];
+    const ofPeers = told.filter(({ machineId }) => machineId !== fromId && scene.machines.has(machineId));
+    return [...groupBy(ofPeers, ({ machineId }) => machineId)].map(([toId, own]) => {
+      const beats = own.map(({ address, kind, isHeard, since }) => ({ address, kind, isHeard, since }));
+      const pair = { from: nodeIn(scene, fromId), to: nodeIn(scene, toId), beats };
+      return { ...pair, ...judge(scene, pair) };
+    });
+  });
+}
+
+/** The addresses at which nothing is heard. */
+export const deadPaths = (beats: readonly HeartbeatView[]): string[] =>
+  [...groupBy(beats, ({ address }) => address)].flatMap(([address, own]) =>
+    own.some(({ isHeard }) => isHeard) ? [] : address,
+  );
+
+function judge(
+  scene: Scene,
+  { from, to, beats }: Pick<PeerHeartbeatsView, 'from' | 'to' | 'beats'>,
+): Pick<PeerHeartbeatsView, 'verdict' | 'meaning'> {
+  const reachesVoters = (nodeId: string): boolean => reportIn(scene, nodeId)?.arbiter?.hasQuorum === true;
+  if (!beats.some(({ isHeard }) => isHeard)) {
+    if (!reachesVoters(from.nodeId)) {
+      return {
+        verdict: 'isolated',
+        meaning: `${from.name} hears neither ${to.name} nor a majority of the voters. It gives up its roles.`,
+      };
+    }
+    return reachesVoters(to.nodeId)
+      ? {
+          verdict: 'cut-apart',
+          meaning: `${from.name} does not hear ${to.name}, but both reach the voters. No role moves while that lasts.`,
+        }
+      : { verdict: 'peer-gone', meaning: `${to.name} is dead or cut off. It loses its roles when its lease ends.` };
+  }
+  const dead = deadPaths(beats);
+  if (dead.length > 0) {
+    const effect = 'A role moves only if the port that its own addresses need is dead.';
+    return {
+      verdict: 'path-cut',
+      meaning: `${to.name} lives, but ${from.name} does not hear it at ${dead.join(', ')}. ${effect}`,
+    };
+  }
+  // Many firewalls drop pings: their silence alone means nothing.
+  const mute = [...groupBy(beats, ({ kind }) => kind)].flatMap(([kind, own]) =>
+    kind === 'icmp' || own.some(({ isHeard }) => isHeard) ? [] : kind,
+  );
+  if (mute.length === 0) return { verdict: 'well', meaning: `${from.name} hears ${to.name} by every path.` };
+  const effect = 'It keeps its roles as long as it renews its lease and serves them.';
+  return {
+    verdict: 'service-down',
+    meaning: `${to.name} lives, but a program there does not answer (${mute.join(', ')}). ${effect}`,
+  };
+}

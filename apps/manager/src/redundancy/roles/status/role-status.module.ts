@@ -1,0 +1,24 @@
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
+import { MachineStatesModule } from '../../../fleet/machine-documents/machine-states.module.js';
+import { ObservationsModule } from '../../../fleet/observations/observations.module.js';
+import { DatabaseModule } from '../../../platform/database/database.module.js';
+import { ArbiterModule } from '../../arbiter/arbiter.module.js';
+import { RoleSourcesModule } from '../../sources/role-sources.module.js';
+import { RedundancySettingsEntity } from '../record/settings.entity.js';
+import { RoleStatus } from './role-status.js';
+
+@Module({
+  imports: [
+    ...[DatabaseModule, MachineStatesModule, ObservationsModule, RoleSourcesModule, ArbiterModule],
+    TypeOrmModule.forFeature([RedundancySettingsEntity]),
+  ],
+  providers: [RoleStatus],
+  exports: [RoleStatus],
+})
+export class RoleStatusModule {
+  constructor(view: ClusterViewReader, status: RoleStatus) {
+    view.contributeSections((tx, context) => status.sections(tx, context));
+  }
+}

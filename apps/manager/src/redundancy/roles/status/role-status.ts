@@ -1,0 +1,69 @@
+import { Injectable } from '@nestjs/common';
+import { DomainError } from '#libs/errors';
+import type { EntityManager } from 'typeorm';
+import type { MachineSections, SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
+import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
+import { ObservationStore } from '../../../fleet/observations/observation-store.js';
+import { Clock } from '../../../platform/config/clock.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import { Voters } from '../../arbiter/voters.js';
+import { RoleSources } from '../../sources/role-sources.js';
+import type { RedundancyView } from '../api/redundancy.dto.js';
+import type { WriterRoleView } from '../api/writer-role.dto.js';
+import { readOrders } from '../record/orders.js';
+import { byMachine, sectionOf } from '../record/role-section.js';
+import { readSettings } from '../record/settings.entity.js';
+import { usualGapsMs } from '../record/switches.js';
+import { redundancyView } from './redundancy-view.js';
+import { roleViews } from './role-views.js';
+import type { Scene } from './scene.js';
+
+export function roleAmong(roles: readonly WriterRoleView[], id: string): WriterRoleView {
+  const role = roles.find((one) => one.id === id);
+  if (role === undefined) throw new DomainError('not-found', `There is no writer role ${id}.`);
+  return role;
+}
+
+/** Reads which writer roles there are, what is ordered for them, and how they are. */
+@Injectable()
+export class RoleStatus {
+  constructor(
+    private readonly views: ClusterViewReader,
+    private readonly sources: RoleSources,
+    private readonly voters: Voters,
+    private readonly store: ObservationStore,
+    private readonly transactor: Transactor,
+    private readonly clock: Clock,
+  ) {}
+
+  /** What each candidate is told. */
+  async sections(tx: EntityManager, context: SectionContext): Promise<Map<string, MachineSections>> {
+    const definitions = await this.sources.read(tx, context);
+    if (definitions.length === 0) return new Map();
+    return byMachine(sectionOf(definitions, context, await readSettings(tx, this.clock.now()), await readOrders(tx)));
+  }
+
+  async scene(tx: EntityManager = this.transactor.reader): Promise<Scene> {
+    const context = await this.views.context(tx);
+    const [settings, orders] = [await readSettings(tx, this.clock.now()), await readOrders(tx)];
+    const section = sectionOf(await this.sources.read(tx, context), context, settings, orders);
+    const roleIds = section.roles.map(({ id }) => id);
+    return {
+      ...{ settings, orders, section },
+      usualGapsMs: await usualGapsMs(tx, roleIds),
+      voterIds: (await this.voters.read(tx)).map(({ machineId }) => machineId),
+      machines: new Map(context.machines.map((machine) => [machine.id, machine])),
+      observations: new Map(context.machines.map(({ id }) => [id, this.store.of(id)])),
+      now: this.clock.now(),
+    };
+  }
+
+  async roles(tx?: EntityManager): Promise<WriterRoleView[]> {
+    return roleViews(await this.scene(tx));
+  }
+
+  async overview(tx: EntityManager = this.transactor.reader): Promise<RedundancyView> {
+    const scene = await this.scene(tx);
+    return redundancyView(scene, scene.section.roles.length === 0 ? await this.voters.obstacle(tx) : null);
+  }
+}

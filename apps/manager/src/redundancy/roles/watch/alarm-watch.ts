@@ -1,0 +1,55 @@
+import { Injectable } from '@nestjs/common';
+import { SETTLING_MS } from '../../../fleet/observations/watch/settling.js';
+import { tellAlarm } from '../../../hosting/watch/tell-alarm.js';
+import { BackgroundLoop } from '../../../platform/common/background-loop.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import { AlarmsService } from '../../../records/alarms/alarms.service.js';
+import { RoleStatus } from '../status/role-status.js';
+import { roleViews } from '../status/role-views.js';
+import { roleAlarms } from './role-alarms.js';
+
+/** Longer than a takeover or an election: what is seen twice in a row is neither. */
+const INTERVAL_MS = 10_000;
+const CODES = [
+  'role-quorum',
+  'role-unserved',
+  'role-on-standby',
+  'role-damped',
+  'role-drill',
+  'standby-unready',
+  'heartbeat-path',
+] as const;
+
+/** Raises and clears the alarms of writer roles. */
+@Injectable()
+export class RoleAlarmWatch extends BackgroundLoop {
+  /** Code and subject of what was amiss the last time; null: not known. */
+  private amiss: ReadonlySet<string> | null = null;
+
+  constructor(
+    private readonly status: RoleStatus,
+    private readonly alarms: AlarmsService,
+    private readonly transactor: Transactor,
+  ) {
+    super(INTERVAL_MS, SETTLING_MS);
+  }
+
+  async work(): Promise<void> {
+    const { alarms, transactor, amiss } = this;
+    const scene = await this.status.scene();
+    const wanted = roleAlarms(scene, roleViews(scene));
+    if (wanted.length === 0 && amiss?.size === 0) return;
+    for (const code of CODES) {
+      const raised = await alarms.raised(code);
+      const own = wanted.filter((alarm) => alarm.code === code);
+      for (const alarm of own) {
+        const { id } = alarm.subject;
+        if (amiss?.has(`${code} ${id}`) === true) await tellAlarm({ alarms, transactor }, alarm, raised.get(id));
+      }
+      for (const id of raised.keys()) {
+        if (!own.some(({ subject }) => subject.id === id)) await transactor.run((tx) => alarms.clear(tx, code, id));
+      }
+    }
+    this.amiss = new Set(wanted.map(({ code, subject }) => `${code} ${subject.id}`));
+  }
+}

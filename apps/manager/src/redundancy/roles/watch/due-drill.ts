@@ -1,0 +1,25 @@
+import { WEEKDAYS } from '../api/redundancy.dto.js';
+import type { WriterRoleView } from '../api/writer-role.dto.js';
+import { obstaclesOf } from '../orders/pre-check.js';
+import type { Scene } from '../status/scene.js';
+import { voterTroubles } from '../status/voter-views.js';
+
+const HOUR_MS = 3_600_000;
+
+/** The role whose weekly drill begins now. Nobody watches it, so nothing else may be amiss, and the first failure ends the round. */
+export function dueDrill(scene: Scene, roles: readonly WriterRoleView[]): WriterRoleView | undefined {
+  const { now, settings, machines } = scene;
+  const { drill } = settings.spec;
+  if (drill === null || drill.weekday !== WEEKDAYS[now.getUTCDay()] || drill.hourUtc !== now.getUTCHours())
+    return undefined;
+  const drilledAt = ({ lastDrill }: WriterRoleView): number => (lastDrill === null ? 0 : Date.parse(lastDrill.at));
+  const isDone = (role: WriterRoleView): boolean => now.getTime() - drilledAt(role) < HOUR_MS;
+  const isAmiss = (role: WriterRoleView): boolean =>
+    role.move !== null || role.state !== 'active' || (isDone(role) && role.lastDrill?.failure !== null);
+  if (roles.some(isAmiss) || voterTroubles(scene).length > 0) return undefined;
+  const canBegin = (role: WriterRoleView): boolean =>
+    role.isProtected &&
+    role.candidates.every(({ nodeId }) => machines.get(nodeId)?.isInMaintenance !== true) &&
+    role.candidates.some((one) => one.nodeId !== role.holder?.nodeId && obstaclesOf(role, one, roles).length === 0);
+  return roles.filter((role) => !isDone(role) && canBegin(role)).sort((a, b) => drilledAt(a) - drilledAt(b))[0];
+}

@@ -1,0 +1,114 @@
+import { groupBy } from '../../../platform/common/group-by.js';
+import type { NewAlarm } from '../../../records/alarms/alarm.js';
+import type { WriterRoleView } from '../api/writer-role.dto.js';
+import { inForce } from '../record/orders.js';
+import { REDUNDANCY } from '../record/settings.entity.js';
+import { deadPaths, heartbeatViews } from '../status/heartbeat-views.js';
+import { minuteText, nodeIn, type Scene, wordIn } from '../status/scene.js';
+import { hasQuorum, voterTroubles, voterViews } from '../status/voter-views.js';
+
+const isInMaintenance = ({ machines }: Scene, nodeId: string): boolean =>
+  machines.get(nodeId)?.isInMaintenance === true;
+
+/** What somebody should look at now. What an admin has ordered or announced is no alarm. */
+export function roleAlarms(scene: Scene, roles: readonly WriterRoleView[]): NewAlarm[] {
+  if (roles.length === 0) return [];
+  const isDisabled = inForce(scene.settings.disabled, scene.now) !== null;
+  // Without a majority no role has a holder and no standby is ready: one alarm says it.
+  const isDecidable = hasQuorum(scene);
+  return [
+    ...ofVoters(scene),
+    ...(isDecidable ? roles.flatMap(unserved) : []),
+    ...roles.flatMap((role) => ofHistory(scene, role)),
+    ...(isDecidable && !isDisabled ? [...ofStandbys(scene, roles), ...ofPaths(scene)] : []),
+  ];
+}
+
+function ofVoters(scene: Scene): NewAlarm[] {
+  const troubles = voterTroubles(scene);
+  const expected = voterViews(scene).flatMap(({ nodeId, reason }) => (isInMaintenance(scene, nodeId) ? [reason] : []));
+  if (troubles.every((trouble) => expected.includes(trouble))) return [];
+  const isLost = !hasQuorum(scene);
+  const message = [...(isLost ? [] : ['All roles stop if one more voter fails.']), ...troubles].join(' ');
+  const hint = 'Bring the voters back: "directorate redundancy status" shows each.';
+  return [{ code: 'role-quorum', severity: isLost ? 'error' : 'warning', subject: REDUNDANCY, message, hint }];
+}
+
+function unserved({ id, name, state, reason, holder }: WriterRoleView): NewAlarm[] {
+  // A holder that renews its lease but does not report has the alarm of its node.
+  if (holder !== null && state !== 'failing') return [];
+  const hint = `"directorate redundancy roles ${name}" says what keeps each candidate from it.`;
+  return [
+    { code: 'role-unserved', severity: 'error', subject: { type: 'writer-role', id, name }, message: reason, hint },
+  ];
+}
+
+/** The regular node of a role that a failure has driven to another one. */
+function failedRegular(scene: Scene, { id, holder, candidates, lock }: WriterRoleView): string | null {
+  const regular = candidates.find(({ rank }) => rank === 'regular');
+  if (holder === null || regular === undefined || holder.nodeId === regular.nodeId) return null;
+  const word = wordIn(scene, holder.nodeId, id);
+  const cause = word?.state === 'active' ? word.switches[0]?.cause : undefined;
+  const isWanted = cause === 'handover' || cause === 'lock' || lock !== null || isInMaintenance(scene, regular.nodeId);
+  return cause === undefined || isWanted ? null : regular.nodeId;
+}
+
+function ofHistory(scene: Scene, role: WriterRoleView): NewAlarm[] {
+  const { id, name, holder, dampedUntil, lastDrill } = role;
+  const alarms: NewAlarm[] = [];
+  const warn = (code: NewAlarm['code'], message: string, hint: string): void => {
+    alarms.push({ code, severity: 'warning', subject: { type: 'writer-role', id, name }, message, hint });
+  };
+  const regular = role.candidates.find(({ nodeId }) => nodeId === failedRegular(scene, role));
+  if (regular !== undefined && holder !== null) {
+    warn(
+      'role-on-standby',
+      `${name} runs on ${holder.name} instead of ${regular.name}. ${regular.reason ?? ''}`.trim(),
+      role.fallback === 'automatic'
+        ? `It returns by itself once ${regular.name} has been stable.`
+        : `When ${regular.name} is well: directorate redundancy handover ${name} ${regular.name}`,
+    );
+  }
+  if (dampedUntil !== null) {
+    const message = `${name} has moved too often, and does not return by itself before ${minuteText(dampedUntil)}.`;
+    warn('role-damped', message, `See why it moved: directorate redundancy switches ${name}`);
+  }
+  if (lastDrill !== null && lastDrill.failure !== null) {
+    warn(
+      'role-drill',
+      `The drill of ${name} has failed: ${lastDrill.failure}`,
+      `Mend that, then: directorate redundancy drill ${name}`,
+    );
+  }
+  return alarms;
+}
+
+/** One for each node, however many roles it stands by for. */
+function ofStandbys(scene: Scene, roles: readonly WriterRoleView[]): NewAlarm[] {
+  const unready = roles
+    .filter(({ state, move }) => state === 'active' && move === null)
+    .flatMap((role) =>
+      role.candidates.filter(({ nodeId, isReady }) => !isReady && nodeId !== failedRegular(scene, role)),
+    )
+    .filter(({ nodeId, rank }) => rank !== 'survivor' && !isInMaintenance(scene, nodeId));
+  return [...groupBy(unready, ({ nodeId }) => nodeId)].map(([id, [first]]): NewAlarm => {
+    const { name } = nodeIn(scene, id);
+    return {
+      ...{ code: 'standby-unready', severity: 'warning', subject: { type: 'node', id, name } },
+      message: `The standby ${name} is out of order: ${first?.reason ?? ''}`,
+      hint: 'On the node "directorate-agent doctor" says what is wrong.',
+    };
+  });
+}
+
+function ofPaths(scene: Scene): NewAlarm[] {
+  const cuts = heartbeatViews(scene)
+    .filter(({ verdict }) => verdict === 'path-cut' || verdict === 'cut-apart')
+    .filter(({ from, to }) => !isInMaintenance(scene, from.nodeId) && !isInMaintenance(scene, to.nodeId));
+  const [first, ...more] = cuts;
+  if (first === undefined) return [];
+  const others = more.length === 0 ? '' : ` ${cuts.length} directions between nodes are affected.`;
+  const message = `${first.from.name} does not hear ${first.to.name} at ${deadPaths(first.beats).join(', ')}.${others}`;
+  const hint = 'Look at cables, ports and firewalls: "directorate redundancy heartbeats" shows each path.';
+  return [{ code: 'heartbeat-path', severity: 'warning', subject: REDUNDANCY, message, hint }];
+}

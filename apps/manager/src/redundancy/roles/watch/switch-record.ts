@@ -1,0 +1,80 @@
+import { Injectable } from '@nestjs/common';
+import type { RoleSwitch, WriterRole } from '#libs/contracts';
+import { newId } from '../../../platform/common/new-id.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import type { Page } from '../../../platform/http/lists/paginate.js';
+import type { NewEvent } from '../../../records/events/event.js';
+import { EventsService } from '../../../records/events/events.service.js';
+import type { RoleSwitchesQuery, RoleSwitchView } from '../api/writer-role.dto.js';
+import { NO_ORDERS } from '../record/orders.js';
+import { fingerprintOf, insertSwitch, pageOfSwitches } from '../record/switches.js';
+import { nodeIn, type Scene } from '../status/scene.js';
+
+type Told = Omit<RoleSwitchView, 'id'>;
+
+const CAUSES: Readonly<Record<RoleSwitch['cause'], string>> = {
+  start: 'at its start',
+  failure: 'after a failure',
+  handover: 'by a handover',
+  fallback: 'by automatic fallback',
+  preemption: 'by preemption',
+  lock: 'because of a lock',
+};
+
+const keyOf = (told: Told): string => `${told.roleId} ${fingerprintOf(told)}`;
+
+/** Writes a certificate and an event for each switch, once, also for those that happened while no manager ran. */
+@Injectable()
+export class SwitchRecord {
+  /** Machines repeat their last switches in every report. */
+  private written: ReadonlySet<string> = new Set();
+
+  constructor(
+    private readonly events: EventsService,
+    private readonly transactor: Transactor,
+  ) {}
+
+  page(query: RoleSwitchesQuery): Promise<Page<RoleSwitchView>> {
+    return pageOfSwitches(this.transactor.reader, query);
+  }
+
+  async take(scene: Scene): Promise<void> {
+    const told = scene.section.roles.flatMap((role) => switchesOf(scene, role)).sort((a, b) => a.epoch - b.epoch);
+    for (const one of told) {
+      if (this.written.has(keyOf(one))) continue;
+      await this.transactor.run(async (tx) => {
+        if (await insertSwitch(tx, { id: newId(scene.now), ...one })) await this.events.record(tx, eventOf(one));
+      });
+    }
+    this.written = new Set(told.map(keyOf));
+  }
+}
+
+function switchesOf(scene: Scene, { id: roleId, name: roleName, candidates }: WriterRole): Told[] {
+  const { lock, move } = scene.orders.get(roleId) ?? NO_ORDERS;
+  return candidates.flatMap(({ machineId }) => {
+    const word = scene.observations.get(machineId)?.report.writerRoles?.find(({ id }) => id === roleId);
+    return (word?.switches ?? []).map(({ epoch, at, cause, gapMs, fromMachineId }) => {
+      const handover = cause === 'handover' && move?.to.nodeId === machineId && epoch > move.fromEpoch ? move : null;
+      const order = cause === 'lock' && lock?.nodeId === machineId ? lock : handover;
+      return {
+        ...{ roleId, roleName, epoch, at, cause, gapMs },
+        from: fromMachineId === null ? null : nodeIn(scene, fromMachineId),
+        to: nodeIn(scene, machineId),
+        isDrill: handover?.isDrill ?? false,
+        orderedBy: order?.by ?? null,
+      };
+    });
+  });
+}
+
+function eventOf({ roleId, roleName, from, to, cause, isDrill, epoch, gapMs }: Told): NewEvent {
+  const former = from === null ? '' : from.nodeId === to.nodeId ? ' again' : ` from ${from.name}`;
+  const gap = gapMs === null ? '' : `, a gap of ${gapMs} ms`;
+  return {
+    type: 'role-switched',
+    severity: cause === 'failure' || cause === 'preemption' ? 'warning' : 'info',
+    subject: { type: 'writer-role', id: roleId, name: roleName },
+    message: `${to.name} took ${roleName}${former} ${isDrill ? 'in a drill' : CAUSES[cause]} (epoch ${epoch}${gap}).`,
+  };
+}

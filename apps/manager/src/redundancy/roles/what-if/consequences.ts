@@ -1,0 +1,97 @@
+import { canonicalAddress, virtualAddressesOf } from '#libs/domain';
+import { activeDirectorOfAddress } from '../../../fleet/machine-documents/active-director.js';
+import type { ClusterView, ViewedVirtualService } from '../../../fleet/machine-documents/cluster-view.js';
+import { serverStatusIn, type VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
+import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
+import type { ConsequenceView } from '../api/what-if.dto.js';
+import { fatesWithout, roleViews } from '../status/role-views.js';
+import { reportIn, type Scene } from '../status/scene.js';
+import { voterViews } from '../status/voter-views.js';
+
+/** A consequence, and the addresses that share it. */
+export interface Addressed extends ConsequenceView {
+  readonly addresses: readonly string[];
+}
+
+export function forRoles(scene: Scene, nodeId: string): Addressed[] {
+  const roles = roleViews(scene);
+  const fates = fatesWithout(scene, roles, nodeId);
+  return roles.flatMap(({ id, name, addresses, holder, candidates }): Addressed[] => {
+    const fate = fates.find(({ roleId }) => roleId === id);
+    if (fate === undefined || holder === null) return [];
+    const about = { kind: 'writer-role', name, addresses } as const;
+    if (fate.outcome !== 'stays') return [{ ...about, outcome: fate.outcome, reason: fate.reason }];
+    const [heir, ...others] = candidates.filter((one) => one.isReady && one.nodeId !== holder.nodeId);
+    if (heir?.nodeId !== nodeId || others.length > 0) return [];
+    return [{ ...about, outcome: 'degraded', reason: `${holder.name} keeps it, but nobody else is ready for it.` }];
+  });
+}
+
+export function forVoters(scene: Scene, nodeId: string): ConsequenceView[] {
+  const voters = voterViews(scene);
+  const living = voters.filter(({ reason }) => reason === null);
+  if (!living.some((voter) => voter.nodeId === nodeId)) return [];
+  const isMajority = (living.length - 1) * 2 > voters.length;
+  const reason = `That leaves ${living.length - 1} of ${voters.length} votes: ${isMajority ? 'still a' : 'no'} majority.`;
+  return [{ kind: 'voters', name: 'Voters', outcome: isMajority ? 'degraded' : 'lost', reason }];
+}
+
+/** A manager without a partner is where the quorum IP is. */
+export function forManager(scene: Scene, { quorumIp }: ClusterView, nodeId: string): ConsequenceView[] {
+  if (quorumIp === null || scene.section.roles.some(({ kind }) => kind === 'manager')) return [];
+  const own = reportIn(scene, nodeId)?.addresses.map(({ address }) => canonicalAddress(address)) ?? [];
+  if (!own.includes(canonicalAddress(quorumIp.address))) return [];
+  const reason = 'Panel, API and SMS dispatch stop. Directors and nodes go on with what they were told last.';
+  return [{ kind: 'manager', name: 'Manager', outcome: 'lost', reason }];
+}
+
+export function forVirtualIps(view: ClusterView, groups: readonly SharedVirtualIpsView[], nodeId: string): Addressed[] {
+  return view.virtualIps.flatMap(({ address }): Addressed[] => {
+    const one = (outcome: Addressed['outcome'], reason: string): Addressed[] => [
+      { kind: 'virtual-ip', name: address, addresses: [address], outcome, reason },
+    ];
+    const group = groups.find(({ addresses }) => addresses.includes(address));
+    if (group === undefined) {
+      return activeDirectorOfAddress(address, view)?.id === nodeId ? one('lost', 'No other director shares it.') : [];
+    }
+    const own = group.directors.find((director) => director.nodeId === nodeId);
+    const heirs = group.directors.filter((director) => director !== own && director.isReady);
+    if (own?.isCarrier === true) {
+      if (heirs.length === 0) return one('lost', group.reason ?? 'No other director is ready.');
+      return one('moves', `${heirs.map(({ name }) => name).join(' or ')} takes it over.`);
+    }
+    const isLastHeir = own?.isReady === true && heirs.every(({ isCarrier }) => isCarrier);
+    return isLastHeir ? one('degraded', 'It stays where it is, but no other director is ready for it.') : [];
+  });
+}
+
+/** `fates`: what becomes of the addresses of roles and of virtual IPs. */
+export function forService(
+  service: ViewedVirtualService,
+  status: VirtualServiceStatus,
+  fates: ReadonlyMap<string, ConsequenceView['outcome']>,
+  nodeId: string,
+): ConsequenceView[] {
+  const { name, realServers, pool } = service;
+  const one = (outcome: ConsequenceView['outcome'], reason: string): ConsequenceView[] => [
+    { kind: 'virtual-service', name, outcome, reason },
+  ];
+  const isLost = (address: string): boolean => fates.get(canonicalAddress(address)) === 'lost';
+  const unanswered = virtualAddressesOf(service).find(isLost);
+  if (unanswered !== undefined) return one('lost', `Nobody answers at ${unanswered}.`);
+  const enabled = realServers.filter(({ adminState, config }) => adminState === 'enabled' && config.weight > 0);
+  const serving = enabled.filter(({ id }) => serverStatusIn(status, id)?.state !== 'down');
+  const left = serving.filter(
+    (server) =>
+      fates.get(canonicalAddress(server.address)) === 'moves' || (server.nodeId !== nodeId && !isLost(server.address)),
+  );
+  if (left.length === serving.length) return [];
+  const sorry = pool.sorryServers.length === 0 ? '' : ' Visitors are sent to its sorry server.';
+  if (left.length === 0) return one('lost', `No real server is left.${sorry}`);
+  const rest = `That leaves ${left.length} of ${enabled.length} real servers`;
+  const weight = left.reduce((sum, { config }) => sum + config.weight, 0);
+  const isTooFew =
+    (pool.quorum !== null && weight < pool.quorum.weight - pool.quorum.hysteresis) ||
+    (pool.watermarks !== null && left.length * 100 < pool.watermarks.lowPercent * enabled.length);
+  return isTooFew ? one('lost', `${rest}, fewer than its pool needs.${sorry}`) : one('degraded', `${rest}.`);
+}

@@ -1,0 +1,68 @@
+import { Injectable } from '@nestjs/common';
+import { canonicalAddress } from '#libs/domain';
+import { DomainError } from '#libs/errors';
+import type { ClusterView } from '../../../fleet/machine-documents/cluster-view.js';
+import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
+import { ObservationsService } from '../../../fleet/observations/observations.js';
+import { Failover } from '../../../load-balancing/failover/failover.service.js';
+import { storesKeptBy } from '../../../membership/removal/removal-impact.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import { type ConsequenceView, OUTCOMES, type WhatIfView } from '../api/what-if.dto.js';
+import { RoleStatus } from '../status/role-status.js';
+import { nodeIn } from '../status/scene.js';
+import { type Addressed, forManager, forRoles, forService, forVirtualIps, forVoters } from './consequences.js';
+
+/** Works out from the live configuration and the newest reports what the death of a node would bring about. */
+@Injectable()
+export class WhatIf {
+  constructor(
+    private readonly status: RoleStatus,
+    private readonly views: ClusterViewReader,
+    private readonly failover: Failover,
+    private readonly observations: ObservationsService,
+    private readonly transactor: Transactor,
+  ) {}
+
+  async of(nodeId: string): Promise<WhatIfView> {
+    const scene = await this.status.scene();
+    if (!scene.machines.has(nodeId)) throw new DomainError('not-found', `The cluster has no member ${nodeId}.`);
+    const view = await this.views.read(this.transactor.reader);
+    const { groups } = await this.failover.view();
+    const addressed = [...forRoles(scene, nodeId), ...forVirtualIps(view, groups, nodeId)];
+    const consequences = [
+      ...forManager(scene, view, nodeId),
+      ...forVoters(scene, nodeId),
+      ...addressed.map(({ addresses: _addresses, ...consequence }) => consequence),
+      ...(await this.forServices(view, addressed, nodeId)),
+      ...(await this.forStores(nodeId)),
+    ].sort((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome));
+    return {
+      ...nodeIn(scene, nodeId),
+      isSurvivable: consequences.every(({ outcome }) => outcome !== 'lost'),
+      consequences,
+    };
+  }
+
+  private async forServices(
+    view: ClusterView,
+    addressed: readonly Addressed[],
+    nodeId: string,
+  ): Promise<ConsequenceView[]> {
+    const fates = new Map(
+      addressed.flatMap(({ addresses, outcome }) => addresses.map((one) => [canonicalAddress(one), outcome] as const)),
+    );
+    const services = view.virtualServices.filter(({ isEnabled }) => isEnabled);
+    const statuses = await this.observations.virtualServices(services.map(({ id }) => id));
+    return services.flatMap((service, index) => {
+      const status = statuses[index];
+      return status === undefined ? [] : forService(service, status, fates, nodeId);
+    });
+  }
+
+  private async forStores(nodeId: string): Promise<ConsequenceView[]> {
+    return (await storesKeptBy(this.transactor.reader, nodeId)).map(({ name, sites }) => ({
+      ...{ kind: 'store', name, outcome: 'lost' },
+      reason: `No other machine has its files: ${sites} ${sites === 1 ? 'site is' : 'sites are'} down until it is back.`,
+    }));
+  }
+}

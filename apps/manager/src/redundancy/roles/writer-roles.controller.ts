@@ -1,0 +1,135 @@
+import { Body, Controller, Get, HttpCode, Post, Query, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { FastifyReply } from 'fastify';
+import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
+import type { ChangeResult } from '../../changes/changes.service.js';
+import { Operates } from '../../changes/operates.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
+import { IdParam } from '../../platform/http/bodies/id-param.js';
+import { PreferWait } from '../../platform/http/headers/prefer.js';
+import { PageQuery } from '../../platform/http/lists/list.dto.js';
+import type { Page } from '../../platform/http/lists/paginate.js';
+import { Timeline } from '../../platform/http/lists/timeline.js';
+import { Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
+import { HandOverRole, LockRole, WriterRoleView } from './api/writer-role.dto.js';
+import type { OrderedRole } from './orders/order-changes.js';
+import { forecastOf } from './orders/pre-check.js';
+import { RoleLocks } from './orders/role-locks.js';
+import { RoleMoves } from './orders/role-moves.js';
+import { roleAmong, RoleStatus } from './status/role-status.js';
+
+const TIMELINE = new Timeline('writer-roles', 'id:asc');
+
+@ApiTags('redundancy')
+@RequireScope('cluster:read')
+@Controller('api/v1/writer-roles')
+export class WriterRolesController {
+  constructor(
+    private readonly status: RoleStatus,
+    private readonly moves: RoleMoves,
+    private readonly locks: RoleLocks,
+    private readonly answers: ChangeAnswers,
+  ) {}
+
+  /** Lists what only one node may do at a time: who holds each role, and who would take it over. */
+  @Get()
+  @Lists(WriterRoleView)
+  @Refuses('invalid-input')
+  async list(@Query() query: PageQuery): Promise<Page<WriterRoleView>> {
+    const after = TIMELINE.start(query) ?? '';
+    const roles = (await this.status.roles()).filter(({ id }) => id > after).sort((a, b) => (a.id < b.id ? -1 : 1));
+    return TIMELINE.page(roles, query.limit, ({ id }) => id);
+  }
+
+  /** Shows a role with its candidates. */
+  @Get(':id')
+  @Shows(WriterRoleView)
+  @Refuses('not-found')
+  async get(@IdParam() id: string): Promise<WriterRoleView> {
+    return roleAmong(await this.status.roles(), id);
+  }
+
+  /** Hands a role over; the operation ends when the other node serves it. A dry run names every obstacle, or the gap to expect. */
+  @Post(':id/handover')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async handover(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: HandOverRole,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    const wish = { nodeId: input.nodeId, isDrill: false };
+    return this.answer(reply, await this.moves.begin(actor, await this.get(id), wish, query.dryRun), waitSeconds);
+  }
+
+  /** Proves that another node can serve a role: hands it there and back. Clients notice both. */
+  @Post(':id/drill')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async drill(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: HandOverRole,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    const wish = { nodeId: input.nodeId, isDrill: true };
+    return this.answer(reply, await this.moves.begin(actor, await this.get(id), wish, query.dryRun), waitSeconds);
+  }
+
+  /** Ties a role to one node for a time; it moves there, and nobody takes it over even if that node dies. */
+  @Post(':id/lock')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async lock(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: LockRole,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    return this.answer(reply, await this.locks.lock(actor, await this.get(id), input, query.dryRun), waitSeconds);
+  }
+
+  /** Ends the lock of a role before its time is over. */
+  @Post(':id/unlock')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async unlock(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    return this.answer(reply, await this.locks.unlock(actor, await this.get(id), query.dryRun), waitSeconds);
+  }
+
+  private answer(
+    reply: FastifyReply,
+    result: ChangeResult<OrderedRole>,
+    waitSeconds: number,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    return this.answers.give(reply, result, {
+      waitSeconds,
+      view: async ({ role }) =>
+        result.operation === null ? role : ((await this.status.roles()).find(({ id }) => id === role?.id) ?? null),
+      hint: ({ role }) => role && forecastOf(role),
+    });
+  }
+}

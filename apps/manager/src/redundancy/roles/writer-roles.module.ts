@@ -1,0 +1,31 @@
+import { Module } from '@nestjs/common';
+import { ChangesModule } from '../../changes/changes.module.js';
+import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { ObservationsModule } from '../../fleet/observations/observations.module.js';
+import { FailoverModule } from '../../load-balancing/failover/failover.module.js';
+import { DatabaseModule } from '../../platform/database/database.module.js';
+import { AlarmsModule } from '../../records/alarms/alarms.module.js';
+import { EventsModule } from '../../records/events/events.module.js';
+import { OperationsModule } from '../../records/operations/operations.module.js';
+import { OrderChanges } from './orders/order-changes.js';
+import { RedundancySettings } from './orders/redundancy-settings.js';
+import { RoleLocks } from './orders/role-locks.js';
+import { RoleMoves } from './orders/role-moves.js';
+import { RedundancyController } from './redundancy.controller.js';
+import { RoleStatusModule } from './status/role-status.module.js';
+import { RoleAlarmWatch } from './watch/alarm-watch.js';
+import { OrderWatch } from './watch/order-watch.js';
+import { SwitchRecord } from './watch/switch-record.js';
+import { WhatIf } from './what-if/what-if.js';
+import { WriterRolesController } from './writer-roles.controller.js';
+
+/** What admins see of writer roles and order for them. Takeovers themselves need no manager. */
+@Module({
+  imports: [
+    ...[DatabaseModule, AlarmsModule, EventsModule, OperationsModule, MachineStatesModule, ObservationsModule],
+    ...[ChangesModule, FailoverModule, RoleStatusModule],
+  ],
+  controllers: [RedundancyController, WriterRolesController],
+  providers: [OrderChanges, RoleLocks, RoleMoves, RedundancySettings, SwitchRecord, OrderWatch, RoleAlarmWatch, WhatIf],
+})
+export class WriterRolesModule {}

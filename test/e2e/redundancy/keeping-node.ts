@@ -1,0 +1,121 @@
+import type { Redis } from 'ioredis';
+import { KNOWN_SECTIONS, type MachineState } from '#libs/contracts';
+import {
+  type Condition,
+  type Entry,
+  type LeaseStore,
+  type RoleAddress,
+  RoleKeeper,
+  type Write,
+} from '#libs/redundancy';
+import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
+import { HandMachine } from '../harness/hand-machine.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
+
+const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
+const REPORT_MS = 400;
+const done = (): Promise<void> => Promise.resolve();
+
+/** An arbiter in memory whose leases end only when they are revoked, so that a slow machine moves no role. */
+export class PatientArbiter implements LeaseStore {
+  private readonly entries = new Map<string, Entry>();
+  private revision = 0;
+
+  grant(): Promise<string> {
+    return Promise.resolve(String((this.revision += 1)));
+  }
+
+  renew(): Promise<boolean> {
+    return Promise.resolve(true);
+  }
+
+  revoke(leaseId: string): Promise<void> {
+    for (const entry of this.entries.values()) if (entry.leaseId === leaseId) this.entries.delete(entry.key);
+    return done();
+  }
+
+  read(prefix: string): Promise<Entry[]> {
+    return Promise.resolve([...this.entries.values()].filter(({ key }) => key.startsWith(prefix)));
+  }
+
+  commit(conditions: readonly Condition[], writes: readonly Write[]): Promise<number | null> {
+    const madeAt = (key: string): number | undefined => this.entries.get(key)?.createRevision;
+    if (conditions.some(({ key, createRevision }) => (madeAt(key) ?? 0) !== createRevision))
+      return Promise.resolve(null);
+    this.revision += 1;
+    for (const { key, value, leaseId = null } of writes) {
+      if (value === null) this.entries.delete(key);
+      else this.entries.set(key, { key, value, leaseId, createRevision: madeAt(key) ?? this.revision });
+    }
+    return Promise.resolve(this.revision);
+  }
+}
+
+/** A node that decides about roles with the agent's own keeper, but has neither a kernel gate nor services. */
+export class KeepingNode {
+  /** What its services say. */
+  trouble: string | null = null;
+  /** True: it takes documents, but its keeper does not see them yet. */
+  isStuck = false;
+  state: MachineState | null = null;
+  readonly keeper: RoleKeeper;
+  private carried: readonly RoleAddress[] = [];
+  private readonly timer = setInterval(() => void this.report().catch(() => undefined), REPORT_MS);
+
+  private constructor(
+    readonly machine: HandMachine,
+    private readonly redis: Redis,
+    private readonly address: string,
+    store: LeaseStore,
+  ) {
+    const ask = (): Promise<string | null> => Promise.resolve(this.trouble);
+    const carry = (addresses: readonly RoleAddress[]): Promise<void> => {
+      this.carried = addresses;
+      return done();
+    };
+    this.keeper = new RoleKeeper({
+      ...{ machineId: machine.id, store, clock: systemClock },
+      gate: { guard: done, carry, open: () => undefined, shut: () => undefined, announce: done },
+      drivers: { identity: { standBy: ask, serve: ask, activate: done, deactivate: done, forget: done } },
+      gapMs: (_role, from) => (from === null ? null : 120),
+    });
+  }
+
+  static async join(manager: TestManager, stores: Stores, arbiter: LeaseStore, number: number): Promise<KeepingNode> {
+    const machine = await HandMachine.join(manager, stores, `node-${number}`);
+    const address = `10.77.0.${20 + number}`;
+    const [addresses, facts] = [
+      JSON.stringify([{ address, prefixLength: 24 }]),
+      JSON.stringify({ ...AGENT, links: [] }),
+    ];
+    await manager.query(`UPDATE machine SET addresses = '${addresses}', facts = '${facts}' WHERE id = '${machine.id}'`);
+    const node = new KeepingNode(machine, await machine.connect(), address, arbiter);
+    await machine.work(async ({ commandId, type, payload }) => {
+      if (type === 'machine-state.apply') node.state = (payload as { state: MachineState }).state;
+      await machine.answer(node.redis, commandId);
+    });
+    return node;
+  }
+
+  async leave(): Promise<void> {
+    clearInterval(this.timer);
+    await this.keeper.stop();
+    await this.machine.leave();
+  }
+
+  private async report(): Promise<void> {
+    const { writerRoles, arbiter } = this.state?.sections ?? {};
+    if (!this.isStuck) await this.keeper.follow(writerRoles);
+    const own = { device: 'eth0', address: this.address, prefixLength: 24, mac: '02:00:00:00:00:01', managed: false };
+    const report = this.machine.machineReport({
+      ...AGENT,
+      addresses: [own, ...this.carried.map((alias) => ({ ...own, ...alias, managed: true }))],
+      writerRoles: this.keeper.report(),
+      ...(arbiter === undefined
+        ? {}
+        : { arbiter: { hasQuorum: true, voter: 'follower', trouble: null, heartbeats: [] } }),
+    });
+    await this.machine.report(this.redis, report);
+  }
+}
