@@ -30,6 +30,8 @@ export interface Intent {
 
 /** So long each better successor is waited for: it may have died just now, or have another document. */
 const PATIENCE_MS = 3000;
+/** More for an heir that stays ready: it may need two slow checks, and taking the role back would only start over. */
+const HEIR_PATIENCE_MS = 30_000;
 /** After an outage of the arbiter, last holders get this long to come back for their roles. */
 const GRACE_MS = 2000;
 const UNASKED = 'The arbiter cannot be asked.';
@@ -128,7 +130,9 @@ export class Candidacy {
     if (displaced !== undefined && displaced.heldMs() < displaced.role.minimumHoldSeconds * 1000) return {};
     if (holderId !== null) return { isAccepting: true };
     const isEarly = own.cause === 'failure' && lastHolderId !== machineId && survey.sightedMs < GRACE_MS;
-    if (isEarly || waitedMs < place * PATIENCE_MS || !this.runner.mayCampaign()) return {};
+    const isBehindHeir = place > 0 && line[0]?.machineId === standing.offer?.machineId;
+    const patienceMs = place * PATIENCE_MS + (isBehindHeir ? HEIR_PATIENCE_MS : 0);
+    if (isEarly || waitedMs < patienceMs || !this.runner.mayCampaign()) return {};
     if (own.displacedId === null) {
       return { win: this.win(standing, survey.board, this.preemptedAtEpoch === epoch ? 'preemption' : own.cause) };
     }
