@@ -7,6 +7,8 @@ export { SupervisedProcess, type SupervisedProcessOptions } from './processes/su
 export { createLinuxHost, type Host } from './host.js';
 export { IpvsadmDriver } from './ipvs/ipvsadm-driver.js';
 export { PacketSender, SocatSender } from './network/frame-sender.js';
+export { KernelGate } from './gate/kernel-gate.js';
+export { AddressPulse } from './network/address-pulse.js';
 export { LinuxNetwork } from './network/linux-network.js';
 export { openNetlinkDriver } from './netlink/netlink-driver.js';
 export type { IpvsApplyResult, IpvsCapabilities, IpvsInfo, IpvsPort, IpvsStatistics } from './ipvs/ipvs-port.js';

@@ -11,7 +11,7 @@ export {
   type PolicyRule,
 } from './network.js';
 export { announcementFrames } from './announcement.js';
-export { holderIn, questionFrame } from './question.js';
+export { holderIn, isReplyFrom, questionFrame, requestFrame } from './question.js';
 export { parseAddresses, parseDecapsulations, parseRoutes, parseRules } from './parse.js';
 export { modulesFor, TUNNEL_MODULES, isTunnelDevice } from './settings.js';
 export { concernedBy } from './concerned-by.js';

@@ -1,4 +1,4 @@
-import { arpFrame, ARP_OPERATION, bytesOf, ETHERTYPE, ICMPV6, icmpv6Frame, NO_MAC } from './frames.js';
+import { arpFrame, ARP_OPERATION, bytesOf, ETHERTYPE, ICMPV6, icmpv6Frame, type LinkPeer, NO_MAC } from './frames.js';
 
 /** Places in a frame, the Ethernet header of 14 bytes included. */
 const ETHERNET = { source: 6, type: 12 } as const;
@@ -41,3 +41,11 @@ export function holderIn(frame: Buffer, address: string, ownMac: string): string
   const isProbe = type === ICMPV6.neighbourSolicitation && isNobody(IPV6.source);
   return type === ICMPV6.neighbourAdvertisement || isProbe ? other(macAt(frame, ETHERNET.source)) : null;
 }
+
+/** An ordinary ARP request (RFC 826): nobody takes it for a claim to the address, as they would a probe. */
+export const requestFrame = (address: string, from: LinkPeer): Uint8Array =>
+  arpFrame(ARP_OPERATION.request, from, { mac: NO_MAC, address });
+
+/** Whether the frame is an ARP reply of another machine that has the IPv4 address. */
+export const isReplyFrom = (frame: Buffer, address: string, ownMac: string): boolean =>
+  holderIn(frame, address, ownMac) !== null && frame.readUInt16BE(ARP.operation) === ARP_OPERATION.reply;

@@ -12,7 +12,7 @@ const PATIENCE_MS = 600;
 /** After each question; every further look waits twice as long. */
 const FIRST_LOOK_MS = 5;
 
-const ARP: Hearing = { etherType: 0x0806, filter: [] };
+export const ARP: Hearing = { etherType: 0x0806, filter: [] };
 /** Solicitations and advertisements of neighbours, so that the traffic of a busy director stays out. */
 const NEIGHBOURS: Hearing = {
   etherType: 0x86dd,

@@ -1,0 +1,108 @@
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beside, canMakeNamespaces, here, ip, run, setUp, tearDown } from '../testing/namespaces.js';
+import { KernelGate } from './kernel-gate.js';
+
+const ALIASES = ['10.97.0.50', 'fd97::50'];
+const FORMER_MAC = '02:00:00:00:00:99';
+const OPEN = 'open 300000';
+
+const within = async (namespace: string, ...argv: string[]): Promise<string> =>
+  (await run('ip', ['netns', 'exec', namespace, ...argv])).stdout;
+
+/** Those of the addresses that answer the neighbour. */
+async function answering(addresses = ALIASES): Promise<string[]> {
+  const asked = addresses.map((address) => within(beside, 'ping', '-n', '-c', '1', '-W', '0.4', address));
+  const answers = await Promise.allSettled(asked);
+  return addresses.filter((_, at) => answers[at]?.status === 'fulfilled');
+}
+
+function startKeeper(folder: string): { tell(...orders: string[]): Promise<void>; kill(): void } {
+  const argv = ['netns', 'exec', here, process.execPath, join(folder, 'contract.mjs'), '10.97.0.50/24', 'fd97::50/64'];
+  const child = spawn('ip', argv, { stdio: ['pipe', 'pipe', 'inherit'] });
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  return {
+    tell: async (...orders) => {
+      for (const order of orders) {
+        child.stdin.write(`${order}\n`);
+        expect((await lines.next()).value).toBe('done');
+      }
+    },
+    kill: () => void child.kill('SIGKILL'),
+  };
+}
+
+describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000 }, () => {
+  let folder: string;
+  let keeper: ReturnType<typeof startKeeper>;
+
+  beforeAll(async () => {
+    folder = await setUp('gate-keeper.ts');
+    keeper = startKeeper(folder);
+  }, 60_000);
+  beforeEach(async () => {
+    await keeper.tell('guard', 'shut', 'carry');
+    await ip('-n', beside, 'neigh', 'flush', 'all');
+  }, 60_000);
+  afterAll(async () => {
+    keeper.kill();
+    await tearDown(folder);
+  });
+
+  it('lets addresses answer only while it is open, and leaves the own ones alone', async () => {
+    await keeper.tell(OPEN, 'guard');
+    expect(await answering()).toEqual(ALIASES);
+    await keeper.tell('shut');
+    expect(await answering([...ALIASES, '10.97.0.2'])).toEqual(['10.97.0.2']);
+  });
+
+  it('does not tell neighbours of a shut address, asked or unasked', async () => {
+    const mac = (await within(here, 'cat', '/sys/class/net/eth0/address')).trim();
+    const known = async (): Promise<string[]> => {
+      const lines = (await within(beside, 'ip', 'neigh')).split('\n').filter((line) => line.includes(mac));
+      return ALIASES.filter((alias) => lines.some((line) => line.startsWith(`${alias} `)));
+    };
+    await answering();
+    expect(await known()).toEqual([]);
+    for (const alias of ALIASES) {
+      await ip('-n', beside, 'neigh', 'replace', alias, 'lladdr', FORMER_MAC, 'dev', 'eth0', 'nud', 'stale');
+    }
+    await keeper.tell('insist');
+    expect(await known()).toEqual([]);
+    await keeper.tell(OPEN, 'announce');
+    expect(await known()).toEqual(ALIASES);
+  });
+
+  it.each([0, 0.5, -5])('takes %d ms for shut, not for ever', async (ms) => {
+    await keeper.tell(OPEN, `open ${ms}`);
+    expect(await answering()).toEqual([]);
+  });
+
+  it.each(['ruleset', 'table netdev directorate_gate'])('comes back after "nft flush %s"', async (what) => {
+    await within(here, 'nft', `flush ${what}`);
+    expect(await answering()).toEqual(ALIASES);
+    await keeper.tell('mend');
+    expect(await answering()).toEqual([]);
+  });
+
+  it('goes on serving when its table and an address were taken away', async () => {
+    await within(here, 'nft', 'flush ruleset');
+    await ip('-n', here, 'addr', 'del', '10.97.0.50/24', 'dev', 'eth0');
+    await keeper.tell(OPEN, 'mend');
+    expect(await answering()).toEqual(ALIASES);
+  });
+
+  it('falls shut when its process has died, and the next one leaves nothing behind', async () => {
+    await keeper.tell(OPEN);
+    expect(await answering()).toEqual(ALIASES);
+    await keeper.tell('open 500');
+    keeper.kill();
+    await expect.poll(answering, { timeout: 20_000 }).toEqual([]);
+    keeper = startKeeper(folder);
+    await keeper.tell('inherit', 'end');
+    expect(await within(here, 'nft', 'list ruleset')).toBe('');
+    expect((await within(here, 'ip', 'addr')).match(/(10\.97\.|fd97::)\S+/g)).toEqual(['10.97.0.2/24', 'fd97::2/64']);
+  });
+});

@@ -1,0 +1,173 @@
+import { canonicalAddress } from '#libs/domain';
+import { type DeviceAddress, NOTHING_MANAGED, placeOn } from '#libs/net';
+import type { Gate, RoleAddress } from '#libs/redundancy';
+import type { NetworkPort } from '../network/network-port.js';
+import { LIST_TABLE, openLines, REMOVE_TABLE, shutLines, tableLines } from './gate-rules.js';
+import { type Nftables, openNftables } from './nftables.js';
+
+/** A write that took longer has opened gates for that much too long, and is corrected. */
+const LATE_MS = 100;
+
+const namesOf = (addresses: readonly RoleAddress[]): string[] =>
+  addresses.map(({ address }) => canonicalAddress(address));
+
+/** The gate as a table of nftables on every device: an address passes while it is in a set, where it times out. Needs Linux 5.16. */
+export class KernelGate implements Gate {
+  private nftables: Nftables | undefined;
+  private guarded = new Set<string>();
+  /** Null: not said yet, so what a former process has put on the interfaces stays. */
+  private carried: readonly RoleAddress[] | null = null;
+  private devices: readonly string[] = [];
+  private readonly openUntilMs = new Map<string, number>();
+  private written = { aim: '', listing: '' };
+  private last: Promise<unknown> = Promise.resolve();
+
+  /** `device`: where an address goes that is in none of the machine's networks. */
+  constructor(
+    private readonly network: Pick<NetworkPort, 'observe' | 'apply' | 'announce'>,
+    private readonly device: () => string,
+  ) {}
+
+  /** What a former process guarded: the next `guard` takes it away unless it names it. */
+  inherit(addresses: readonly string[]): void {
+    this.guarded = new Set(addresses);
+  }
+
+  isGuarded(address: string): boolean {
+    return this.guarded.size > 0 && this.guarded.has(canonicalAddress(address));
+  }
+
+  opened(): string[] {
+    return [...this.guarded].filter((address) => this.remainingMs(address) > 0);
+  }
+
+  guard(addresses: readonly RoleAddress[]): Promise<void> {
+    return this.inTurn(async () => {
+      const wanted = new Set(namesOf(addresses));
+      if (wanted.size === 0 && this.guarded.size === 0) return;
+      // While their rules still stand.
+      await this.removeAllBut(wanted);
+      for (const address of this.guarded) if (!wanted.has(address)) this.openUntilMs.delete(address);
+      if (wanted.size === 0) this.nft(REMOVE_TABLE);
+      this.guarded = wanted;
+      await this.keepTable();
+    });
+  }
+
+  carry(addresses: readonly RoleAddress[]): Promise<void> {
+    this.carried = addresses;
+    return this.mend();
+  }
+
+  /** Puts back what somebody took away, as a reload of the firewall does, and guards devices that are new. */
+  mend(): Promise<void> {
+    return this.inTurn(async () => {
+      await this.keepTable();
+      await this.keepAddresses();
+    });
+  }
+
+  open(addresses: readonly RoleAddress[], forMs: number): void {
+    const beganMs = performance.now();
+    const names = namesOf(addresses).filter((address) => this.guarded.has(address));
+    for (const address of names) this.openUntilMs.set(address, beganMs + forMs);
+    try {
+      this.writeTimes(names);
+    } catch {
+      this.writeTable();
+    }
+    if (performance.now() - beganMs > LATE_MS) this.writeTimes(names);
+  }
+
+  shut(addresses: readonly RoleAddress[]): void {
+    this.open(addresses, 0);
+  }
+
+  async announce(addresses: readonly RoleAddress[]): Promise<void> {
+    const names = namesOf(addresses);
+    for (const one of await this.present()) {
+      if (names.includes(one.address) && this.remainingMs(one.address) > 0) await this.network.announce(one);
+    }
+  }
+
+  private async keepTable(): Promise<void> {
+    if (this.guarded.size === 0) return;
+    const { links } = await this.network.observe([]);
+    // The language of nft has no way to write a quotation mark in a name.
+    this.devices = links.map(({ name }) => name).filter((name) => name !== 'lo' && !name.includes('"'));
+    if (this.written.aim !== this.aim() || this.written.listing !== this.listing()) this.writeTable();
+  }
+
+  private writeTable(): void {
+    const [addresses, opened] = [[...this.guarded], this.opened()];
+    const times = opened.flatMap((address) => openLines(address, this.remainingMs(address)));
+    this.nft([...tableLines(addresses, this.devices), ...times]);
+    // Hooks take their time to come and go.
+    this.writeTimes(opened);
+    this.written = { aim: this.aim(), listing: this.nft(LIST_TABLE) };
+  }
+
+  private writeTimes(addresses: readonly string[]): void {
+    if (addresses.length === 0) return;
+    this.nft(addresses.flatMap((one) => [...shutLines(one), ...openLines(one, this.remainingMs(one))]));
+  }
+
+  private async keepAddresses(): Promise<void> {
+    if (this.carried === null || this.guarded.size === 0) return;
+    const wanted = this.carried.filter(({ address }) => this.isGuarded(address));
+    await this.removeAllBut(new Set(namesOf(wanted)));
+    const place = placeOn({ device: this.device() }, await this.network.observe([]), NOTHING_MANAGED);
+    const present = namesOf(await this.present());
+    for (const { address: text, prefixLength } of wanted) {
+      const address = canonicalAddress(text);
+      if (present.includes(address)) continue;
+      await this.network.apply({
+        kind: 'add-address',
+        address: { address, prefixLength, device: place(address) },
+        announce: false,
+        reason: 'a role answers there',
+      });
+    }
+  }
+
+  /** The last first: the first address of an IPv4 network takes the later ones with it. */
+  private async removeAllBut(kept: ReadonlySet<string>): Promise<void> {
+    for (const address of (await this.present()).reverse()) {
+      if (kept.has(address.address)) continue;
+      await this.network.apply({ kind: 'remove-address', address, reason: 'its role is not here' });
+    }
+  }
+
+  private async present(): Promise<DeviceAddress[]> {
+    const { addresses } = await this.network.observe([]);
+    return addresses.filter(({ device, address }) => device !== 'lo' && this.guarded.has(address));
+  }
+
+  private remainingMs(address: string): number {
+    return (this.openUntilMs.get(address) ?? 0) - performance.now();
+  }
+
+  private aim(): string {
+    return JSON.stringify([[...this.guarded], this.devices]);
+  }
+
+  /** Null: the table has gone. */
+  private listing(): string | null {
+    try {
+      return this.nft(LIST_TABLE);
+    } catch {
+      return null;
+    }
+  }
+
+  private nft(lines: readonly string[]): string {
+    this.nftables ??= openNftables();
+    return this.nftables(lines);
+  }
+
+  private inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.last.then(work);
+    this.last = done.catch(() => undefined);
+    return done;
+  }
+}

@@ -1,0 +1,27 @@
+import { createRequire } from 'node:module';
+import type * as Koffi from 'koffi';
+import { DomainError } from '#libs/errors';
+
+/** Runs lines of nft(8) as one transaction and answers what they print, without the elements of sets. */
+export type Nftables = (lines: readonly string[]) => string;
+
+const NFT_CTX_OUTPUT_TERSE = 1 << 11;
+
+/** libnftables(3) in this process: on a busy machine, starting `nft` can take longer than a lease lasts. */
+export function openNftables(): Nftables {
+  const koffi = createRequire(import.meta.url)('koffi') as typeof Koffi;
+  const library = koffi.load('libnftables.so.1');
+  const context: unknown = library.func('void *nft_ctx_new(uint32_t flags)')(0);
+  library.func('int nft_ctx_buffer_output(void *context)')(context);
+  library.func('int nft_ctx_buffer_error(void *context)')(context);
+  library.func('void nft_ctx_output_set_flags(void *context, unsigned int flags)')(context, NFT_CTX_OUTPUT_TERSE);
+  const run = library.func('int nft_run_cmd_from_buffer(void *context, const char *text)');
+  const takeOutput = library.func('const char *nft_ctx_get_output_buffer(void *context)');
+  const takeError = library.func('const char *nft_ctx_get_error_buffer(void *context)');
+  return (lines) => {
+    const hasFailed = run(context, `${lines.join('\n')}\n`) !== 0;
+    const [output, error] = [String(takeOutput(context)), String(takeError(context))];
+    if (hasFailed) throw new DomainError('command-failed', `nftables: ${error.split('\n', 2).join(': ')}`);
+    return output;
+  };
+}

@@ -1,0 +1,59 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+
+export const run = promisify(execFile);
+const libs = resolve(import.meta.dirname, '../../..');
+export const [here, beside] = [`dtest-${process.pid}a`, `dtest-${process.pid}b`];
+export const ip = (...args: string[]): Promise<unknown> => run('ip', args);
+
+export async function canMakeNamespaces(): Promise<boolean> {
+  const made = await ip('netns', 'add', here).catch(() => false);
+  if (made === false) return false;
+  await ip('netns', 'del', here);
+  return true;
+}
+
+async function bundle(program: string, outfile: string): Promise<void> {
+  const toSource = ({ path }: { path: string }) => ({ path: join(libs, path.slice('#libs/'.length), 'src/index.ts') });
+  await build({
+    entryPoints: [program],
+    ...{ bundle: true, platform: 'node', format: 'esm', target: 'node20', outfile, logLevel: 'error' },
+    banner: {
+      js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",
+    },
+    plugins: [{ name: 'libs', setup: (esbuild) => esbuild.onResolve({ filter: /^#libs\// }, toSource) }],
+  });
+}
+
+/** Two namespaces joined by a cable; `eth0` in each. */
+async function makeNamespaces(): Promise<void> {
+  await ip('netns', 'add', here);
+  await ip('netns', 'add', beside);
+  await ip('-n', here, 'link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', beside);
+  for (const [namespace, host] of [
+    [here, '2'],
+    [beside, '3'],
+  ] as const) {
+    for (const device of ['lo', 'eth0']) await ip('-n', namespace, 'link', 'set', device, 'up');
+    await ip('-n', namespace, 'addr', 'add', `10.97.0.${host}/24`, 'dev', 'eth0');
+    await ip('-n', namespace, 'addr', 'add', `fd97::${host}/64`, 'dev', 'eth0', 'nodad');
+  }
+}
+
+/** Makes the namespaces, and a folder with a program of `test/contract` as `contract.mjs`; answers the folder. */
+export async function setUp(program: string): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'directorate-contract-'));
+  await symlink(resolve(libs, '../node_modules'), join(folder, 'node_modules'));
+  await bundle(resolve(libs, '../test/contract', program), join(folder, 'contract.mjs'));
+  await makeNamespaces();
+  return folder;
+}
+
+export async function tearDown(folder: string): Promise<void> {
+  for (const namespace of [here, beside]) await ip('netns', 'del', namespace).catch(() => undefined);
+  await rm(folder, { recursive: true });
+}
