@@ -15,6 +15,7 @@ import type { Reconciler } from './machine-state/reconciler.js';
 import type { QueueConnection } from './queue/queue-connection.js';
 import type { AddressWatch } from './network/address-watch.js';
 import type { NetworkPart } from './network/network.part.js';
+import type { Redundancy } from './redundancy/compose-redundancy.js';
 import type { EventBuffer } from './reports/event-buffer.js';
 import type { ReportOutbox } from './reports/report-outbox.js';
 import type { Reporter } from './reports/reporter.js';
@@ -37,6 +38,7 @@ export interface AgentParts {
   readonly events: EventBuffer;
   readonly director: Director;
   readonly failover: Failover;
+  readonly redundancy: Redundancy;
   readonly networkPart: NetworkPart;
   readonly sites: SitesPart;
   readonly sms: SmsPart;
@@ -101,7 +103,7 @@ export class Agent {
     else parts.log.error('the agent runs, but no manager can reach it', about);
   }
 
-  /** Ends the process's work; what the kernel does for the cluster goes on. */
+  /** Ends the process's work; what the kernel does for the cluster goes on, but writer roles go to others. */
   async stop(): Promise<void> {
     const { parts } = this;
     this.stopping.abort();
@@ -110,6 +112,7 @@ export class Agent {
     await Promise.all([statistics, director, storage, addressWatch, failover.watch].map((part) => part.stop()));
     await parts.executor.idle(COMMAND_GRACE_MS);
     await parts.reconciler.stop();
+    await parts.redundancy.stop();
     await parts.outbox.flushed();
     await parts.queue.stop();
     await parts.journal.close();
@@ -141,6 +144,7 @@ export class Agent {
       parts.director.load(),
       parts.networkPart.load(),
       parts.failover.part.load(),
+      parts.redundancy.load(),
       parts.sites.load(),
       parts.sms.load(),
       parts.storage.load(),

@@ -33,6 +33,7 @@ import { TrafficMeter } from './machine/traffic-meter.js';
 import { readResources } from './machine/resources.js';
 import { QueueConnection, type QueueConnectionOptions } from './queue/queue-connection.js';
 import { NetworkPart } from './network/network.part.js';
+import { composeRedundancy, type Redundancy } from './redundancy/compose-redundancy.js';
 import { EventBuffer } from './reports/event-buffer.js';
 import type { NewEvent } from './shared/new-event.js';
 import { ReportOutbox } from './reports/report-outbox.js';
@@ -110,6 +111,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
   const addressWatch = new AddressWatch({
     probeNeighbour: (address, at) => host.network.probeNeighbour(address, at),
     document: () => documents.current(),
+    roleAddresses: () => redundancy.gate.opened(),
     ...{ ownAddresses, clock, log },
     onChange: () => reporter.wake(),
   });
@@ -168,7 +170,15 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     random,
     stateDir: config.stateDir,
+    byRole: (name) => redundancy.identities.wants(name),
     onChange: tellService,
+  });
+  const redundancy: Redundancy = composeRedundancy({
+    ...{ host, dialer: tools.dialer, folder, bootId: machine.bootId, agentPort: config.port },
+    ...{ services, device, ownAddresses, clock, log, random },
+    member: () => identity.member(),
+    onService: tellService,
+    onChange: () => reporter.wake(),
   });
   const reconciler: Reconciler = new Reconciler({
     documents,
@@ -178,7 +188,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     },
     parts: [
       ...[failover.part.ending(), ...director.before, networkPart, ...director.after, failover.part],
-      ...[...storage.parts, sites, sms],
+      ...[...storage.parts, ...redundancy.parts, sites, sms],
     ],
     services: (wanted) => services.reconcile(wanted),
     outbox,
@@ -224,6 +234,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     reconciler,
     director,
     failover: failover.watch,
+    redundancy,
     network: networkPart,
     storage,
     services,
@@ -328,6 +339,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     events,
     director,
     failover,
+    redundancy,
     networkPart,
     sites,
     sms,

@@ -17,6 +17,7 @@ function watch(holders: ReadonlyMap<string, string>, wanted: readonly string[]) 
       return Promise.resolve(holders.get(address) ?? null);
     },
     document: () => ({ addresses }) as unknown as MachineState,
+    roleAddresses: () => [],
     ownAddresses: () => [
       { device: 'lo', address: '10.9.9.9', prefixLength: 32, mac: null },
       ...carried.map((address) => ({ device: 'eth0', address, prefixLength: 24, mac: 'aa:aa:aa:aa:aa:aa' })),

@@ -13,6 +13,8 @@ const AT_ONCE = 32;
 export interface AddressWatchOptions {
   readonly probeNeighbour: (address: string, device: string) => Promise<string | null>;
   readonly document: () => MachineState | null;
+  /** Those of the writer roles that this machine holds. */
+  readonly roleAddresses: () => readonly string[];
   readonly ownAddresses: () => readonly OwnAddress[];
   readonly clock: Clock;
   readonly log: Log;
@@ -70,6 +72,7 @@ export class AddressWatch {
   /** Those that this machine answers for on the segment: a real server has virtual IPs only for itself. */
   private carried(): { readonly address: string; readonly device: string }[] {
     const wanted = new Set((this.options.document()?.addresses ?? []).map(({ address }) => canonicalAddress(address)));
+    for (const address of this.options.roleAddresses()) wanted.add(address);
     return this.options
       .ownAddresses()
       .map(({ address, device }) => ({ address: canonicalAddress(address), device }))

@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { Reporter, type ReporterOptions } from './reporter.js';
 
+const NO_ROLES = { report: () => ({}), gate: { isGuarded: () => false } };
 const NO_FAILOVER = { report: () => undefined, isShared: () => false };
 
 it('reports again within seconds after a report that took minutes', async () => {
@@ -48,6 +49,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     ...{ network: { isManaged: () => false }, services: { status: () => [] } },
     log: { error: (_what: string, about: object) => expect.fail(JSON.stringify(about)) },
     failover: NO_FAILOVER,
+    redundancy: NO_ROLES,
   } as unknown as ReporterOptions);
   reporter.start();
   await vi.waitFor(() => expect(told.length).toBeGreaterThan(3));
@@ -78,6 +80,7 @@ it.each([
     ...{ reconciler: { state: () => ({ appliedRevision: 0, applied: {}, failures: [], serviceFailures: [] }) } },
     ...{ network: { isManaged: () => false }, services: { status: () => [] }, storage: { report: () => ({}) } },
     failover: NO_FAILOVER,
+    redundancy: NO_ROLES,
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());
   expect(['certificate', 'hasIpvs', 'held', 'resources', 'sections'].filter((field) => fields.includes(field))).toEqual(

@@ -17,6 +17,7 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { PresentModules } from '../machine/present-modules.js';
 import { ownAddresses, uptimeSeconds, type MachineFacts } from '../machine/machine-facts.js';
 import type { NetworkPart } from '../network/network.part.js';
+import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { ServiceSupervisor } from '../services/service-supervisor.js';
 import type { SitesPart } from '../sites/sites.part.js';
 import type { Clock } from '../shared/clock.js';
@@ -39,6 +40,7 @@ export interface ReporterOptions {
   readonly reconciler: Reconciler;
   readonly director: Director;
   readonly failover: Pick<FailoverWatch, 'report' | 'isShared'>;
+  readonly redundancy: Pick<Redundancy, 'report' | 'gate'>;
   readonly network: NetworkPart;
   readonly storage: Pick<Storage, 'report'>;
   readonly services: ServiceSupervisor;
@@ -110,7 +112,7 @@ export class Reporter {
   async report(): Promise<MachineReport> {
     const { machine, identity, copyCheck, documents, reconciler, director, network, services, load, tunnels, clock } =
       this.options;
-    const { failover } = this.options;
+    const { failover, redundancy } = this.options;
     const document = documents.current();
     const state = reconciler.state();
     const faults: { subject: string; message: string }[] = [];
@@ -152,7 +154,10 @@ export class Reporter {
         .slice(0, 4096)
         .map((one) => ({
           ...one,
-          managed: network.isManaged(one.device, one.address) || failover.isShared(one.address),
+          managed:
+            network.isManaged(one.device, one.address) ||
+            failover.isShared(one.address) ||
+            redundancy.gate.isGuarded(one.address),
         })),
       virtualServices: observedServices({
         document,
@@ -170,6 +175,7 @@ export class Reporter {
       ...(isKnown ? { sections: [...KNOWN_SECTIONS], ...this.options.storage.report() } : {}),
       ...(document?.sections?.sites === undefined ? {} : this.options.sites.report()),
       ...(shared === undefined ? {} : { failover: shared }),
+      ...redundancy.report(),
       load: ownLoad,
       schedulers: [...schedulers],
       ipvs,

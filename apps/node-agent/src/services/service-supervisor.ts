@@ -32,6 +32,8 @@ export interface ServiceSupervisorOptions {
   readonly random: () => number;
   /** Makes markers and log names of two agents on one machine differ. */
   readonly stateDir: string;
+  /** Whether a writer role needs the service running or stopped, whatever else is said; null: it belongs to none. */
+  readonly byRole?: (name: string) => boolean | null;
   readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
 }
 
@@ -85,6 +87,20 @@ export class ServiceSupervisor {
     });
   }
 
+  /** Starts or stops these now, in their order; answers why one of them does not run or could not, null when all is well. */
+  settle(names: readonly string[]): Promise<string | null> {
+    return this.mutex.run(async () => {
+      const { services } = await this.options.catalogue.read();
+      let trouble: string | null = null;
+      for (const name of names) {
+        const fault = await this.reconcileService(name, services.get(name));
+        if (!services.has(name)) trouble ??= `There is no service ${name} in this machine's catalogue`;
+        if (fault !== null) trouble ??= `Service ${name}: ${fault}`;
+      }
+      return trouble;
+    });
+  }
+
   /**
    * Does what a command asks; it holds until the document says something new about the service. A program that it
    * starts finds the command's id in DIRECTORATE_COMMAND_ID, so that its log can tell who asked for it.
@@ -97,7 +113,15 @@ export class ServiceSupervisor {
         throw new CommandRefused('not-found', `There is no service ${name} in this machine's catalogue`);
       }
       const documentSaid = this.desired.get(name) ?? null;
-      await records.setOverride(name, { isWanted: action !== 'stop', documentSaid });
+      const isWanted = action !== 'stop';
+      const byRole = this.options.byRole?.(name) ?? null;
+      if (byRole === null) await records.setOverride(name, { isWanted, documentSaid });
+      else if (byRole !== isWanted) {
+        throw new CommandRefused(
+          'conflict',
+          `Service ${name} follows an identity of a redundancy group; hand that over instead`,
+        );
+      }
       if (action !== 'start') await this.stop(name, definition);
       if (action !== 'stop') {
         this.runners.delete(name);
@@ -205,6 +229,8 @@ export class ServiceSupervisor {
 
   private async isWanted(name: string): Promise<boolean> {
     const { records } = this.options;
+    const byRole = this.options.byRole?.(name) ?? null;
+    if (byRole !== null) return byRole;
     const documentSays = this.desired.get(name) ?? null;
     const override = records.override(name);
     if (override === null) return documentSays ?? false;

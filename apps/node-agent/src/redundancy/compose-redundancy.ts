@@ -1,0 +1,105 @@
+import type { Dialer } from '#libs/checks';
+import type { MachineReport } from '#libs/contracts';
+import { type Host, KernelGate } from '#libs/host';
+import { RoleKeeper } from '#libs/redundancy';
+import type { Membership } from '../identity/identity.js';
+import { LoadClient } from '../load/load-client.js';
+import type { MachinePart } from '../machine-state/part.js';
+import type { OwnAddress } from '../machine/machine-facts.js';
+import type { ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
+import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
+import type { StateFolder } from '../shared/state-folder.js';
+import { composeArbiter } from './arbiter/compose-arbiter.js';
+import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
+import { IdentityDriver } from './identity/identity-driver.js';
+import { GapMeter } from './roles/gap-meter.js';
+import { SegmentChecks } from './roles/segment-checks.js';
+import { WriterRolesPart } from './roles/writer-roles.part.js';
+
+export interface RedundancyContext {
+  readonly host: Host;
+  readonly dialer: Dialer;
+  readonly folder: StateFolder;
+  readonly bootId: string;
+  readonly member: () => Membership | null;
+  /** Other agents are asked at the port of this one. */
+  readonly agentPort: number;
+  readonly services: ServiceSupervisor;
+  /** The device of the cluster's segment. */
+  readonly device: () => string;
+  readonly ownAddresses: () => readonly OwnAddress[];
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly random: () => number;
+  readonly onService: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
+  readonly onChange: () => void;
+}
+
+/** What only one machine may do at a time, and the arbiter that says which. */
+export interface Redundancy {
+  readonly parts: readonly MachinePart[];
+  readonly gate: Pick<KernelGate, 'isGuarded' | 'opened'>;
+  readonly identities: Pick<IdentityDriver, 'wants'>;
+  load(): Promise<void>;
+  stop(): Promise<void>;
+  report(): Partial<MachineReport>;
+}
+
+function heartbeatWays({ dialer, member, agentPort }: RedundancyContext): HeartbeatWay[] {
+  const agents = new LoadClient(member, 3000);
+  const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
+  return [
+    { kind: 'icmp', everyMs: 1000, ask: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
+    // Each costs a TLS handshake.
+    { kind: 'http', everyMs: 15_000, ask: async (path) => (await agents.ask({ ...path, port: agentPort })).ok },
+  ];
+}
+
+export function composeRedundancy(context: RedundancyContext): Redundancy {
+  const { host, folder, services, clock, log, onChange } = context;
+  const machineId = (): string | undefined => context.member()?.machineId;
+  const arbiter = composeArbiter(context);
+  const gate = new KernelGate(host.network, context.device);
+  const baseAddresses = (): OwnAddress[] =>
+    context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));
+  const heartbeats = new Heartbeats(heartbeatWays(context), clock, onChange);
+  const gaps = new GapMeter(baseAddresses, clock);
+  const checks = new SegmentChecks({
+    ...{ network: host.network, baseAddresses, machineId },
+    heartbeats: () => heartbeats.report(),
+  });
+  const identities = new IdentityDriver({ services, machineId, roles: () => roles.roles() });
+  const drivers = { identity: checks.around(identities) };
+  const roles: WriterRolesPart = new WriterRolesPart({
+    ...{ folder, gate, heartbeats, gaps },
+    leadElsewhere: (holderIds) => arbiter.leadElsewhere(holderIds),
+    makeKeeper: (ownId) =>
+      new RoleKeeper({
+        ...{ machineId: ownId, store: arbiter.store, gate, drivers, clock },
+        gapMs: (role) => gaps.take(role),
+        onEvent: ({ role, state, epoch, reason }) => {
+          log.info('a role changed its state', { role: role.name, state, epoch, reason });
+          onChange();
+        },
+      }),
+  });
+  return {
+    parts: [arbiter.part, roles],
+    gate,
+    identities,
+    load: async () => {
+      await Promise.all([arbiter.load(), roles.load()]);
+    },
+    stop: () => roles.stop(),
+    report: () => {
+      const [seen, writerRoles] = [arbiter.report(), roles.report()];
+      return {
+        ...(seen === undefined
+          ? {}
+          : { arbiter: { ...seen, heartbeats: [...seen.heartbeats, ...heartbeats.report()] } }),
+        ...(writerRoles === undefined ? {} : { writerRoles }),
+      };
+    },
+  };
+}

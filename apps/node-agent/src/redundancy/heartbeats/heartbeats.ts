@@ -1,0 +1,69 @@
+import type { ObservedArbiter } from '#libs/contracts';
+import type { Clock } from '../../shared/clock.js';
+
+export type Heartbeat = ObservedArbiter['heartbeats'][number];
+type Path = Pick<Heartbeat, 'machineId' | 'address'>;
+
+/** One way to ask another machine whether it is there. */
+export interface HeartbeatWay {
+  readonly kind: Heartbeat['kind'];
+  readonly everyMs: number;
+  /** Ends within a few seconds; a rejection is silence. */
+  readonly ask: (path: Path) => Promise<boolean>;
+}
+
+interface Line {
+  dueMs: number;
+  misses: number;
+  told: Heartbeat | null;
+}
+
+/** One lost packet is no silence. */
+const SILENT_AFTER = 2;
+const MOST_PATHS = 256;
+
+/** Asks the other machines at each of their addresses. It tells a cut cable from a dead machine, and never decides who holds a role. */
+export class Heartbeats {
+  private lines = new Map<string, Line>();
+
+  constructor(
+    private readonly ways: readonly HeartbeatWay[],
+    private readonly clock: Clock,
+    private readonly onChange: () => void,
+  ) {}
+
+  report(): Heartbeat[] {
+    return [...this.lines.values()].flatMap(({ told }) => told ?? []);
+  }
+
+  /** Asks what is due, and forgets machines that are not among these. Never rejects. */
+  async beat(machines: readonly { machineId: string; addresses: readonly string[] }[]): Promise<void> {
+    const paths = machines.flatMap(({ machineId, addresses }) =>
+      addresses.map((address) => [`${machineId} ${address}`, { machineId, address }] as const),
+    );
+    const former = this.lines;
+    this.lines = new Map();
+    const asked: Promise<void>[] = [];
+    for (const [name, path] of [...new Map(paths)].slice(0, MOST_PATHS)) {
+      for (const way of this.ways) {
+        const key = `${name} ${way.kind}`;
+        const line = former.get(key) ?? { dueMs: 0, misses: 0, told: null };
+        this.lines.set(key, line);
+        if (line.dueMs <= this.clock.monotonicMs()) asked.push(this.ask(line, path, way));
+      }
+    }
+    await Promise.all(asked);
+  }
+
+  private async ask(line: Line, path: Path, { kind, everyMs, ask }: HeartbeatWay): Promise<void> {
+    const beganMs = this.clock.monotonicMs();
+    line.dueMs = Infinity;
+    const isHeard = await ask(path).catch(() => false);
+    line.misses = isHeard ? 0 : line.misses + 1;
+    const isInDoubt = !isHeard && line.misses < SILENT_AFTER;
+    line.dueMs = isInDoubt ? 0 : beganMs + everyMs;
+    if (isInDoubt || line.told?.isHeard === isHeard) return;
+    line.told = { ...path, kind, isHeard, since: this.clock.now().toISOString() };
+    this.onChange();
+  }
+}

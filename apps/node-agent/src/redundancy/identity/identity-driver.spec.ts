@@ -1,0 +1,81 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { WriterRole } from '#libs/contracts';
+import { BackgroundProcesses } from '#libs/host';
+import { ServiceCatalogue } from '../../services/service-catalogue.js';
+import { ServiceRecords } from '../../services/service-records.js';
+import { ServiceSupervisor } from '../../services/service-supervisor.js';
+import { systemClock } from '../../shared/clock.js';
+import { StateFolder } from '../../shared/state-folder.js';
+import { IdentityDriver } from './identity-driver.js';
+
+describe(IdentityDriver.name, () => {
+  let base: string;
+  let roles: Map<string, WriterRole>;
+  let services: ServiceSupervisor;
+  let driver: IdentityDriver;
+  const define = (id: string, more: Partial<WriterRole> = {}): WriterRole => {
+    const candidates = [{ machineId: 'own', rank: 'standby' }];
+    const role = { id, kind: 'identity', services: ['web'], isPreloaded: false, candidates, ...more } as WriterRole;
+    roles.set(id, role);
+    return role;
+  };
+  const web = () => services.status().find(({ name }) => name === 'web');
+
+  beforeEach(async () => {
+    base = await mkdtemp(join(tmpdir(), 'directorate-identity-'));
+    await mkdir(join(base, 'catalogue'));
+    const definition = JSON.stringify({ name: 'web', argv: ['/bin/sleep', '60'] });
+    await writeFile(join(base, 'catalogue/web.json'), definition, { mode: 0o644 });
+    roles = new Map();
+    services = new ServiceSupervisor({
+      catalogue: new ServiceCatalogue(join(base, 'catalogue')),
+      records: new ServiceRecords(new StateFolder(base), 'boot'),
+      ...{ processes: new BackgroundProcesses(), clock: systemClock, random: () => 0, stateDir: base },
+      byRole: (name) => driver.wants(name),
+      onChange: () => undefined,
+    });
+    driver = new IdentityDriver({ services, roles: () => [...roles.values()], machineId: () => 'own' });
+  });
+  afterEach(async () => {
+    await services.stopAll();
+    await rm(base, { recursive: true });
+  });
+
+  it('runs a service as long as any identity that has it is here', async () => {
+    const [one, other] = [define('one'), define('other')];
+    await driver.activate(one);
+    await driver.activate(other);
+    await driver.deactivate(one);
+    await services.reconcile([]);
+    expect(web()?.state).toBe('running');
+    await driver.deactivate(other);
+    expect(web()?.state).toBe('stopped');
+  });
+
+  it('keeps a service off a standby, whatever a command says', async () => {
+    await services.control('web', 'start');
+    expect(await driver.standBy(define('one'))).toBeNull();
+    expect(web()?.state).toBe('stopped');
+    await expect(services.control('web', 'start')).rejects.toThrow('follows an identity');
+  });
+
+  it('keeps one process through the switches of a preloaded identity', async () => {
+    const role = define('one', { isPreloaded: true });
+    await driver.standBy(role);
+    const detail = web()?.detail;
+    await driver.activate(role);
+    await driver.deactivate(role);
+    expect(web()).toMatchObject({ state: 'running', detail });
+    await driver.standBy(define('one'));
+    expect(web()?.state).toBe('stopped');
+  });
+
+  it('tells of a missing service before it is needed', async () => {
+    const role = define('one', { services: ['mail'] });
+    expect(await driver.standBy(role)).toContain('no service mail');
+    await expect(driver.activate(role)).rejects.toThrow('no service mail');
+  });
+});

@@ -1,0 +1,68 @@
+import type { WriterRole } from '#libs/contracts';
+import { isInNetwork } from '#libs/domain';
+import { AddressPulse } from '#libs/host';
+import type { OwnAddress } from '../../machine/machine-facts.js';
+import type { Clock } from '../../shared/clock.js';
+
+/** A gap is measured too long by this much at most. */
+const BEAT_MS = 200;
+
+interface Watched {
+  readonly pulse: AddressPulse;
+  askedMs: number | null;
+  /** When the last question that got an answer was asked. */
+  answeredMs: number | null;
+}
+
+const measuredAddress = ({ addresses }: WriterRole): string | undefined =>
+  addresses.find(({ address }) => !address.includes(':'))?.address;
+
+/** Asks the first IPv4 address of roles as a client on the segment would, to know at a takeover how long it was silent. */
+export class GapMeter {
+  private readonly watched = new Map<string, Watched>();
+  private timer: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly baseAddresses: () => readonly OwnAddress[],
+    private readonly clock: Clock,
+  ) {}
+
+  /** Exactly these from now on. */
+  follow(roles: readonly WriterRole[]): void {
+    const wanted = new Set(roles.flatMap((role) => measuredAddress(role) ?? []));
+    for (const [address, { pulse }] of this.watched) {
+      if (wanted.has(address)) continue;
+      pulse.close();
+      this.watched.delete(address);
+    }
+    for (const address of wanted) {
+      if (this.watched.has(address)) continue;
+      this.watched.set(address, { pulse: new AddressPulse(address), askedMs: null, answeredMs: null });
+    }
+    if (wanted.size > 0) this.timer ??= setInterval(() => this.beat(), BEAT_MS).unref();
+    else {
+      clearInterval(this.timer);
+      this.timer = undefined;
+    }
+  }
+
+  /** Milliseconds since another machine last answered; null: none was heard since this was last asked. */
+  take(role: WriterRole): number | null {
+    const watched = this.watched.get(measuredAddress(role) ?? '');
+    if (watched === undefined) return null;
+    this.beat();
+    const { answeredMs } = watched;
+    watched.answeredMs = null;
+    return answeredMs === null ? null : Math.round(this.clock.monotonicMs() - answeredMs);
+  }
+
+  private beat(): void {
+    const own = this.baseAddresses();
+    for (const [address, watched] of this.watched) {
+      const from = own.find((one) => isInNetwork(address, one.address, one.prefixLength));
+      if (typeof from?.mac !== 'string') continue;
+      if (watched.pulse.beat({ ...from, mac: from.mac })) watched.answeredMs = watched.askedMs;
+      watched.askedMs = this.clock.monotonicMs();
+    }
+  }
+}

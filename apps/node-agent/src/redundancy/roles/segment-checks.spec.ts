@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { WriterRole } from '#libs/contracts';
+import type { RoleDriver } from '#libs/redundancy';
+import { SegmentChecks } from './segment-checks.js';
+
+const [LAN, CABLE, GATEWAY, ALIAS] = ['10.0.0.2', '10.0.1.2', '10.0.0.254', '10.0.0.50'];
+const ROLE = { addresses: [{ address: ALIAS }], candidates: [{ machineId: 'a' }] } as WriterRole;
+const READY = { standBy: () => Promise.resolve(null) } as unknown as RoleDriver;
+const WELL = { links: [0, 1], pings: [LAN, CABLE], neighbours: [] as string[], epoch: 4 };
+
+it.each<[string, Partial<typeof WELL>, string]>([
+  ['all is well', {}, 'ready'],
+  ['the heartbeat cable is cut', { pings: [LAN] }, 'ready'],
+  ['the other machine is dead', { pings: [] }, 'ready'],
+  ['a firewall drops pings', { pings: [CABLE], neighbours: [LAN] }, 'ready'],
+  ["the other machine's port is dead", { pings: [CABLE], neighbours: [GATEWAY] }, 'ready'],
+  ['its own port is dead', { pings: [CABLE] }, 'Nothing answers on eth0'],
+  ['its port has no link', { links: [1] }, 'No port with a link'],
+  ['the holder answers for the alias', { neighbours: [ALIAS] }, 'ready'],
+  ['a stranger has the alias of a new role', { neighbours: [ALIAS], epoch: 0 }, `(02:00:00:00:00:07) has ${ALIAS}`],
+])('judges a candidate when %s', async (_when, fault, verdict) => {
+  const { links, pings, neighbours, epoch } = { ...WELL, ...fault };
+  const checks = new SegmentChecks({
+    network: {
+      probeNeighbour: (address) => Promise.resolve(neighbours.includes(address) ? '02:00:00:00:00:07' : null),
+      routeTo: () => Promise.resolve({ device: 'eth0', via: GATEWAY, source: null }),
+    },
+    baseAddresses: () =>
+      links.map((at) => ({ device: `eth${at}`, address: `10.0.${at}.1`, prefixLength: 24, mac: null })),
+    heartbeats: () =>
+      [LAN, CABLE].map((address) => ({
+        machineId: 'b',
+        address,
+        kind: 'icmp',
+        isHeard: pings.includes(address),
+        since: '',
+      })),
+    machineId: () => 'a',
+  });
+  const trouble = await checks.around(READY).standBy(ROLE, { holderId: null, epoch, record: null, isKnown: true });
+  expect(trouble ?? 'ready').toContain(verdict);
+});

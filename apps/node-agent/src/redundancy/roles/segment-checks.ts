@@ -1,0 +1,85 @@
+import type { WriterRole } from '#libs/contracts';
+import { isInNetwork } from '#libs/domain';
+import type { NetworkPort } from '#libs/host';
+import type { RoleDriver } from '#libs/redundancy';
+import type { OwnAddress } from '../../machine/machine-facts.js';
+import type { Heartbeat } from '../heartbeats/heartbeats.js';
+
+export interface SegmentChecksOptions {
+  readonly network: Pick<NetworkPort, 'probeNeighbour' | 'routeTo'>;
+  /** Of devices that have a carrier, without the addresses of roles. */
+  readonly baseAddresses: () => readonly OwnAddress[];
+  readonly heartbeats: () => readonly Heartbeat[];
+  readonly machineId: () => string | undefined;
+}
+
+/** Somewhere that only the gateway leads to (RFC 5737, RFC 3849); no packet is sent there. */
+const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
+
+/** What a lease does not show: whether the clients of a role would reach this machine, and no other. */
+export class SegmentChecks {
+  constructor(private readonly options: SegmentChecksOptions) {}
+
+  /** The same driver, with the troubles of the segment added to its own. */
+  around(driver: RoleDriver): RoleDriver {
+    return {
+      standBy: async (role, sight) =>
+        (await driver.standBy(role, sight)) ??
+        (await this.deadPort(role)) ??
+        (sight.isKnown && sight.epoch === 0 ? this.foreignHolder(role) : null),
+      serve: async (role, term) => (await driver.serve(role, term)) ?? this.deadPort(role),
+      activate: (role, term) => driver.activate(role, term),
+      deactivate: (role) => driver.deactivate(role),
+      forget: (role) => driver.forget(role),
+    };
+  }
+
+  private async deadPort(role: WriterRole): Promise<string | null> {
+    const base = this.options.baseAddresses();
+    const ports = new Map<string, OwnAddress>();
+    for (const { address } of role.addresses) {
+      const own = nextTo(address, base);
+      if (own === undefined) return `No port with a link is in the network of ${address}. Check cable and addresses.`;
+      if (!ports.has(own.device)) ports.set(own.device, own);
+    }
+    for (const own of ports.values()) {
+      if (await this.isDeaf(own, base)) {
+        return `Nothing answers on ${own.device}, though machines there answer by another path. Check cable and switch port.`;
+      }
+    }
+    return null;
+  }
+
+  /** Silence alone proves nothing: the others may all be dead, and then this machine is needed most. */
+  private async isDeaf(own: OwnAddress, base: readonly OwnAddress[]): Promise<boolean> {
+    const { network, heartbeats } = this.options;
+    const pings = heartbeats().filter(({ kind }) => kind === 'icmp');
+    const here = pings.filter(({ address }) => nextTo(address, base)?.device === own.device);
+    if (here.some(({ isHeard }) => isHeard)) return false;
+    const living = here.filter(({ machineId }) => pings.some((one) => one.machineId === machineId && one.isHeard));
+    if (living.length === 0) return false;
+    // A firewall may drop pings, but not the questions of neighbours.
+    const gateway = (await network.routeTo(own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4))?.via ?? [];
+    const asked = [living.map(({ address }) => address), gateway].flat();
+    const answers = await Promise.all(asked.map((address) => network.probeNeighbour(address, own.device)));
+    return answers.every((mac) => mac === null);
+  }
+
+  /** Before a role's first start. Only its regular asks: two that ask at once take each other for holders. */
+  private async foreignHolder(role: WriterRole): Promise<string | null> {
+    const { network, baseAddresses, machineId } = this.options;
+    if (role.candidates[0]?.machineId !== machineId()) return null;
+    const base = baseAddresses();
+    const troubles = await Promise.all(
+      role.addresses.map(async ({ address }) => {
+        const device = nextTo(address, base)?.device;
+        const mac = device === undefined ? null : await network.probeNeighbour(address, device);
+        return mac === null ? null : `Another machine (${mac}) has ${address}. Take the address away there.`;
+      }),
+    );
+    return troubles.find((trouble) => trouble !== null) ?? null;
+  }
+}
+
+const nextTo = (address: string, base: readonly OwnAddress[]): OwnAddress | undefined =>
+  base.find((own) => isInNetwork(address, own.address, own.prefixLength));

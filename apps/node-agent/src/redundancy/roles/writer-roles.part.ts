@@ -1,0 +1,114 @@
+import { z } from 'zod';
+import { ip, type MachineState, type ObservedWriterRole, type WriterRole } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
+import { messageOf } from '#libs/errors';
+import type { KernelGate } from '#libs/host';
+import type { RoleKeeper } from '#libs/redundancy';
+import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
+import type { StateFolder } from '../../shared/state-folder.js';
+import type { Heartbeats } from '../heartbeats/heartbeats.js';
+import type { GapMeter } from './gap-meter.js';
+
+const FILE = 'role-addresses.json';
+
+export interface WriterRolesPartOptions {
+  readonly folder: StateFolder;
+  readonly gate: KernelGate;
+  readonly makeKeeper: (machineId: string) => RoleKeeper;
+  readonly heartbeats: Heartbeats;
+  readonly gaps: GapMeter;
+  readonly leadElsewhere: (holderIds: readonly string[]) => Promise<void>;
+}
+
+/** Gives the document's roles to their keeper, which works in its own rhythm. A machine that never had roles has no keeper. */
+export class WriterRolesPart implements MachinePart {
+  readonly id = 'writer-roles';
+  readonly name = 'writer roles';
+  private keeper: RoleKeeper | null = null;
+  private keeperOf = '';
+  private own: readonly WriterRole[] = [];
+  /** On disk, so that they leave the machine also when their role has gone while no agent ran. */
+  private recorded: readonly string[] = [];
+
+  constructor(private readonly options: WriterRolesPartOptions) {}
+
+  async load(): Promise<void> {
+    const text = await this.options.folder.read(FILE);
+    if (text === null) return;
+    try {
+      this.recorded = z.array(ip).parse(JSON.parse(text));
+    } catch {
+      // The document names the same addresses, unless it changed at the last moment.
+    }
+    this.options.gate.inherit(this.recorded);
+  }
+
+  /** Those of which this machine is a candidate. */
+  roles(): readonly WriterRole[] {
+    return this.own;
+  }
+
+  report(): ObservedWriterRole[] | undefined {
+    return this.own.length === 0 ? undefined : this.keeper?.report();
+  }
+
+  /** Gives up what it holds, so that others need not wait for the lease. */
+  async stop(): Promise<void> {
+    this.options.gaps.follow([]);
+    await this.keeper?.stop();
+    this.keeper = null;
+  }
+
+  async reconcile(document: MachineState | null): Promise<PartResult> {
+    const section = document?.sections?.writerRoles;
+    this.own = (section?.roles ?? []).filter((role) => rankIn(role, document?.machineId) !== undefined);
+    const addresses = this.own.flatMap((role) => role.addresses.map(({ address }) => canonicalAddress(address)));
+    const failures: Failure[] = [];
+    // A full disk must not keep a role from being served; it is told below.
+    await this.record([...this.recorded, ...addresses]).catch(() => undefined);
+    if (document === null || this.own.length === 0) await this.end();
+    else {
+      // A machine that has joined anew has another id.
+      if (this.keeperOf !== document.machineId) await this.stop();
+      this.keeperOf = document.machineId;
+      this.keeper ??= this.options.makeKeeper(document.machineId);
+      await this.keeper.follow(section);
+      this.watch(document);
+      await this.options.gate.mend();
+    }
+    await this.record(addresses).catch((error: unknown) => {
+      failures.push({ subject: FILE, message: messageOf(error), concerns: [] });
+    });
+    return { aim: '', steps: [], failures };
+  }
+
+  private watch({ machineId, sections }: MachineState): void {
+    const { heartbeats, gaps, leadElsewhere } = this.options;
+    const machines = [...(sections?.arbiter?.voters ?? []), ...this.own.flatMap(({ candidates }) => candidates)];
+    void heartbeats.beat(machines.filter((one) => one.machineId !== machineId));
+    const observed = this.report() ?? [];
+    const active = observed.filter(({ state }) => state === 'active').map(({ id }) => id);
+    // If survivors asked too, every server of a group would ask for every other one.
+    gaps.follow(this.own.filter((role) => !active.includes(role.id) && rankIn(role, machineId) !== 'survivor'));
+    if (active.length > 0) void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
+  }
+
+  private async end(): Promise<void> {
+    if (this.keeper === null && this.recorded.length === 0) return;
+    await this.keeper?.follow(undefined);
+    this.options.gaps.follow([]);
+    await this.options.heartbeats.beat([]);
+    await this.options.gate.guard([]);
+  }
+
+  private async record(addresses: readonly string[]): Promise<void> {
+    const next = [...new Set(addresses)].sort();
+    if (next.join() === this.recorded.join()) return;
+    const { folder } = this.options;
+    await (next.length === 0 ? folder.remove(FILE) : folder.write(FILE, JSON.stringify(next)));
+    this.recorded = next;
+  }
+}
+
+const rankIn = ({ candidates }: WriterRole, machineId: string | undefined): string | undefined =>
+  candidates.find((one) => one.machineId === machineId)?.rank;
