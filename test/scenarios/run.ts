@@ -5,6 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { redundancyGroups } from './redundancy/groups-suite.js';
 import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
 import { checks } from './scenarios/checks.js';
@@ -39,7 +40,7 @@ import { udp } from './scenarios/udp.js';
 import { upgrade } from './scenarios/upgrade.js';
 import { visitors } from './scenarios/visitors.js';
 import { ScenarioCluster } from './support/cluster.js';
-import type { Scenario } from './support/scenario.js';
+import type { Scenario, Suite } from './support/scenario.js';
 
 /** Not a machine of the cluster is touched by the one, and the other mostly waits for deadlines: they run beside each other. */
 const TOGETHER: readonly Scenario[] = [hostContract, rollback];
@@ -85,16 +86,28 @@ function say(line: string): void {
   console.log(`${((performance.now() - started) / 1000).toFixed(1).padStart(7)} s  ${line}`);
 }
 
-function choose(names: readonly string[]): readonly Scenario[] {
+const BALANCING: Suite<ScenarioCluster> = {
+  scenarios: [...SCENARIOS, ...BY_NAME],
+  up: async (place) => {
+    const cluster = await ScenarioCluster.up(place);
+    say(`Cluster is up: ${cluster.lab.kernel}, kernel ${cluster.lab.kernelRelease}`);
+    return cluster;
+  },
+  traces,
+  down: (cluster) => cluster.down(),
+};
+const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups];
+const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
+
+function choose(names: readonly string[]): readonly Scenario<unknown>[] {
   if (names.length === 1 && names[0] === 'all') return SCENARIOS;
   return names.map((name) => {
-    const scenario = [...SCENARIOS, ...BY_NAME].find((one) => one.name === name);
+    const scenario = KNOWN.find((one) => one.name === name);
     if (scenario === undefined) throw new Error(`There is no scenario ${name}; \`list\` names them.`);
     return scenario;
   });
 }
 
-/** What a failed scenario leaves behind on the machines, to be read where nobody can look at them any more. */
 async function traces(cluster: ScenarioCluster): Promise<string> {
   const asked = [cluster.ipvsadm('-Ln'), cluster.stack.managerLog()];
   const [table, log] = (await Promise.allSettled(asked)).map((answer) =>
@@ -104,7 +117,7 @@ async function traces(cluster: ScenarioCluster): Promise<string> {
 }
 
 /** Why it failed; null when it passed. */
-async function runOne(cluster: ScenarioCluster, scenario: Scenario): Promise<string | null> {
+async function runOne(suite: Suite<unknown>, cluster: unknown, scenario: Scenario<unknown>): Promise<string | null> {
   const begun = performance.now();
   say(`▶ ${scenario.name}: ${scenario.about}`);
   try {
@@ -114,32 +127,41 @@ async function runOne(cluster: ScenarioCluster, scenario: Scenario): Promise<str
   } catch (error) {
     const failure = `✗ ${scenario.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
     say(failure);
-    say(await traces(cluster));
+    say(await suite.traces(cluster));
     return failure;
   }
 }
 
-async function runAll(scenarios: readonly Scenario[]): Promise<boolean> {
+async function runSuite(suite: Suite<unknown>, scenarios: readonly Scenario<unknown>[]): Promise<(string | null)[]> {
   const stateDir = join(resolve(process.env['DIRECTORATE_STATE'] ?? join(projectDir, '.state')), 'scenarios');
   await mkdir(stateDir, { recursive: true });
   say('Bring the cluster up');
-  const cluster = await ScenarioCluster.up({ projectDir, stateDir, say });
-  say(`Cluster is up: ${cluster.lab.kernel}, kernel ${cluster.lab.kernelRelease}`);
+  const cluster = await suite.up({ projectDir, stateDir, say });
   const outcomes: (string | null)[] = [];
   const stop = (): void => {
-    void cluster.down().finally(() => process.exit(130));
+    void suite.down(cluster).finally(() => process.exit(130));
   };
   process.once('SIGINT', stop);
   process.once('SIGTERM', stop);
   try {
     const together = scenarios.filter((scenario) => TOGETHER.includes(scenario));
     const alone = scenarios.filter((scenario) => !TOGETHER.includes(scenario));
-    outcomes.push(...(await Promise.all(together.map((scenario) => runOne(cluster, scenario)))));
-    for (const scenario of alone) outcomes.push(await runOne(cluster, scenario));
+    outcomes.push(...(await Promise.all(together.map((scenario) => runOne(suite, cluster, scenario)))));
+    for (const scenario of alone) outcomes.push(await runOne(suite, cluster, scenario));
   } finally {
-    await cluster.down();
+    await suite.down(cluster);
+    process.off('SIGINT', stop).off('SIGTERM', stop);
   }
   say('The cluster is down');
+  return outcomes;
+}
+
+async function runAll(scenarios: readonly Scenario<unknown>[]): Promise<boolean> {
+  const outcomes: (string | null)[] = [];
+  for (const suite of SUITES) {
+    const own = scenarios.filter((scenario) => suite.scenarios.includes(scenario));
+    if (own.length > 0) outcomes.push(...(await runSuite(suite, own)));
+  }
   // Once more at the end: whoever reads only that has to see it.
   const failures = outcomes.filter((outcome) => outcome !== null);
   for (const failure of failures) console.log(failure);
@@ -150,7 +172,8 @@ async function runAll(scenarios: readonly Scenario[]): Promise<boolean> {
 const [verb, ...names] = process.argv.slice(2);
 if (verb === 'list') {
   for (const { name, about } of SCENARIOS) console.log(`${name.padEnd(16)} ${about}`);
-  for (const { name, about } of BY_NAME) console.log(`${name.padEnd(16)} ${about} (not in all)`);
+  const others = KNOWN.filter((scenario) => !SCENARIOS.includes(scenario));
+  for (const { name, about } of others) console.log(`${name.padEnd(16)} ${about} (not in all)`);
 } else if (verb === 'run' && names.length > 0) {
   process.exitCode = (await runAll(choose(names))) ? 0 : 1;
 } else {

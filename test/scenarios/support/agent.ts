@@ -11,6 +11,8 @@ export interface AgentPlace {
   readonly projectDir: string;
   /** Folder of this machine that its kernel can write. */
   readonly dir: string;
+  /** Of further cards. */
+  readonly moreAddresses?: readonly string[];
 }
 
 /** The port that every node's responder listens on, besides those that scenarios add. */
@@ -104,7 +106,7 @@ export class ScenarioAgent {
       // The folder that guest and host share knows no sockets.
       ...(this.machine.isOnHost ? {} : { DIRECTORATE_AGENT_SOCKET: `/run/directorate-${this.member.name}.sock` }),
       DIRECTORATE_AGENT_ROLES: this.member.roles.join(','),
-      DIRECTORATE_AGENT_ADDRESSES: `${this.member.ipv4},${this.member.ipv6}`,
+      DIRECTORATE_AGENT_ADDRESSES: [this.member.ipv4, this.member.ipv6, ...(this.place.moreAddresses ?? [])].join(','),
       DIRECTORATE_AGENT_SERVICES_DIR: join(this.place.dir, 'services'),
       DIRECTORATE_AGENT_HOSTED_DATA: join(this.place.dir, 'hosted'),
     };

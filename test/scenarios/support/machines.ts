@@ -11,7 +11,7 @@ export interface ScenarioMember {
   readonly placement: MachineSpec['placement'];
 }
 
-const member = (
+export const member = (
   name: string,
   host: number,
   role: MachineRole,

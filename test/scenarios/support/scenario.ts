@@ -1,12 +1,21 @@
-import type { ScenarioCluster } from './cluster.js';
+import type { ClusterPlace, ScenarioCluster } from './cluster.js';
 
 /** One line of a scenario's report: what was measured, or what was checked. */
 export type Measure = (text: string) => void;
 
-export interface Scenario {
+export interface Scenario<Cluster = ScenarioCluster> {
   readonly name: string;
   readonly about: string;
-  run(cluster: ScenarioCluster, measure: Measure): Promise<void>;
+  run(cluster: Cluster, measure: Measure): Promise<void>;
+}
+
+/** Scenarios that run on one kind of cluster. */
+export interface Suite<Cluster> {
+  readonly scenarios: readonly Scenario<Cluster>[];
+  up(place: ClusterPlace): Promise<Cluster>;
+  /** What a failed scenario leaves behind, to be read where nobody can look at the machines any more. */
+  traces(cluster: Cluster): Promise<string>;
+  down(cluster: Cluster): Promise<void>;
 }
 
 /** A check of a scenario that failed: the message says what was expected and what was seen. */

@@ -1,0 +1,215 @@
+import { join } from 'node:path';
+import type { Watched } from '../programs/watcher.js';
+import { RESPONDER, RESPONDER_PORT } from '../support/agent.js';
+import { CLIENT, member, type ScenarioMember } from '../support/machines.js';
+import { eventually, expect, expectEqual, type Measure, type Scenario, sleep } from '../support/scenario.js';
+import type { RoleCluster } from './role-cluster.js';
+
+/** Each regular has an identity of its own name; that of MAIL is the more important one. */
+export const MAIL = member('mail', 31, 'app-server', 'host');
+export const WEB = member('web', 32, 'app-server', 'host');
+export const STANDBY = member('standby', 33, 'standby', 'host');
+export const WITNESS = member('witness', 34, 'witness', 'host');
+export const MEMBERS = [MAIL, WEB, STANDBY, WITNESS];
+
+/** More than the product's default, which a busy machine with all of these programs may not keep. */
+export const TOLERANCE_SECONDS = Number(process.env['DIRECTORATE_OUTAGE_TOLERANCE'] ?? 10);
+export const PATIENCE_MS = 90_000;
+
+interface RoleView {
+  readonly id: string;
+  readonly name: string;
+  readonly state: string;
+  readonly epoch: number;
+  readonly holder: { readonly name: string } | null;
+  readonly candidates: readonly { readonly isReady: boolean }[];
+  readonly dampedUntil: string | null;
+}
+
+interface SwitchView {
+  readonly epoch: number;
+  readonly cause: string;
+  readonly gapMs: number | null;
+}
+
+/** The client sends to the `canary` by Ethernet broadcast, so every machine answers whose gate is open. */
+function aliasesOf(regular: ScenarioMember): Record<'ipv4' | 'ipv6' | 'canary', string> {
+  const number = MEMBERS.indexOf(regular);
+  return { ipv4: `10.86.0.20${number}`, ipv6: `fd86::20${number}`, canary: `10.86.0.21${number}` };
+}
+
+/** Two regulars and one standby, as the API and a client see them. */
+export class Group {
+  private constructor(
+    readonly cluster: RoleCluster,
+    private readonly path: string,
+    private readonly measure: Measure,
+  ) {}
+
+  static async up(cluster: RoleCluster, settings: object, measure: Measure): Promise<Group> {
+    const identities = [MAIL, WEB].map((regular, priority) => ({
+      ...{ name: regular.name, nodeId: cluster.nodeId(regular), priority },
+      ...{ addresses: Object.values(aliasesOf(regular)), services: [RESPONDER] },
+    }));
+    const spec = { identities, standbyIds: [cluster.nodeId(STANDBY)], ...settings };
+    const answer = await cluster.api.call('POST', '/redundancy-groups', { name: 'office', spec });
+    await cluster.api.finish(answer);
+    return new Group(cluster, `/redundancy-groups/${(answer.body['object'] as { id: string }).id}`, measure);
+  }
+
+  async down(): Promise<void> {
+    const { cluster } = this;
+    await cluster.api.finish(await cluster.api.change('DELETE', this.path));
+    for (const one of MEMBERS) {
+      await eventually(`${one.name} to have no gate, alias, service or etcd`, PATIENCE_MS, async () => {
+        const left = await cluster.run(one, 'sh', '-ec', 'nft list tables; ip -o addr; ss -Hltn');
+        return !/directorate_gate|10\.86\.0\.2\d\d\/|fd86::2\d\d|:8080|:7482/.test(left);
+      });
+    }
+  }
+
+  async change(spec: object): Promise<void> {
+    await this.cluster.api.finish(await this.cluster.api.change('PATCH', this.path, { spec }));
+  }
+
+  async role(regular: ScenarioMember): Promise<RoleView> {
+    const { items } = await this.cluster.api.get<{ items: RoleView[] }>('/writer-roles');
+    const role = items.find(({ name }) => name === regular.name);
+    expect(role !== undefined, `there is no role ${regular.name}`);
+    return role;
+  }
+
+  async handOver(regular: ScenarioMember, to: ScenarioMember): Promise<void> {
+    const { api } = this.cluster;
+    const { id } = await this.role(regular);
+    await api.finish(await api.call('POST', `/writer-roles/${id}/handover`, { nodeId: this.cluster.nodeId(to) }));
+  }
+
+  /** Who serves the identity's IPv4 and its IPv6 alias by HTTP. */
+  async servers(regular: ScenarioMember): Promise<string[]> {
+    const { ipv4, ipv6 } = aliasesOf(regular);
+    const asked = [ipv4, `[${ipv6}]`].map((host) =>
+      this.cluster
+        .machine(CLIENT)
+        .exec(['curl', '-sg', '--noproxy', '*', '-m', '2', `http://${host}:${RESPONDER_PORT}/`]),
+    );
+    return (await Promise.all(asked)).map(({ stdout }) => stdout.trim() || 'nobody');
+  }
+
+  async untilAt(regular: ScenarioMember, { name }: ScenarioMember): Promise<void> {
+    await until(`the identity ${regular.name} to be on ${name}`, async () => {
+      const { state, holder } = await this.role(regular);
+      expectEqual([state, holder?.name], ['active', name], 'the API');
+      expectEqual(await this.servers(regular), [name, name], 'the client');
+    });
+  }
+
+  /** Every candidate is ready, every voter votes, and all hear each other. */
+  async untilWhole(): Promise<void> {
+    await until('the group to be whole', async () => {
+      const { voters, heartbeats } = await this.status();
+      expectEqual(
+        voters.map(({ reason }) => reason),
+        [null, null, null],
+        'troubles of the voters',
+      );
+      expectEqual(
+        heartbeats.filter(({ verdict }) => verdict !== 'well'),
+        [],
+        'heartbeats',
+      );
+      expectEqual(
+        (await this.role(MAIL)).candidates.filter(({ isReady }) => !isReady),
+        [],
+        'not ready',
+      );
+    });
+  }
+
+  async status(): Promise<{ voters: { reason: string | null }[]; heartbeats: { verdict: string }[] }> {
+    return (await this.cluster.api.get<{ status: Awaited<ReturnType<Group['status']>> }>('/redundancy')).status;
+  }
+
+  /** The identity goes to that machine once, never answers from two, and gets its certificate. */
+  async moves(what: string, regular: ScenarioMember, to: ScenarioMember, cause: () => Promise<void>): Promise<void> {
+    const { gapMs, sources } = await this.#watch(regular, async () => {
+      await cause();
+      await this.untilAt(regular, to);
+    });
+    expectEqual(sources.slice(1), [to.ipv4], `${what}: who answered after the former holder`);
+    const { id, epoch } = await this.role(regular);
+    const { value } = await eventually('the certificate', PATIENCE_MS, async () => {
+      const { items } = await this.cluster.api.get<{ items: SwitchView[] }>(`/redundancy/switches?roleId=${id}`);
+      return items.find((one) => one.epoch === epoch);
+    });
+    this.measure(`${what}: the client waited ${gapMs} ms; certificate: ${value.cause}, ${value.gapMs ?? '–'} ms`);
+  }
+
+  /** The identity stays where it is, for longer than a takeover would take. */
+  async stays(what: string, regular: ScenarioMember, cause: () => Promise<void>): Promise<void> {
+    const before = await this.role(regular);
+    const { gapMs, sources } = await this.#watch(regular, async () => {
+      await cause();
+      await sleep(TOLERANCE_SECONDS * 1000);
+    });
+    expectEqual(sources.slice(1), [], `${what}: who answered besides the holder`);
+    expectEqual((await this.role(regular)).epoch, before.epoch, `${what}: the epoch`);
+    expectEqual(await this.servers(regular), [before.holder?.name, before.holder?.name], what);
+    this.measure(`${what}: nothing moved; the client waited ${gapMs} ms`);
+  }
+
+  async #watch(regular: ScenarioMember, during: () => Promise<void>): Promise<Watched> {
+    const { cluster } = this;
+    const { ipv4, canary } = aliasesOf(regular);
+    await cluster.run(CLIENT, 'ip', 'neigh', 'replace', canary, 'lladdr', 'ff:ff:ff:ff:ff:ff', 'dev', 'eth0');
+    const lines: string[] = [];
+    const program = join(cluster.place.projectDir, 'dist/test/scenarios/programs/watcher.js');
+    const argv = [process.execPath, program, String(RESPONDER_PORT), ipv4, canary];
+    const watcher = await cluster.machine(CLIENT).spawn(argv, { onLine: (line) => lines.push(line) });
+    try {
+      await eventually('alias and canary to answer', PATIENCE_MS, () => Promise.resolve(lines.length === 2));
+      await during();
+      await sleep(500);
+    } finally {
+      await watcher.kill();
+      await watcher.exited;
+    }
+    const { value } = await eventually('what the client saw', PATIENCE_MS, () => Promise.resolve(lines[2]));
+    const [alias, everybody] = JSON.parse(value) as [Watched, Watched];
+    expectEqual(everybody.doubles, 0, 'questions that two machines answered');
+    return alias;
+  }
+}
+
+/** Repeats checks until they hold. */
+export async function until(what: string, checks: () => Promise<void>): Promise<void> {
+  await eventually(what, PATIENCE_MS, () => checks().then(() => true), 700);
+}
+
+/** A scenario that gets a new group with these settings, each identity at home, and leaves nothing of it. */
+export function groupScenario(
+  { settings, ...title }: { readonly name: string; readonly about: string; readonly settings: object },
+  story: (group: Group, cluster: RoleCluster) => Promise<void>,
+): Scenario<RoleCluster> {
+  return {
+    ...title,
+    run: async (cluster, measure) => {
+      const spec = { outageToleranceSeconds: TOLERANCE_SECONDS };
+      const answer = await cluster.api.change('PATCH', '/redundancy', { spec });
+      expect(answer.status < 300, `the outage tolerance: ${JSON.stringify(answer.body)}`);
+      const group = await Group.up(cluster, settings, measure);
+      try {
+        for (const regular of [MAIL, WEB]) await group.untilAt(regular, regular);
+        await group.untilWhole();
+        await story(group, cluster);
+      } catch (error) {
+        measure(`${String(error)}\n${await cluster.traces()}`);
+        for (const one of MEMBERS) await cluster.powerOff(one);
+        await Promise.all(MEMBERS.map((one) => cluster.powerOn(one)));
+        throw error;
+      } finally {
+        await group.down();
+      }
+    },
+  };
+}

@@ -1,0 +1,125 @@
+import { expect, expectEqual, sleep, type Suite } from '../support/scenario.js';
+import { groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, WEB } from './group.js';
+import { RoleCluster } from './role-cluster.js';
+
+const NOBODY = ['nobody', 'nobody'];
+/** Services run on both sides, so only the gate keeps two machines from answering. */
+const PRELOADED = { isPreloaded: true };
+
+const nPlusOne = groupScenario(
+  {
+    name: 'n-plus-one',
+    about: 'one standby for two servers: the more important one gets it',
+    settings: { minimumHoldSeconds: 1 },
+  },
+  async (group, cluster) => {
+    // Its etcd goes on, so that the voters keep their majority at the second failure.
+    await group.moves('agent killed', WEB, STANDBY, () => cluster.agent(WEB).kill());
+    await group.moves('power cut, standby taken', MAIL, STANDBY, () => cluster.powerOff(MAIL));
+    expectEqual(await group.servers(WEB), NOBODY, 'the identity that had to give way');
+    await Promise.all([cluster.agent(WEB).start(), cluster.powerOn(MAIL)]);
+    await group.untilAt(WEB, WEB);
+    await group.untilWhole();
+    await group.moves('fallback by hand', MAIL, MAIL, () => group.handOver(MAIL, MAIL));
+  },
+);
+
+const preloaded = groupScenario(
+  { name: 'preloaded', about: 'a standby runs the services behind its gate, switched on in place', settings: {} },
+  async (group, cluster) => {
+    await group.stays('preloading switched on', MAIL, () => group.change(PRELOADED));
+    expect((await cluster.run(STANDBY, 'ss', '-Hltn')).includes(':8080'), 'the standby does not run the service');
+    await group.moves('handover', MAIL, STANDBY, () => group.handOver(MAIL, STANDBY));
+    await group.untilWhole();
+    await group.moves('agent stopped', MAIL, MAIL, () => cluster.agent(STANDBY).stop());
+    await cluster.agent(STANDBY).start();
+    await group.untilWhole();
+    await group.moves('power cut', MAIL, STANDBY, () => cluster.powerOff(MAIL));
+    await cluster.powerOn(MAIL);
+  },
+);
+
+const frozenHolder = groupScenario(
+  { name: 'frozen-holder', about: 'the kernel silences a holder whose agent stands still', settings: PRELOADED },
+  async (group, cluster) => {
+    await group.moves('agent frozen', MAIL, STANDBY, () => cluster.agent(MAIL).signal('SIGSTOP'));
+    await group.stays('agent thawed', MAIL, () => cluster.agent(MAIL).signal('SIGCONT'));
+  },
+);
+
+const splitBrain = groupScenario(
+  { name: 'split-brain', about: 'a cut heartbeat cable moves nothing, a dead LAN port does', settings: PRELOADED },
+  async (group, cluster) => {
+    await group.stays('heartbeat cable cut', MAIL, () => cluster.cut(MAIL, ['heartbeat']));
+    await until('the cable to be named', async () => {
+      expect(
+        (await group.status()).heartbeats.some(({ verdict }) => verdict === 'path-cut'),
+        'no path is said to be cut',
+      );
+    });
+    await cluster.mend(MAIL);
+    await group.untilWhole();
+    await group.moves('LAN port dead', MAIL, STANDBY, () => cluster.cut(MAIL, ['lan']));
+    await group.stays('LAN port back', MAIL, () => cluster.mend(MAIL));
+  },
+);
+
+const healedPartition = groupScenario(
+  { name: 'healed-partition', about: 'a holder that was cut off returns and disturbs nobody', settings: PRELOADED },
+  async (group, cluster) => {
+    await group.moves('both cables cut', MAIL, STANDBY, () => cluster.cut(MAIL));
+    await group.stays('healed', MAIL, async () => {
+      await cluster.mend(MAIL);
+      await group.untilWhole();
+    });
+  },
+);
+
+const timedDisable = groupScenario(
+  {
+    name: 'timed-disable',
+    about: 'nothing moves while redundancy is disabled, and it arms itself again',
+    settings: {},
+  },
+  async (group, cluster) => {
+    const endMs = performance.now() + 60_000;
+    await cluster.api.finish(
+      await cluster.api.call('POST', '/redundancy/disable', { minutes: 1, reason: 'new switch' }),
+    );
+    await group.moves('power cut, disabled for a minute', MAIL, STANDBY, async () => {
+      await cluster.powerOff(MAIL);
+      await sleep(Math.max(TOLERANCE_SECONDS * 1000, endMs - 15_000 - performance.now()));
+      expectEqual(await group.servers(MAIL), NOBODY, 'while it is disabled');
+    });
+    await cluster.powerOn(MAIL);
+  },
+);
+
+const flapping = groupScenario(
+  {
+    name: 'flapping',
+    about: 'an identity returns by itself twice, and stays away after the third failure',
+    settings: { ...PRELOADED, fallback: 'automatic', stableSeconds: 1 },
+  },
+  async (group, cluster) => {
+    const agent = cluster.agent(MAIL);
+    for (const round of [1, 2]) {
+      await group.moves(`failure ${round}`, MAIL, STANDBY, () => agent.signal('SIGSTOP'));
+      await group.moves(`return ${round}`, MAIL, MAIL, () => agent.signal('SIGCONT'));
+    }
+    await group.moves('failure 3', MAIL, STANDBY, () => agent.signal('SIGSTOP'));
+    await group.stays('return 3', MAIL, async () => {
+      await agent.signal('SIGCONT');
+      await group.untilWhole();
+    });
+    expect((await group.role(MAIL)).dampedUntil !== null, 'the role is not said to be damped');
+  },
+);
+
+/** Redundancy groups with real agents, etcd and packets. */
+export const redundancyGroups: Suite<RoleCluster> = {
+  scenarios: [nPlusOne, preloaded, frozenHolder, splitBrain, healedPartition, timedDisable, flapping],
+  up: (place) => RoleCluster.up(place, { name: 'dgrp', members: MEMBERS }),
+  traces: (cluster) => cluster.stack.managerLog(),
+  down: (cluster) => cluster.down(),
+};
