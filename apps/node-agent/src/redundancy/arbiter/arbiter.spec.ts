@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
@@ -197,7 +197,7 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
       (await members()).find(({ name }) => name === b.voter.machineId)?.ID;
     const former = await soon(numberOf);
     await b.signal('SIGKILL');
-    await rm(join(b.folder, 'data'), { recursive: true });
+    await rename(join(b.folder, 'data'), join(root, 'lost'));
     await soon(async () => expect([former, undefined]).not.toContain(await numberOf()));
     await seated([a, b, c]);
   });
@@ -219,6 +219,15 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await soon(async () =>
       expect((await members()).map(({ peerURLs }) => peerURLs)).toContainEqual([`https://${NETWORK}.102:7483`]),
     );
+  });
+
+  it('goes on with its keys and epochs after all voters were killed', async () => {
+    const write = (): Promise<number | null> => soon(() => store.commit([], [{ key: 'roles/last', value: 'x' }]));
+    const before = await write();
+    await Promise.all([a, b, d].map((one) => one.signal('SIGKILL')));
+    expect(await write()).toBeGreaterThan(before ?? Infinity);
+    await seated([a, b, d]);
+    expect(await store.read('roles0')).toMatchObject([{ value: 'kept' }]);
   });
 
   it('leaves no process, key or data, and is not founded again by voters that have lost all', async () => {
