@@ -37,6 +37,7 @@ import { SiteRolls1798160297000 } from './1798160297000-site-rolls.js';
 import { SmsRebalance1798162059000 } from './1798162059000-sms-rebalance.js';
 import { Arbiter1798164107000 } from './1798164107000-arbiter.js';
 import { WriterRoles1798164157000 } from './1798164157000-writer-roles.js';
+import { RedundancyGroups1798164221000 } from './1798164221000-redundancy-groups.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -79,4 +80,5 @@ export const MIGRATIONS = [
   SmsRebalance1798162059000,
   Arbiter1798164107000,
   WriterRoles1798164157000,
+  RedundancyGroups1798164221000,
 ];

@@ -25,6 +25,7 @@ import { addPolicies } from './commands/services/policies.js';
 import { addRealServers } from './commands/services/real-servers.js';
 import { addSites } from './commands/hosting/sites.js';
 import { addSms } from './commands/sms/sms.js';
+import { addRedundancyGroups } from './commands/redundancy/groups.js';
 import { addStores } from './commands/hosting/stores.js';
 import { addStatistics } from './commands/monitoring/statistics.js';
 import { addRevisions } from './commands/changes/revisions.js';
@@ -96,6 +97,7 @@ export function buildCli(world: CliWorld): Command {
   addCommands(program, sessionOf);
   addEvents(program, sessionOf);
   addAlarms(program, sessionOf);
+  addRedundancyGroups(program, sessionOf);
   addStores(program, sessionOf);
   addSites(program, sessionOf);
   addSms(program, sessionOf, world.prompt);

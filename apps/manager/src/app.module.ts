@@ -21,6 +21,7 @@ import { ImportsModule } from './load-balancing/imports/imports.module.js';
 import { LoadBalancingModule } from './load-balancing/services/load-balancing.module.js';
 import { OperationsModule } from './records/operations/operations.module.js';
 import { PoliciesModule } from './load-balancing/policies/policies.module.js';
+import { RedundancyGroupsModule } from './redundancy/groups/groups.module.js';
 import { ProbesModule } from './monitoring/probes/probes.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
 import { ArbiterModule } from './redundancy/arbiter/arbiter.module.js';
@@ -48,6 +49,7 @@ export class AppModule {
         SmsModule,
         ArbiterModule,
         ImportsModule,
+        RedundancyGroupsModule,
         FleetModule,
         ProbesModule,
         RevisionsModule,

@@ -37,6 +37,7 @@ const NOUNS: Readonly<Record<string, string>> = {
     maintenances: 'nodes',
   },
   ...{ health: 'health', manager: 'cluster', stores: 'storage', sites: 'sites', sms: 'sms' },
+  'redundancy-groups': 'cluster',
   ...{ commands: 'commands', events: 'events', alarms: 'alarms', statistics: 'statistics', webhooks: 'webhooks' },
   ...{ 'virtual-services': 'services', connections: 'services', schedulers: 'services', capabilities: 'services' },
   ...{

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IdempotencyService } from '../../../apps/manager/src/platform/idempotency/idempotency.service.js';
+import { DEFAULT_SPEC } from '../../../apps/manager/src/redundancy/groups/group.js';
 import { formatJoinKey } from '#libs/join-key';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
@@ -23,6 +24,7 @@ interface Route extends Operation {
 }
 
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
+const GROUP = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
 const NOBODY = '01J9Z3N8Q4W7Y2T5R6V0X1B3C9';
 const STALE = { 'if-match': '"999999"' };
 
@@ -109,6 +111,11 @@ beforeAll(async () => {
   const smsRoute = await idOf('/sms/routes', { name: 'all', spec: { links: [{ link: smsLink }] } });
   const smsKeyword = await idOf('/sms/keywords', { name: 'stop', spec: { action: { kind: 'opt-out', text: '' } } });
   const smsBlockList = await idOf('/sms/block-lists', { name: 'nobody', spec: {} });
+  // As a row and without identities: this cluster is too small for one.
+  await database.rows(`INSERT INTO redundancy_group (id, revision, name, spec) VALUES ($1, 1, 'office', $2)`, [
+    GROUP,
+    JSON.stringify(DEFAULT_SPEC),
+  ]);
   await eventually('the drain to begin', 15_000, async () => {
     const now = (await admin.get(`/drains/${drain}`)).body as { state: string };
     return now.state !== 'waiting';
@@ -163,6 +170,8 @@ beforeAll(async () => {
     'PUT /manager/certificate': ['/manager/certificate', { certificate: certificatePem, key: keyPem }],
     'DELETE /manager/certificate': ['/manager/certificate'],
     'PATCH /user-sources': ['/user-sources', { spec: { ldap: { timeoutSeconds: 3 } } }],
+    'PATCH /redundancy-groups/{id}': [`/redundancy-groups/${GROUP}`, { tags: ['a'] }],
+    'DELETE /redundancy-groups/{id}': [`/redundancy-groups/${GROUP}`],
     'PATCH /stores/{id}': [`/stores/${store}`, { tags: ['a'] }],
     'DELETE /stores/{id}': [`/stores/${store}`],
     'PATCH /sites/{id}': [`/sites/${site}`, { tags: ['a'] }],

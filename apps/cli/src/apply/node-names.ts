@@ -22,6 +22,7 @@ export function settledNodes(
   if (kind === 'store') return mapped(body, 'nodeId', settle);
   if (kind === 'address') return mapped(body, 'preferredDirectorId', settle);
   if (kind === 'sms-link') return mapped(mapped(body, 'heldBy', settle), 'nodeIds', settle);
+  if (kind === 'redundancy-group') return withGroupNodes(body, settle);
   if (kind !== 'virtual-service') return body;
   const servers = body['realServers'];
   return {
@@ -30,6 +31,13 @@ export function settledNodes(
       ? { realServers: servers.map((server: unknown, index) => settledServer(server, index, settle)) }
       : {}),
   };
+}
+
+/** A redundancy group with what `settle` makes of each of its nodes. */
+export function withGroupNodes(body: Json, settle: Settle): Json {
+  return mapped(mapped(body, 'standbyIds', settle), 'identities', (identity, pointer) =>
+    isJson(identity) ? { ...identity, nodeId: settle(identity['nodeId'], `${pointer}/nodeId`) } : identity,
+  );
 }
 
 function settledServer(server: unknown, index: number, settle: Settle): unknown {

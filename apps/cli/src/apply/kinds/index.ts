@@ -4,6 +4,7 @@ import type { ApplyKind } from './apply-kind.js';
 import { cluster } from './cluster.js';
 import { directorSettings } from './director-settings.js';
 import { policy } from './policy.js';
+import { redundancyGroup } from './redundancy-group.js';
 import { site } from './site.js';
 import { smsAccount, smsBlockList, smsKeyword, smsLink, smsRoute, smsSettings } from './sms.js';
 import { store } from './store.js';
@@ -26,6 +27,7 @@ export const APPLY_KINDS: Readonly<Record<Kind, ApplyKind>> = {
   'sms-route': smsRoute,
   'sms-keyword': smsKeyword,
   'sms-block-list': smsBlockList,
+  'redundancy-group': redundancyGroup,
   webhook,
   user,
 };

@@ -15,6 +15,7 @@ export const CONFIGURATION_TYPES = [
   'sms-keyword',
   'sms-block-list',
   'sms-settings',
+  'redundancy-group',
 ] as const;
 export type ConfigurationType = (typeof CONFIGURATION_TYPES)[number];
 

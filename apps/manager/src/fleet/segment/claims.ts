@@ -2,7 +2,7 @@ import { canonicalAddress } from '#libs/domain';
 import type { MachineState } from '#libs/contracts';
 import type { ChangedDocument, MachinePreview } from '../machine-documents/machine-state-publisher.js';
 
-/** A director that shall carry an address which nobody in the cluster carried before. */
+/** A machine that shall carry an address which nobody in the cluster carried before. */
 export interface Claim {
   readonly address: string;
   readonly machineId: string;
@@ -17,7 +17,7 @@ interface Carried {
   readonly isClaimed: boolean;
 }
 
-/** All that a machine carries, alone or in turns with other directors. */
+/** All that a machine carries, alone or in turns with others. */
 const carriedBy = ({ addresses, sections }: MachineState): Carried[] => [
   ...addresses.map(({ address, purpose, adopted }) => ({
     address,
@@ -25,6 +25,9 @@ const carriedBy = ({ addresses, sections }: MachineState): Carried[] => [
   })),
   ...(sections?.failover?.groups ?? []).flatMap((group) =>
     group.addresses.map(({ address, adopted }) => ({ address, isClaimed: adopted !== true })),
+  ),
+  ...(sections?.writerRoles?.roles ?? []).flatMap((role) =>
+    role.addresses.map(({ address }) => ({ address, isClaimed: role.kind === 'identity' })),
   ),
 ];
 

@@ -24,7 +24,8 @@ function refusalWithPrefix(value: unknown): string | null {
 export const IsAddress = (options: ValidationOptions = {}): PropertyDecorator => decorate(options, refusalOf);
 
 /** An address as for `IsAddress`, which may bring the length of its prefix along: `192.0.2.80/24`. */
-export const IsAddressOfNetwork = (): PropertyDecorator => decorate({}, refusalWithPrefix);
+export const IsAddressOfNetwork = (options: ValidationOptions = {}): PropertyDecorator =>
+  decorate(options, refusalWithPrefix);
 
 const decorate =
   (options: ValidationOptions, refusalOf: (value: unknown) => string | null): PropertyDecorator =>

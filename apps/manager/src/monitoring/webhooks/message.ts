@@ -11,6 +11,7 @@ const PATHS: Readonly<Record<RecordedEvent['subject']['type'], string | null>> =
   site: '/api/v1/sites',
   'writer-role': '/api/v1/writer-roles',
   redundancy: null,
+  'redundancy-group': '/api/v1/redundancy-groups',
   'sms-account': '/api/v1/sms/accounts',
   'sms-link': '/api/v1/sms/links',
   'sms-route': '/api/v1/sms/routes',

@@ -10,6 +10,7 @@ const ADVISORY_LOCKS = {
   'outside-users': 4_417_012,
   hosting: 4_417_013,
   sms: 4_417_014,
+  'redundancy-groups': 4_417_021,
   'audit-chain': 6_174_001,
 } as const;
 export type AdvisoryLock = keyof typeof ADVISORY_LOCKS;

@@ -42,6 +42,7 @@ export const CONFIGURATION_EVENTS: readonly EventType[] = [
 export const EVENT_SUBJECT_TYPES = [
   ...(['node', 'virtual-service', 'manager', 'writer-role', 'redundancy'] as const),
   ...(['address', 'policy', 'director-settings', 'store', 'site'] as const),
+  'redundancy-group',
   ...(['sms-account', 'sms-link', 'sms-route', 'sms-keyword', 'sms-block-list', 'sms-settings'] as const),
 ] as const;
 

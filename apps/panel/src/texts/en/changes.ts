@@ -139,6 +139,7 @@ export const changes = {
       'director-settings': 'director settings',
       store: 'store',
       site: 'site',
+      'redundancy-group': 'redundancy group',
       'sms-account': 'SMS account',
       'sms-link': 'SMS link',
       'sms-route': 'SMS route',

@@ -24,6 +24,7 @@ export const happenings = {
       site: 'Sites',
       'writer-role': 'Roles',
       redundancy: 'Redundancy',
+      'redundancy-group': 'Redundancy groups',
       'sms-account': 'SMS accounts',
       'sms-link': 'SMS links',
       'sms-route': 'SMS routes',

@@ -1,6 +1,15 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, ArrayUnique, IsArray, IsString, Matches, MaxLength, ValidateIf } from 'class-validator';
+import {
+  ArrayMaxSize,
+  ArrayUnique,
+  IsArray,
+  IsString,
+  Matches,
+  MaxLength,
+  ValidateIf,
+  type ValidationOptions,
+} from 'class-validator';
 
 const NAME = /^[a-zA-Z0-9]([a-zA-Z0-9._-]{0,61}[a-zA-Z0-9])?$/;
 const TAG = /^[a-zA-Z0-9][a-zA-Z0-9._:=/-]{0,62}$/;
@@ -16,8 +25,9 @@ export const Nullable = (): PropertyDecorator => ValidateIf((_object, value) => 
 export const isName = (text: string): boolean => NAME.test(text);
 
 /** Names of objects: letters, digits, dot, hyphen and underscore, at most 63; safe in files, units and commands. */
-export const IsName = (): PropertyDecorator =>
+export const IsName = (options: ValidationOptions = {}): PropertyDecorator =>
   Matches(NAME, {
+    ...options,
     message: 'must be 1 to 63 letters, digits, dots, hyphens or underscores, and begin and end with a letter or digit',
   });
 

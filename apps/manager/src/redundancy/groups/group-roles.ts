@@ -1,0 +1,68 @@
+import { DomainError } from '#libs/errors';
+import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import type { RoleDefinition } from '../sources/role-sources.js';
+import { type Group, nodesOf, substitutesOf } from './group.js';
+
+/** A writer role for each identity. When its regular has left the cluster, the next candidate takes that place. */
+export function rolesOf(groups: readonly Group[], context: SectionContext): RoleDefinition[] {
+  assertOwnAliases(groups, context);
+  assertOwnNodesAndNames(groups);
+  const members = new Set(context.machines.map(({ id }) => id));
+  return groups.flatMap(({ id: groupId, spec }) =>
+    spec.identities.flatMap((identity): RoleDefinition[] => {
+      const [regular, ...others] = [identity.nodeId, ...substitutesOf(spec, identity)].filter((id) => members.has(id));
+      if (regular === undefined) return [];
+      const rankOf = (id: string): 'standby' | 'survivor' => (spec.standbyIds.includes(id) ? 'standby' : 'survivor');
+      return [
+        {
+          id: identity.roleId,
+          name: identity.name,
+          kind: 'identity',
+          candidates: [
+            { machineId: regular, rank: 'regular' },
+            ...others.map((machineId) => ({ machineId, rank: rankOf(machineId) })),
+          ],
+          addresses: [...identity.addresses],
+          services: [...identity.services],
+          isPreloaded: spec.isPreloaded,
+          groupId,
+          priority: identity.priority,
+          minimumHoldSeconds: spec.minimumHoldSeconds,
+          fallback: spec.fallback,
+          stableSeconds: spec.stableSeconds,
+        },
+      ];
+    }),
+  );
+}
+
+/** Every change comes by here before machines are told: so a new virtual IP or an undo cannot take an alias either. */
+function assertOwnAliases(groups: readonly Group[], { virtualIps, quorumIp }: SectionContext): void {
+  const uses = new Map(virtualIps.map(({ address }) => [address, 'a virtual IP']));
+  if (quorumIp !== null) uses.set(quorumIp.address, 'the quorum IP');
+  for (const group of groups) {
+    for (const { address } of group.spec.identities.flatMap(({ addresses }) => addresses)) {
+      const [use, other] = [`an alias in the redundancy group ${group.name}`, uses.get(address)];
+      if (other !== undefined)
+        throw new DomainError('address-in-use', `${address} cannot be both ${other} and ${use}.`, {
+          hint: 'Choose an address that nothing else uses.',
+        });
+      uses.set(address, use);
+    }
+  }
+}
+
+function assertOwnNodesAndNames(groups: readonly Group[]): void {
+  const owners = new Map<string, string>();
+  for (const { name, spec } of groups) {
+    const parts = [...nodesOf(spec).map((id) => `node ${id}`), ...spec.identities.map((one) => `identity ${one.name}`)];
+    for (const part of parts) {
+      const other = owners.get(part);
+      if (other !== undefined)
+        throw new DomainError('conflict', `The ${part} would be in the redundancy groups ${other} and ${name}.`, {
+          hint: 'Take it out of its present group first.',
+        });
+      owners.set(part, name);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { isFresh } from '../../fleet/observations/freshness.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
+import { Clock } from '../../platform/config/clock.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import type { RedundancyGroupSpecView, RedundancyGroupView } from './group.dto.js';
+import type { RedundancyGroupEntity } from './group.entity.js';
+import type { GroupSpec } from './group.js';
+import { withPrefix } from './networks.js';
+import { preflight, type SeenNode } from './preflight.js';
+
+/** Groups as the API shows them. */
+@Injectable()
+export class GroupViews {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly cluster: ClusterViewReader,
+    private readonly observations: ObservationStore,
+    private readonly clock: Clock,
+  ) {}
+
+  async view(group: RedundancyGroupEntity): Promise<RedundancyGroupView> {
+    return viewOf(group, await this.members());
+  }
+
+  async views(groups: readonly RedundancyGroupEntity[]): Promise<RedundancyGroupView[]> {
+    const members = await this.members();
+    return groups.map((group) => viewOf(group, members));
+  }
+
+  private async members(): Promise<SeenNode[]> {
+    const { machines } = await this.cluster.context(this.transactor.reader);
+    return machines.map(({ id, name, addresses }) => {
+      const seen = this.observations.of(id);
+      return { id, name, addresses, report: isFresh(seen, this.clock.now()) ? seen.report : null };
+    });
+  }
+}
+
+/** Its members have one order, whichever PostgreSQL gave them in: two of them can be compared as text. */
+export const specView = (spec: GroupSpec): RedundancyGroupSpecView => ({
+  description: spec.description,
+  identities: spec.identities.map(({ name, nodeId, addresses, services, priority }) => ({
+    name,
+    nodeId,
+    addresses: addresses.map(withPrefix),
+    services: [...services],
+    priority,
+  })),
+  standbyIds: [...spec.standbyIds],
+  fallback: spec.fallback,
+  stableSeconds: spec.stableSeconds,
+  minimumHoldSeconds: spec.minimumHoldSeconds,
+  isPreloaded: spec.isPreloaded,
+  spreadsOverSurvivors: spec.spreadsOverSurvivors,
+});
+
+const viewOf = (group: RedundancyGroupEntity, members: readonly SeenNode[]): RedundancyGroupView => ({
+  id: group.id,
+  name: group.name,
+  tags: group.tags,
+  revision: group.revision,
+  createdAt: group.createdAt,
+  updatedAt: group.updatedAt,
+  spec: specView(group.spec),
+  status: {
+    identities: group.spec.identities.map(({ name, roleId }) => ({ name, roleId })),
+    checks: preflight(group.spec, members),
+  },
+});

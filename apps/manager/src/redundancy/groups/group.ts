@@ -1,0 +1,57 @@
+import type { WriterRole } from '#libs/contracts';
+import type { NetworkAddress } from '../../fleet/machine-documents/cluster-view.js';
+
+/** What clients know of a protected server: its alias addresses, and the services behind them. */
+export interface Identity {
+  /** The writer role that it is; it outlasts a new name or a new regular. */
+  readonly roleId: string;
+  readonly name: string;
+  /** Its regular. */
+  readonly nodeId: string;
+  readonly addresses: readonly NetworkAddress[];
+  readonly services: readonly string[];
+  readonly priority: number;
+}
+
+export interface GroupSpec extends Pick<
+  WriterRole,
+  'fallback' | 'stableSeconds' | 'minimumHoldSeconds' | 'isPreloaded'
+> {
+  readonly description: string;
+  readonly identities: readonly Identity[];
+  readonly standbyIds: readonly string[];
+  readonly spreadsOverSurvivors: boolean;
+}
+
+export interface Group {
+  readonly id: string;
+  readonly name: string;
+  readonly spec: GroupSpec;
+}
+
+export const DEFAULT_PRIORITY = 100;
+export const DEFAULT_SPEC: GroupSpec = {
+  description: '',
+  identities: [],
+  standbyIds: [],
+  fallback: 'manual',
+  stableSeconds: 60,
+  minimumHoldSeconds: 300,
+  isPreloaded: false,
+  spreadsOverSurvivors: false,
+};
+
+export const nodesOf = ({ identities, standbyIds }: GroupSpec): string[] => [
+  ...identities.map(({ nodeId }) => nodeId),
+  ...standbyIds,
+];
+
+/** Who may take an identity from its regular, best first. Each begins with another survivor, so that they share the load. */
+export function substitutesOf(
+  { identities, standbyIds, spreadsOverSurvivors }: GroupSpec,
+  identity: Identity,
+): string[] {
+  const place = identities.indexOf(identity);
+  const survivors = spreadsOverSurvivors ? [...identities.slice(place + 1), ...identities.slice(0, place)] : [];
+  return [...standbyIds, ...survivors.map(({ nodeId }) => nodeId)];
+}

@@ -1,0 +1,37 @@
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { ChangesModule } from '../../changes/changes.module.js';
+import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
+import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { ObservationsModule } from '../../fleet/observations/observations.module.js';
+import { DatabaseModule } from '../../platform/database/database.module.js';
+import { ArbiterModule } from '../arbiter/arbiter.module.js';
+import { RoleSources } from '../sources/role-sources.js';
+import { RoleSourcesModule } from '../sources/role-sources.module.js';
+import { rolesOf } from './group-roles.js';
+import { GroupViews } from './group-views.js';
+import { RedundancyGroupEntity } from './group.entity.js';
+import { groupKind } from './group.kind.js';
+import { RedundancyGroupsController } from './groups.controller.js';
+import { RedundancyGroups } from './groups.service.js';
+
+/** Servers whose addresses and services a standby takes over. */
+@Module({
+  imports: [
+    DatabaseModule,
+    ChangesModule,
+    MachineStatesModule,
+    ObservationsModule,
+    RoleSourcesModule,
+    ArbiterModule,
+    TypeOrmModule.forFeature([RedundancyGroupEntity]),
+  ],
+  controllers: [RedundancyGroupsController],
+  providers: [RedundancyGroups, GroupViews],
+})
+export class RedundancyGroupsModule {
+  constructor(sources: RoleSources, kinds: ConfigurationKinds, groups: RedundancyGroups) {
+    sources.register(async (tx, context) => rolesOf(await groups.all(tx), context));
+    kinds.register(groupKind(groups));
+  }
+}

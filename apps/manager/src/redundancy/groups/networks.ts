@@ -1,0 +1,10 @@
+import { familyOf, isInNetwork } from '#libs/domain';
+import type { NetworkAddress } from '../../fleet/machine-documents/cluster-view.js';
+
+/** Of a machine's own addresses the one in whose network an alias is. */
+export const networkOf = (alias: string, own: readonly NetworkAddress[]): NetworkAddress | undefined =>
+  own.find(
+    ({ address, prefixLength }) => familyOf(address) === familyOf(alias) && isInNetwork(alias, address, prefixLength),
+  );
+
+export const withPrefix = ({ address, prefixLength }: NetworkAddress): string => `${address}/${prefixLength}`;

@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import type { MachineResources } from '#libs/contracts';
+import { DEFAULT_SPEC, type GroupSpec, type Identity } from './group.js';
+import { preflight, type SeenNode } from './preflight.js';
+
+const GIB = 1024 ** 3;
+const USUAL = {
+  processors: 4,
+  memoryBytes: 8 * GIB,
+  memoryFreeBytes: 2 * GIB,
+  diskBytes: 100 * GIB,
+  diskFreeBytes: 60 * GIB,
+};
+const POSTFIX = { name: 'postfix', state: 'stopped', detail: '', since: '2026-01-01T00:00:00.000Z' } as const;
+
+const node = (id: string, resources: Partial<MachineResources> = {}): SeenNode => ({
+  id,
+  name: id,
+  addresses: [{ address: '10.0.0.1', prefixLength: 24 }],
+  report: { resources: { ...USUAL, ...resources }, services: [POSTFIX] },
+});
+const identity = (nodeId: string): Identity => ({
+  roleId: nodeId,
+  name: nodeId,
+  nodeId,
+  addresses: [{ address: '10.0.0.50', prefixLength: 24 }],
+  services: ['postfix'],
+  priority: 100,
+});
+const PAIR: GroupSpec = { ...DEFAULT_SPEC, identities: [identity('a')], standbyIds: ['b'] };
+
+const said = (spec: GroupSpec, other: SeenNode): string[] =>
+  preflight(spec, [node('a'), other]).flatMap(({ state, text }) => (state === 'good' ? [] : text));
+
+describe(preflight.name, () => {
+  it('is content with a twin, however much of it preloaded services use', () => {
+    expect(said(PAIR, node('b'))).toEqual([]);
+  });
+
+  it.each<[string, SeenNode]>([
+    ['a has 4 processors, b only 2.', node('b', { processors: 2 })],
+    ['a uses 6.0 GiB of memory, b has 4.0 GiB.', node('b', { memoryBytes: 4 * GIB })],
+    ['a uses 40.0 GiB of disk, b has 20.0 GiB.', node('b', { diskBytes: 20 * GIB })],
+    ['b has no service postfix in its catalogue.', { ...node('b'), report: { resources: USUAL, services: [] } }],
+    ['b is not in the network of 10.0.0.50.', { ...node('b'), addresses: [{ address: 'fd00::1', prefixLength: 64 }] }],
+    ['A node has left the cluster: name another one in its place.', node('c')],
+  ])('says: %s', (text, standby) => expect(said(PAIR, standby)).toEqual([text]));
+
+  it('counts only what a survivor has free', () => {
+    const spec = { ...DEFAULT_SPEC, identities: [identity('a'), identity('b')], spreadsOverSurvivors: true };
+    expect(said(spec, node('b', { memoryFreeBytes: 5 * GIB, memoryBytes: 6 * GIB }))).toEqual([
+      'a uses 6.0 GiB of memory, b has 5.0 GiB free.',
+    ]);
+  });
+
+  it('calls nothing good that a silent node would have to tell', () => {
+    const checks = preflight(PAIR, [node('a'), { ...node('b'), report: null }]);
+    expect(checks.filter(({ state }) => state === 'good').map(({ name }) => name)).toEqual(['network']);
+  });
+});

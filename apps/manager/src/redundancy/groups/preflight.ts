@@ -1,0 +1,108 @@
+import type { MachineReport, MachineResources } from '#libs/contracts';
+import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import type { GroupCheckView } from './group.dto.js';
+import { type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
+import { networkOf } from './networks.js';
+
+export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses'> {
+  /** Null: it is silent. */
+  readonly report: Pick<MachineReport, 'resources' | 'services'> | null;
+}
+
+interface Measured extends MachineResources {
+  readonly name: string;
+}
+
+/** A node that may have to do the work of a regular; a survivor does it beside its own. */
+interface Replacement {
+  readonly regular: Measured;
+  readonly substitute: Measured;
+  readonly isSurvivor: boolean;
+}
+
+const NAMED_AT_MOST = 5;
+const GOOD: Readonly<Record<GroupCheckView['name'], string>> = {
+  nodes: 'All nodes report.',
+  network: 'Every node is in the networks of the aliases that it may get.',
+  services: 'Every node has the services that it may have to run.',
+  processors: 'No node has fewer processors than one that it stands in for.',
+  memory: 'There is enough memory for what the regulars use now.',
+  disk: 'There is enough disk space for what the regulars use now.',
+};
+
+/** Whether the nodes of a group could stand in for each other. */
+export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupCheckView[] {
+  const seen = (ids: readonly string[]): SeenNode[] => members.filter(({ id }) => ids.includes(id));
+  const ofCandidates = (lacks: (node: SeenNode, identity: Identity) => string[]): string[] =>
+    spec.identities.flatMap((one) =>
+      seen([one.nodeId, ...substitutesOf(spec, one)]).flatMap((node) => lacks(node, one)),
+    );
+  const replacements = spec.identities.flatMap((identity) =>
+    seen([identity.nodeId])
+      .flatMap(measured)
+      .flatMap((regular) =>
+        seen(substitutesOf(spec, identity)).flatMap((node) =>
+          measured(node).map((substitute) => ({ regular, substitute, isSurvivor: !spec.standbyIds.includes(node.id) })),
+        ),
+      ),
+  );
+  const nodes = seen(nodesOf(spec));
+  const silent = nodes.filter(({ report }) => report === null);
+  const unmeasured = nodes.filter(({ report }) => report?.resources === undefined);
+  const gone =
+    nodes.length < nodesOf(spec).length ? ['A node has left the cluster: name another one in its place.'] : [];
+  return [
+    check('nodes', [...gone, ...silent.map(({ name }) => `${name} does not report.`)], []),
+    check('network', ofCandidates(lackOfNetworks), []),
+    check('services', ofCandidates(lackOfServices), silent),
+    check('processors', replacements.flatMap(lackOfProcessors), unmeasured),
+    check(
+      'memory',
+      replacements.flatMap((one) => lackOfRoom('memory', one)),
+      unmeasured,
+    ),
+    check(
+      'disk',
+      replacements.flatMap((one) => lackOfRoom('disk', one)),
+      unmeasured,
+    ),
+  ];
+}
+
+function check(name: GroupCheckView['name'], found: readonly string[], unheard: readonly SeenNode[]): GroupCheckView {
+  const lacks = [...new Set(found)];
+  const more = lacks.length > NAMED_AT_MOST ? [`And ${lacks.length - NAMED_AT_MOST} more.`] : [];
+  if (lacks.length > 0) return { name, state: 'warning', text: [...lacks.slice(0, NAMED_AT_MOST), ...more].join(' ') };
+  if (unheard.length === 0) return { name, state: 'good', text: GOOD[name] };
+  return { name, state: 'unknown', text: `Not known of ${unheard.map((node) => node.name).join(', ')}.` };
+}
+
+const measured = ({ name, report }: SeenNode): Measured[] =>
+  report?.resources === undefined ? [] : [{ name, ...report.resources }];
+
+const lackOfNetworks = (node: SeenNode, { addresses }: Identity): string[] =>
+  addresses
+    .filter(({ address }) => networkOf(address, node.addresses) === undefined)
+    .map(({ address }) => `${node.name} is not in the network of ${address}.`);
+
+const lackOfServices = ({ name, report }: SeenNode, { services }: Identity): string[] =>
+  services
+    .filter((service) => report?.services.every((own) => own.name !== service) === true)
+    .map((service) => `${name} has no service ${service} in its catalogue.`);
+
+const lackOfProcessors = ({ regular, substitute }: Replacement): string[] =>
+  substitute.processors < regular.processors
+    ? [`${regular.name} has ${regular.processors} processors, ${substitute.name} only ${substitute.processors}.`]
+    : [];
+
+/** All of a standby counts: what it uses may be the very services, preloaded or taken over. */
+function lackOfRoom(what: 'memory' | 'disk', { regular, substitute, isSurvivor }: Replacement): string[] {
+  const used = regular[`${what}Bytes`] - regular[`${what}FreeBytes`];
+  const room = isSurvivor ? substitute[`${what}FreeBytes`] : substitute[`${what}Bytes`];
+  if (room >= used) return [];
+  return [
+    `${regular.name} uses ${gib(used)} of ${what}, ${substitute.name} has ${gib(room)}${isSurvivor ? ' free' : ''}.`,
+  ];
+}
+
+const gib = (bytes: number): string => `${(bytes / 1024 ** 3).toFixed(1)} GiB`;

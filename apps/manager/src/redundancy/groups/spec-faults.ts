@@ -1,0 +1,98 @@
+import type { FieldFault } from '#libs/errors';
+import type { NetworkAddress, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import { standsFor } from '../../load-balancing/addresses/network-places.js';
+import { type Group, type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
+import { networkOf, withPrefix } from './networks.js';
+
+export interface Surroundings extends SectionContext {
+  readonly others: readonly Group[];
+}
+
+type Refusal = Omit<FieldFault, 'pointer'> | null;
+
+const at = (pointer: string, refusal: Refusal): FieldFault[] => (refusal === null ? [] : [{ pointer, ...refusal }]);
+
+/** All that keeps a group from working, whatever its nodes report. */
+export function specFaults(spec: GroupSpec, around: Surroundings): FieldFault[] {
+  const { identities, standbyIds } = spec;
+  const [first] = identities;
+  if (first === undefined) return [{ pointer: '/spec/identities', message: 'must have at least one identity' }];
+  const alone = {
+    message: 'must name a node',
+    hint: 'A group needs a standby, or several identities that spread over the survivors.',
+  };
+  return [
+    ...identities.flatMap((identity, place) => [
+      ...at(`/spec/identities/${place}/name`, nameRefusal(identity, spec, around)),
+      ...at(`/spec/identities/${place}/nodeId`, nodeRefusal(identity.nodeId, place, spec, around)),
+      ...identity.addresses.flatMap((alias, index) =>
+        at(
+          `/spec/identities/${place}/addresses/${index}`,
+          useOf(alias, spec, around) ?? networkRefusal(alias, identity, spec, around),
+        ),
+      ),
+    ]),
+    ...standbyIds.flatMap((id, place) =>
+      at(`/spec/standbyIds/${place}`, nodeRefusal(id, identities.length + place, spec, around)),
+    ),
+    ...at('/spec/standbyIds', substitutesOf(spec, first).length === 0 ? alone : null),
+  ];
+}
+
+function nameRefusal(identity: Identity, { identities }: GroupSpec, { others }: Surroundings): Refusal {
+  const isNamesake = ({ name }: Identity): boolean => name === identity.name;
+  if (identity.name === 'manager') return { message: 'is kept for the role of the manager pair' };
+  if (identities.find(isNamesake) !== identity) return { message: 'is the name of another identity' };
+  const other = others.find(({ spec }) => spec.identities.some(isNamesake));
+  return other === undefined ? null : { message: `is the name of an identity of the group ${other.name}` };
+}
+
+function nodeRefusal(id: string, place: number, group: GroupSpec, { machines, others }: Surroundings): Refusal {
+  const machine = machines.find((one) => one.id === id);
+  if (machine === undefined) return { message: 'is not a member of the cluster' };
+  const { name, sections = [] } = machine;
+  if (nodesOf(group).indexOf(id) !== place)
+    return { message: `names ${name} a second time`, hint: 'A node is the regular of one identity, or a standby.' };
+  const other = others.find(({ spec }) => nodesOf(spec).includes(id));
+  if (other !== undefined) return { message: `names ${name}, which belongs to the group ${other.name}` };
+  return sections.includes('writerRoles')
+    ? null
+    : { message: `names ${name}, whose agent is too old`, hint: `Update directorate-agent on ${name}.` };
+}
+
+function useOf(alias: NetworkAddress, group: GroupSpec, around: Surroundings): Refusal {
+  const isSame = ({ address }: NetworkAddress): boolean => address === alias.address;
+  if (around.quorumIp?.address === alias.address) return { message: 'is the quorum IP of the cluster' };
+  if (around.virtualIps.some(isSame)) return { message: 'is a virtual IP' };
+  const machine = around.machines.find(({ addresses }) => addresses.some(isSame));
+  if (machine !== undefined)
+    return {
+      message: `is an address of the node ${machine.name}`,
+      hint: 'A node keeps its own addresses. Choose a free one, or give the node another one first.',
+    };
+  const all = [...around.others.flatMap(({ spec }) => spec.identities), ...group.identities];
+  const owner = all.find(({ addresses }) => addresses.some(isSame));
+  if (owner === undefined || owner.addresses.find(isSame) === alias) return null;
+  return { message: `is an alias of ${owner.name} already` };
+}
+
+function networkRefusal(
+  alias: NetworkAddress,
+  identity: Identity,
+  group: GroupSpec,
+  { machines }: Surroundings,
+): Refusal {
+  const ids = [identity.nodeId, ...substitutesOf(group, identity)];
+  const candidates = ids.flatMap((id) => machines.filter((machine) => machine.id === id));
+  const outside = candidates.find(({ addresses }) => networkOf(alias.address, addresses) === undefined);
+  if (outside !== undefined)
+    return {
+      message: `is in no network of ${outside.name} (${outside.addresses.map(withPrefix).join(', ')})`,
+      hint: 'An address can only move within its network.',
+    };
+  const message = standsFor(
+    alias,
+    candidates.flatMap(({ addresses }) => addresses),
+  );
+  return message === null ? null : { message };
+}

@@ -1,0 +1,190 @@
+import { writeFile } from 'node:fs/promises';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
+import { KNOWN_SECTIONS } from '#libs/contracts';
+import { run } from '../../../apps/cli/src/run.js';
+import { ClusterViewReader } from '../../../apps/manager/src/fleet/machine-documents/cluster-view.reader.js';
+import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
+import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
+import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestDatabase } from '../harness/database.js';
+import { insertMachine } from '../harness/machine-rows.js';
+import { TestManager } from '../harness/manager.js';
+import { Stores } from '../harness/stores.js';
+
+const PATH = '/redundancy-groups';
+const [FAR, OLD, NOBODY] = [6, 7, 9];
+let stores: Stores;
+let manager: TestManager;
+let admin: ApiClient;
+let database: TestDatabase;
+
+const node = (number: number): string => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${number}`;
+const MAIL = { name: 'mail', nodeId: node(1), addresses: ['10.77.0.50'] };
+const FAX = { name: 'fax', nodeId: node(4), addresses: ['10.77.0.54'] };
+const second = (identity: object, spec: object = {}): object => ({
+  name: 'second',
+  spec: { identities: [{ ...FAX, ...identity }], standbyIds: [node(5)], ...spec },
+});
+
+async function addNode(number: number): Promise<void> {
+  const addresses = [
+    { address: `10.77.${number === FAR ? 9 : 0}.1${number}`, prefixLength: 24 },
+    { address: `fd77::1${number}`, prefixLength: 64 },
+  ];
+  await insertMachine(database, { id: node(number), name: `node-${number}`, roles: [], addresses });
+  const facts = { agentVersion: '0.2.0', links: [], sections: number === OLD ? [] : KNOWN_SECTIONS };
+  await database.rows('UPDATE machine SET facts = $2 WHERE id = $1', [node(number), JSON.stringify(facts)]);
+}
+
+async function cli(line: string, expected = 0): Promise<string> {
+  let printed = '';
+  const print = (text: string): void => void (printed += text);
+  const { port } = manager.server.address() as AddressInfo;
+  const status = await run(line.split(' '), {
+    environment: { DIRECTORATE_URL: `http://127.0.0.1:${port}`, DIRECTORATE_CLI_CONFIG: join(stores.dir, 'cli.yaml') },
+    streams: { out: print, err: print },
+    prompt: {
+      isInteractive: false,
+      secret: () => Promise.resolve('a password for tests only'),
+      confirm: () => Promise.resolve(false),
+    },
+    sleep: async (ms) => sleep(ms),
+  });
+  expect(status, `${line}\n${printed}`).toBe(expected);
+  return printed;
+}
+
+async function roles(): Promise<RoleDefinition[]> {
+  const { reader } = manager.app.get(Transactor, { strict: false });
+  const context = await manager.app.get(ClusterViewReader, { strict: false }).context(reader);
+  return manager.app.get(RoleSources, { strict: false }).read(reader, context);
+}
+
+async function office(): Promise<string> {
+  const { items } = (await admin.get(`${PATH}?q=office`)).body as { items: Schemas['RedundancyGroupView'][] };
+  return `${PATH}/${items[0]?.id ?? ''}`;
+}
+
+beforeAll(async () => {
+  stores = await Stores.start();
+  manager = await TestManager.start(stores);
+  admin = await manager.logIn();
+  database = await TestDatabase.connect(stores.postgres.url);
+  for (const number of [1, 2]) await addNode(number);
+  await cli('login');
+  await cli('cluster set-up --name main --quorum-ip 10.77.0.1');
+  await admin.post('/addresses', { spec: { address: '10.77.0.80' } });
+});
+afterAll(async () => {
+  await database.close();
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('a redundancy group', () => {
+  it('is refused in a cluster of two', async () => {
+    const answer = await admin.post(PATH, { name: 'office', spec: { identities: [MAIL], standbyIds: [node(2)] } });
+    expect([answer.status, problemOf(answer).detail]).toEqual([409, expect.stringContaining('three voters')]);
+  });
+
+  it('shows its preflight in a dry run, and gives each identity a writer role', async () => {
+    for (const number of [3, 4, 5, FAR, OLD]) await addNode(number);
+    const add =
+      'redundancy-groups add office --identity mail --node node-1 --addresses 10.77.0.50,FD77:0::50 --standbys node-3';
+    expect(await cli(`${add} --dry-run`)).toContain('node-3 does not report');
+    expect(await roles()).toEqual([]);
+    await cli(add);
+    await cli(
+      'redundancy-groups set-identity office web --node node-2 --addresses 10.77.0.51 --services nginx --priority 5',
+    );
+    expect(await roles()).toMatchObject([
+      {
+        name: 'mail',
+        addresses: [
+          { address: '10.77.0.50', prefixLength: 24 },
+          { address: 'fd77::50', prefixLength: 64 },
+        ],
+        candidates: [
+          { machineId: node(1), rank: 'regular' },
+          { machineId: node(3), rank: 'standby' },
+        ],
+      },
+      { name: 'web', services: ['nginx'], priority: 5, fallback: 'manual', isPreloaded: false },
+    ]);
+  });
+
+  it('changes in place: its roles stay the same ones', async () => {
+    const [mail, web] = await roles();
+    await cli('redundancy-groups update office --preloaded --spread --fallback automatic');
+    await cli('redundancy-groups set-identity office web --name www');
+    expect(await roles()).toMatchObject([
+      { id: mail?.id, isPreloaded: true, candidates: [{}, {}, { machineId: node(2), rank: 'survivor' }] },
+      { id: web?.id, name: 'www', services: ['nginx'], fallback: 'automatic' },
+    ]);
+    expect(await cli('redundancy-groups list')).toMatch(/office +mail, www +1 \(preloaded\) +automatic/);
+    expect(await cli('redundancy-groups update office --spread')).toContain('like that already');
+  });
+
+  it.each([
+    ['is a virtual IP', second({ addresses: ['10.77.0.80'] })],
+    ['is the quorum IP', second({ addresses: ['10.77.0.1'] })],
+    ['address of the node node-4', second({ addresses: ['10.77.0.14'] })],
+    ['alias of mail', second({ addresses: ['fd77::0:50/64'] })],
+    ['alias of fax', second({ addresses: ['10.77.0.54', '10.77.0.54/24'] })],
+    ['broadcast', second({ addresses: ['10.77.0.255'] })],
+    ['IPv4 or IPv6', second({ addresses: ['fax.example'] })],
+    ['letters, digits', second({ services: ['two words'] })],
+    ['identity of the group office', second({ name: 'mail' })],
+    ['belongs to the group office', second({ nodeId: node(3) })],
+    ['not a member', second({ nodeId: node(NOBODY) })],
+    ['a second time', second({ nodeId: node(5) })],
+    ['too old', second({ nodeId: node(OLD) })],
+    ['no network of node-6', second({}, { standbyIds: [node(FAR)] })],
+    ['must name a node', second({}, { standbyIds: [], spreadsOverSurvivors: true })],
+    ['at least one identity', second({}, { identities: [] })],
+  ])('is refused with "%s"', async (text, body) => {
+    const { errors } = problemOf(await admin.post(PATH, body));
+    expect(errors?.map(({ message }) => message)).toEqual([expect.stringContaining(text)]);
+  });
+
+  it('keeps its aliases from becoming virtual IPs', async () => {
+    expect(problemOf(await admin.post('/addresses', { spec: { address: '10.77.0.50' } })).code).toBe('address-in-use');
+  });
+
+  it('is exported and applied with the names of its nodes', async () => {
+    const file = join(stores.dir, 'groups.yaml');
+    const exported = await cli('export --kinds redundancy-group');
+    expect(exported).toContain('nodeId: node-1');
+    await writeFile(file, exported);
+    await cli(`apply -f ${file} --dry-run --exit-code`);
+    await writeFile(
+      file,
+      JSON.stringify({ kind: 'redundancy-group', ...second({ nodeId: 'node-4' }, { standbyIds: ['node-5'] }) }),
+    );
+    await cli(`apply -f ${file} --yes`);
+    await cli(`apply -f ${file} --dry-run --exit-code`);
+    expect((await roles()).map(({ name }) => name)).toEqual(['mail', 'www', 'fax']);
+  });
+
+  it('comes back by an undo, unless another group has taken its node', async () => {
+    await cli('redundancy-groups remove-identity office www');
+    expect(await cli('redundancy-groups remove-identity office mail', 2)).toContain('the last one');
+    const [mail] = await roles();
+    const { revision } = (await admin.delete(await office())).body as { revision: number };
+    await cli('redundancy-groups update second --standbys node-3');
+    expect(problemOf(await admin.post(`/revisions/${revision}/undo`, {})).detail).toContain('office and second');
+    await cli('redundancy-groups remove second');
+    await admin.post(`/revisions/${revision}/undo`, {});
+    expect(await roles()).toEqual([mail]);
+  });
+
+  it('keeps an identity whose regular has left the cluster', async () => {
+    await database.rows(`UPDATE machine SET state = 'leaving' WHERE id = $1`, [node(1)]);
+    expect(await roles()).toMatchObject([{ candidates: [{ machineId: node(3), rank: 'regular' }] }]);
+    expect(await cli('redundancy-groups show office')).toContain('has left the cluster');
+  });
+});
