@@ -82,7 +82,7 @@ describe('directorate man', () => {
 describe('the options of commands', () => {
   /** Only looks, or acts at once so that there is nothing to rehearse: the name says which. */
   const NO_CHANGE =
-    /^(list|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|diagnosis|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|balance|takeovers|route-test|received)$/;
+    /^(list|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|diagnosis|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|balance|takeovers|route-test|received|heartbeats|what-if|roles|switches)$/;
   const AT_ONCE =
     /^(login|logout|password|invite|acknowledge|cancel|confirm|create|add|take-out|discard|release|set-mode|readmit|resume|skip|test|restart|stay|replay|zero|probe|try-check|prove|send|resend|let-go|handover|rebalance)$/;
 

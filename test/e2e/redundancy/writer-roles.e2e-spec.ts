@@ -1,0 +1,215 @@
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
+import { run } from '../../../apps/cli/src/run.js';
+import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
+import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { eventually } from '../harness/hand-machine.js';
+import { TestManager } from '../harness/manager.js';
+import { queueTls } from '../harness/queue-tls.js';
+import { Stores } from '../harness/stores.js';
+import { KeepingNode, PatientArbiter } from './keeping-node.js';
+
+type Role = Schemas['WriterRoleView'];
+type Operation = Schemas['OperationView'];
+
+const LONG_AGO = `'"2020-01-01T00:00:00.000Z"'`;
+
+let stores: Stores;
+let manager: TestManager;
+let admin: ApiClient;
+let regular: KeepingNode;
+let standby: KeepingNode;
+let witness: KeepingNode;
+let path: string;
+const arbiter = new PatientArbiter();
+
+/** Runs `directorate redundancy …`; gives what it printed. */
+async function redundancy(line: string, isGood = true): Promise<string> {
+  let printed = '';
+  const print = (text: string): void => void (printed += text);
+  const status = await run(['redundancy', ...line.split(' ')], {
+    environment: {
+      DIRECTORATE_URL: `http://127.0.0.1:${(manager.server.address() as AddressInfo).port}`,
+      DIRECTORATE_TOKEN: admin.token ?? '',
+      DIRECTORATE_CLI_CONFIG: join(stores.dir, 'cli.yaml'),
+    },
+    streams: { out: print, err: print },
+    prompt: { isInteractive: false, secret: () => Promise.resolve(''), confirm: () => Promise.resolve(false) },
+    sleep: async (ms) => sleep(ms),
+  });
+  expect(status === 0, `${line}: ${printed}`).toBe(isGood);
+  return printed;
+}
+
+const itemsOf = async <T>(list: string): Promise<T[]> => ((await admin.get(list)).body as { items: T[] }).items;
+const role = async (): Promise<Role> => (await admin.get(path)).body as Role;
+const until = (what: string, isTrue: () => boolean | Promise<boolean>): Promise<number> =>
+  eventually(what, 45_000, async () => (await isTrue()) || sleep(150, false));
+const settledOn = (name: string): Promise<number> =>
+  until(`the role on ${name}`, async () => {
+    const { holder, state, move, candidates } = await role();
+    return holder?.name === name && state === 'active' && move === null && candidates.every(({ isReady }) => isReady);
+  });
+const told = () => standby.state?.sections?.writerRoles;
+
+async function order(verb: string): Promise<string> {
+  const answer = await admin.post(`${path}/${verb}`, {});
+  expect(answer.status, JSON.stringify(answer.body)).toBe(202);
+  await until('the order to arrive', () => told()?.roles[0]?.handover?.toMachineId === standby.machine.id);
+  return (answer.body as { operation: Operation }).operation.id;
+}
+
+async function endOf(id: string): Promise<Operation> {
+  const read = async (): Promise<Operation> => (await admin.get(`/operations/${id}`)).body as Operation;
+  await until('the end of the operation', async () => (await read()).state !== 'running');
+  return read();
+}
+
+/** An alarm is raised when it is seen the second time. */
+async function alarms(): Promise<string[]> {
+  const watch = manager.app.get(RoleAlarmWatch, { strict: false });
+  await watch.work();
+  await watch.work();
+  const sql = `SELECT code FROM alarm WHERE cleared_at IS NULL AND code ~ '^(role|standby)-' ORDER BY code`;
+  return (await manager.query<{ code: string }>(sql)).map(({ code }) => code);
+}
+
+beforeAll(async () => {
+  stores = await Stores.start({ redisTls: queueTls });
+  manager = await TestManager.start(stores);
+  admin = await manager.logIn();
+  regular = await KeepingNode.join(manager, stores, arbiter, 1);
+  standby = await KeepingNode.join(manager, stores, arbiter, 2);
+  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+});
+afterAll(async () => {
+  await Promise.all([regular, standby, witness].map((node) => node.leave()));
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('writer roles', () => {
+  it('are not available on two machines, and it says why', async () => {
+    expect(await redundancy('status')).toMatch(/Not available:\n.*No role.*\n.*three voters/);
+    expect(told()).toBeUndefined();
+    witness = await KeepingNode.join(manager, stores, arbiter, 3);
+  });
+
+  it('take their lease from the outage tolerance, and are told to their candidates only', async () => {
+    expect(await redundancy('update --outage-tolerance 4s', false)).toContain('--outage-tolerance');
+    expect(await redundancy('update --outage-tolerance 2m')).toContain('A takeover takes 119 s');
+    const identities = [{ name: 'mail', nodeId: regular.machine.id, addresses: ['10.77.0.50'] }];
+    const spec = { identities, standbyIds: [standby.machine.id], isPreloaded: true };
+    const made = await admin.post('/redundancy-groups?insistOnAddresses=true', { name: 'pair', spec });
+    expect(made.status, JSON.stringify(made.body)).toBe(202);
+    path = `/writer-roles/${(await itemsOf<Role>('/writer-roles'))[0]?.id ?? ''}`;
+    await settledOn('node-1');
+    await until('protection', async () => (await role()).isProtected);
+    expect(told()?.roles).toMatchObject([{ leaseSeconds: 118, candidates: [{ addresses: ['10.77.0.21'] }, {}] }]);
+    expect(witness.state?.sections?.writerRoles).toBeUndefined();
+    expect(await redundancy('status')).toMatch(/^Available[^]*10\.77\.0\.50 +mail +node-1 +node-2/);
+  });
+
+  it('say what the death of a node would mean, and let none be removed unawares', async () => {
+    const serve = (name: string, port: number, server: object) =>
+      admin.post('/virtual-services?insistOnAddresses=true', {
+        ...{ name, createAddress: true, spec: { protocol: 'tcp', address: '192.0.2.80', port } },
+        realServers: [{ spec: server }],
+      });
+    expect((await serve('by-alias', 25, { address: '10.77.0.50' })).status).toBe(202);
+    expect((await serve('by-node', 80, { nodeId: regular.machine.id })).status).toBe(202);
+    const death = await redundancy('what-if node-1');
+    expect(death).toMatch(/by-node +lost[^]*mail +moves +node-2[^]*Voters +degraded/);
+    expect(death).not.toContain('by-alias');
+    const removal = await admin.delete(`/nodes/${standby.machine.id}`);
+    expect(problemOf(removal).detail).toMatch(/mail loses a standby.*lack a voter/);
+  });
+
+  it('are handed over after a pre-check, with a certificate and without an alarm', async () => {
+    expect(await redundancy('handover mail node-3', false)).toContain('may hold mail: node-1, node-2');
+    expect(await redundancy('handover mail --dry-run')).toMatch(/not measured yet[^]*let node-2 take mail/);
+    expect((await role()).move).toBeNull();
+    await redundancy('handover mail --wait');
+    expect(await role()).toMatchObject({ holder: { name: 'node-2' }, move: null, expectedGapMs: 120 });
+    expect(await redundancy('switches mail')).toMatch(/node-1 +node-2 +handover +admin +120/);
+    await settledOn('node-2');
+    expect(await alarms()).toEqual([]);
+  });
+
+  it('move to the node of a lock, and stay there', async () => {
+    await redundancy('lock mail node-1 --for 1h --reason migration');
+    await settledOn('node-1');
+    expect(await redundancy('roles mail')).toMatch(/admin has locked mail to node-1 until .* migration/);
+    expect(await redundancy('handover mail', false)).toContain('has locked');
+    expect(await redundancy('what-if node-1')).toMatch(/mail +lost[^]*by-alias +lost/);
+    expect(await redundancy('unlock mail --dry-run')).toContain('unlock mail');
+  });
+
+  it('are armed and unlocked again when the time is over', async () => {
+    expect(await redundancy('disable --for 25h --reason firmware', false)).toContain('--for');
+    await redundancy('disable --for 30m --reason firmware --wait');
+    expect(told()?.disabledUntil).toEqual(expect.any(String));
+    expect(await redundancy('status')).toMatch(/admin has disabled takeovers until .* firmware/);
+    expect(await redundancy('enable --dry-run')).toContain('take roles over again');
+    await manager.query(`UPDATE redundancy_settings SET disabled = jsonb_set(disabled, '{until}', ${LONG_AGO})`);
+    await manager.query(`UPDATE writer_role_order SET lock = jsonb_set(lock, '{until}', ${LONG_AGO})`);
+    standby.trouble = 'its disk is full';
+    await until('both to end', () => told()?.disabledUntil === null && told()?.roles[0]?.lock === null);
+    expect(await itemsOf('/events?type=redundancy-changed')).toHaveLength(2);
+  });
+
+  it('tell of a standby that is out of order, and are not handed to it', async () => {
+    await until('the trouble', async () => !(await role()).isProtected);
+    expect(await alarms()).toEqual(['standby-unready']);
+    expect(await redundancy('drill mail', false)).toContain('node-2 cannot serve mail: its disk is full');
+    standby.trouble = null;
+    await settledOn('node-1');
+  });
+
+  it('withdraw an order that nobody follows', async () => {
+    [regular.isStuck, standby.isStuck] = [true, true];
+    const id = await order('drill');
+    expect(await redundancy('handover mail', false)).toContain('on its way to node-2');
+    await manager.query(`UPDATE writer_role_order SET move = jsonb_set(move, '{orderedAt}', ${LONG_AGO})`);
+    standby.trouble = 'its disk is full';
+    expect((await endOf(id)).error?.message).toContain('node-2 did not take mail over within 5 min');
+    await until('the withdrawal', () => told()?.roles[0]?.handover === null);
+    standby.trouble = null;
+    await settledOn('node-1');
+    expect(await alarms()).toEqual(['role-drill']);
+  });
+
+  it('are drilled there and back, also when the manager changes on the way', async () => {
+    const id = await order('drill');
+    await manager.stop();
+    [regular.isStuck, standby.isStuck] = [false, false];
+    manager = await TestManager.start(stores);
+    admin = await manager.logIn();
+    const { state, steps } = await endOf(id);
+    expect([state, steps.at(-1)?.detail]).toEqual(['succeeded', expect.stringMatching(/^node-1 holds it .* 120 ms/)]);
+    const switches = await itemsOf<Schemas['RoleSwitchView']>('/redundancy/switches');
+    expect(switches.map(({ to, cause, isDrill }) => `${to.name} ${isDrill ? 'drill' : cause}`)).toEqual([
+      ...['node-1 drill', 'node-2 drill', 'node-1 lock', 'node-2 handover', 'node-1 start'],
+    ]);
+    await settledOn('node-1');
+    expect(await alarms()).toEqual([]);
+  });
+
+  it('raise one alarm when the regular node is lost', async () => {
+    regular.isStuck = true;
+    await regular.keeper.stop();
+    await until('the certificate', async () => (await itemsOf('/events?type=role-switched')).length === 6);
+    expect(await itemsOf('/redundancy/switches?limit=1')).toMatchObject([{ cause: 'failure', orderedBy: null }]);
+    expect(await alarms()).toEqual(['role-on-standby']);
+  });
+
+  it('take the hour of their drill as people write it', async () => {
+    await redundancy('update --drill Sun,03:00');
+    expect(await redundancy('status')).toMatch(/tolerance: 120 s[^]*sunday, 3:00 UTC/);
+    await redundancy('update --drill none');
+    expect(await redundancy('status')).toContain('Weekly drill: none');
+  });
+});
