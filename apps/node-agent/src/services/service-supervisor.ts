@@ -150,6 +150,7 @@ export class ServiceSupervisor {
     if (!(await this.isWanted(name))) {
       if (running !== null) await this.stop(name, definition);
       else if (this.statuses.get(name)?.state !== 'stopped') this.tell(name, 'stopped', 'not wanted');
+      await this.forgetCrash(name);
       return null;
     }
     if (definition === undefined) {
@@ -161,6 +162,13 @@ export class ServiceSupervisor {
       return null;
     }
     return this.revive(name, definition);
+  }
+
+  /** When it is wanted again it starts at once. On a full disk the record stays, which costs only a pause. */
+  private async forgetCrash(name: string): Promise<void> {
+    const { records } = this.options;
+    this.runners.delete(name);
+    if (records.process(name) !== null) await records.setProcess(name, null).catch(() => undefined);
   }
 
   private async revive(name: string, definition: ServiceDefinition): Promise<string | null> {

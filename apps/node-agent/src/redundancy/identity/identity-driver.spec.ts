@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,7 +34,7 @@ describe(IdentityDriver.name, () => {
     services = new ServiceSupervisor({
       catalogue: new ServiceCatalogue(join(base, 'catalogue')),
       records: new ServiceRecords(new StateFolder(base), 'boot'),
-      ...{ processes: new BackgroundProcesses(), clock: systemClock, random: () => 0, stateDir: base },
+      ...{ processes: new BackgroundProcesses(), clock: systemClock, random: () => 0.5, stateDir: base },
       byRole: (name) => driver.wants(name),
       onChange: () => undefined,
     });
@@ -71,6 +72,17 @@ describe(IdentityDriver.name, () => {
     expect(web()).toMatchObject({ state: 'running', detail });
     await driver.standBy(define('one'));
     expect(web()?.state).toBe('stopped');
+  });
+
+  it('takes an identity back at once whose service had died here', async () => {
+    const role = define('one');
+    await driver.activate(role);
+    const pid = Number(web()?.detail.replace('pid ', ''));
+    process.kill(pid, 'SIGKILL');
+    await expect.poll(() => existsSync(`/proc/${pid}`), { timeout: 10_000 }).toBe(false);
+    await driver.standBy(role);
+    await driver.activate(role);
+    expect(web()?.state).toBe('running');
   });
 
   it('tells of a missing service before it is needed', async () => {
