@@ -174,7 +174,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     onChange: tellService,
   });
   const redundancy: Redundancy = composeRedundancy({
-    ...{ host, dialer: tools.dialer, folder, bootId: machine.bootId, agentPort: config.port },
+    ...{ host, dialer: tools.dialer, folder, bootId: machine.bootId },
     ...{ services, device, ownAddresses, clock, log, random },
     member: () => identity.member(),
     onService: tellService,

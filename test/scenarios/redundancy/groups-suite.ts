@@ -29,6 +29,11 @@ const preloaded = groupScenario(
   async (group, cluster) => {
     await group.stays('preloading switched on', MAIL, () => group.change(PRELOADED));
     expect((await cluster.run(STANDBY, 'ss', '-Hltn')).includes(':8080'), 'the standby does not run the service');
+    await cluster.run(STANDBY, 'nft', 'flush ruleset');
+    await until('the gate to be back after a reload of the firewall', async () => {
+      await cluster.run(STANDBY, 'nft', 'list table netdev directorate_gate');
+    });
+    await group.untilAt(MAIL, MAIL);
     await group.moves('handover', MAIL, STANDBY, () => group.handOver(MAIL, STANDBY));
     await group.untilWhole();
     await group.moves('agent stopped', MAIL, MAIL, () => cluster.agent(STANDBY).stop());

@@ -23,8 +23,6 @@ export interface RedundancyContext {
   readonly folder: StateFolder;
   readonly bootId: string;
   readonly member: () => Membership | null;
-  /** Other agents are asked at the port of this one. */
-  readonly agentPort: number;
   readonly services: ServiceSupervisor;
   /** The device of the cluster's segment. */
   readonly device: () => string;
@@ -46,13 +44,13 @@ export interface Redundancy {
   report(): Partial<MachineReport>;
 }
 
-function heartbeatWays({ dialer, member, agentPort }: RedundancyContext): HeartbeatWay[] {
+function heartbeatWays({ dialer, member }: RedundancyContext): HeartbeatWay[] {
   const agents = new LoadClient(member, 3000);
   const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
   return [
     { kind: 'icmp', everyMs: 1000, ask: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
     // Each costs a TLS handshake.
-    { kind: 'http', everyMs: 15_000, ask: async (path) => (await agents.ask({ ...path, port: agentPort })).ok },
+    { kind: 'http', everyMs: 15_000, ask: ({ agentPort: port, ...path }) => port === undefined ? null : agents.ask({ ...path, port }).then(({ ok }) => ok) },
   ];
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { id, instant, ip, line, name } from '../values.js';
+import { id, instant, ip, line, name, port } from '../values.js';
 
 /** What only one machine may do at a time: be the manager with its database, or be the identity of a protected server. */
 export const WRITER_ROLE_KINDS = ['manager', 'identity'] as const;
@@ -12,6 +12,8 @@ export const roleCandidate = z.object({
   name,
   /** Its own ones, which never move: one for each path to it. */
   addresses: z.array(ip).min(1).max(16),
+  /** Where its agent answers heartbeats by HTTPS; absent: it is not asked. */
+  agentPort: port.optional(),
   /** A `standby` holds one role of a group at a time; a `survivor` takes one beside its own when no standby can. */
   rank: z.enum(['regular', 'standby', 'survivor']),
 });

@@ -17,6 +17,8 @@ export class KernelGate implements Gate {
   private guarded = new Set<string>();
   /** Null: not said yet, so what a former process has put on the interfaces stays. */
   private carried: readonly RoleAddress[] | null = null;
+  /** Where the carried ones are: clients wait for an announcement, and to look anew takes two processes. */
+  private placed: DeviceAddress[] = [];
   private devices: readonly string[] = [];
   private readonly openUntilMs = new Map<string, number>();
   private written = { aim: '', listing: '' };
@@ -85,7 +87,7 @@ export class KernelGate implements Gate {
 
   async announce(addresses: readonly RoleAddress[]): Promise<void> {
     const names = namesOf(addresses);
-    for (const one of await this.present()) {
+    for (const one of this.placed) {
       if (names.includes(one.address) && this.remainingMs(one.address) > 0) await this.network.announce(one);
     }
   }
@@ -117,16 +119,19 @@ export class KernelGate implements Gate {
     const wanted = this.carried.filter(({ address }) => this.isGuarded(address));
     await this.removeAllBut(new Set(namesOf(wanted)));
     const place = placeOn({ device: this.device() }, await this.network.observe([]), NOTHING_MANAGED);
-    const present = namesOf(await this.present());
+    this.placed = await this.present();
+    const present = namesOf(this.placed);
     for (const { address: text, prefixLength } of wanted) {
       const address = canonicalAddress(text);
       if (present.includes(address)) continue;
+      const added = { address, prefixLength, device: place(address) };
       await this.network.apply({
         kind: 'add-address',
-        address: { address, prefixLength, device: place(address) },
+        address: added,
         announce: false,
         reason: 'a role answers there',
       });
+      this.placed.push(added);
     }
   }
 

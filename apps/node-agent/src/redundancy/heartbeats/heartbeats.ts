@@ -1,15 +1,16 @@
-import type { ObservedArbiter } from '#libs/contracts';
+import type { ObservedArbiter, RoleCandidate } from '#libs/contracts';
 import type { Clock } from '../../shared/clock.js';
 
 export type Heartbeat = ObservedArbiter['heartbeats'][number];
-type Path = Pick<Heartbeat, 'machineId' | 'address'>;
+type Peer = Pick<RoleCandidate, 'machineId' | 'addresses' | 'agentPort'>;
+type Path = Omit<Peer, 'addresses'> & { readonly address: string };
 
 /** One way to ask another machine whether it is there. */
 export interface HeartbeatWay {
   readonly kind: Heartbeat['kind'];
   readonly everyMs: number;
-  /** Ends within a few seconds; a rejection is silence. */
-  readonly ask: (path: Path) => Promise<boolean>;
+  /** Ends within a few seconds; a rejection is silence. Null: this machine cannot be asked so. */
+  readonly ask: (path: Path) => Promise<boolean> | null;
 }
 
 interface Line {
@@ -37,9 +38,9 @@ export class Heartbeats {
   }
 
   /** Asks what is due, and forgets machines that are not among these. Never rejects. */
-  async beat(machines: readonly { machineId: string; addresses: readonly string[] }[]): Promise<void> {
-    const paths = machines.flatMap(({ machineId, addresses }) =>
-      addresses.map((address) => [`${machineId} ${address}`, { machineId, address }] as const),
+  async beat(machines: readonly Peer[]): Promise<void> {
+    const paths = machines.flatMap(({ machineId, addresses, agentPort }) =>
+      addresses.map((address) => [`${machineId} ${address}`, { machineId, address, agentPort }] as const),
     );
     const former = this.lines;
     this.lines = new Map();
@@ -57,13 +58,18 @@ export class Heartbeats {
 
   private async ask(line: Line, path: Path, { kind, everyMs, ask }: HeartbeatWay): Promise<void> {
     const beganMs = this.clock.monotonicMs();
+    const answer = ask(path);
+    if (answer === null) {
+line.told = null;
+return;
+}
     line.dueMs = Infinity;
-    const isHeard = await ask(path).catch(() => false);
+    const isHeard = await answer.catch(() => false);
     line.misses = isHeard ? 0 : line.misses + 1;
     const isInDoubt = !isHeard && line.misses < SILENT_AFTER;
     line.dueMs = isInDoubt ? 0 : beganMs + everyMs;
     if (isInDoubt || line.told?.isHeard === isHeard) return;
-    line.told = { ...path, kind, isHeard, since: this.clock.now().toISOString() };
+    line.told = { machineId: path.machineId, address: path.address, kind, isHeard, since: this.clock.now().toISOString() };
     this.onChange();
   }
 }

@@ -10,6 +10,8 @@ import type { Heartbeats } from '../heartbeats/heartbeats.js';
 import type { GapMeter } from './gap-meter.js';
 
 const FILE = 'role-addresses.json';
+/** After a reload of the firewall, a preloaded standby answers for this long, however slow the other parts are. */
+const MEND_MS = 500;
 
 export interface WriterRolesPartOptions {
   readonly folder: StateFolder;
@@ -26,6 +28,7 @@ export class WriterRolesPart implements MachinePart {
   readonly name = 'writer roles';
   private keeper: RoleKeeper | null = null;
   private keeperOf = '';
+  private mending: NodeJS.Timeout | undefined;
   private own: readonly WriterRole[] = [];
   /** On disk, so that they leave the machine also when their role has gone while no agent ran. */
   private recorded: readonly string[] = [];
@@ -54,7 +57,7 @@ export class WriterRolesPart implements MachinePart {
 
   /** Gives up what it holds, so that others need not wait for the lease. */
   async stop(): Promise<void> {
-    this.options.gaps.follow([]);
+    this.unwatch();
     await this.keeper?.stop();
     this.keeper = null;
   }
@@ -83,20 +86,27 @@ export class WriterRolesPart implements MachinePart {
   }
 
   private watch({ machineId, sections }: MachineState): void {
-    const { heartbeats, gaps, leadElsewhere } = this.options;
+    const { gate, heartbeats, gaps, leadElsewhere } = this.options;
+    // What fails here fails in `reconcile` too, which tells it.
+    this.mending ??= setInterval(() => void gate.mend().catch(() => undefined), MEND_MS).unref();
     const machines = [...(sections?.arbiter?.voters ?? []), ...this.own.flatMap(({ candidates }) => candidates)];
     void heartbeats.beat(machines.filter((one) => one.machineId !== machineId));
     const observed = this.report() ?? [];
-    const active = observed.filter(({ state }) => state === 'active').map(({ id }) => id);
     // If survivors asked too, every server of a group would ask for every other one.
-    gaps.follow(this.own.filter((role) => !active.includes(role.id) && rankIn(role, machineId) !== 'survivor'));
-    if (active.length > 0) void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
+    gaps.follow(this.own.filter((role) => rankIn(role, machineId) !== 'survivor'));
+    if (observed.some(({ state }) => state === 'active')) void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
+  }
+
+  private unwatch(): void {
+    clearInterval(this.mending);
+    this.mending = undefined;
+    this.options.gaps.follow([]);
   }
 
   private async end(): Promise<void> {
     if (this.keeper === null && this.recorded.length === 0) return;
     await this.keeper?.follow(undefined);
-    this.options.gaps.follow([]);
+    this.unwatch();
     await this.options.heartbeats.beat([]);
     await this.options.gate.guard([]);
   }
