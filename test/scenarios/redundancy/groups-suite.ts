@@ -24,6 +24,31 @@ const nPlusOne = groupScenario(
   },
 );
 
+const survivors = groupScenario(
+  {
+    name: 'survivors',
+    about: 'a regular takes a second identity when the standby is away, without the manager',
+    settings: { spreadsOverSurvivors: true },
+  },
+  async (group, cluster) => {
+    await cluster.agent(STANDBY).stop();
+    await group.moves('agent killed, standby and manager away', MAIL, WEB, async () => {
+      await cluster.stack.manager.stop();
+      try {
+        await cluster.agent(MAIL).kill();
+        await until('the survivor to answer', async () => {
+          expectEqual(await group.servers(MAIL), [WEB.name, WEB.name], 'the client');
+        });
+      } finally {
+        await cluster.stack.startManager();
+      }
+    });
+    await Promise.all([MAIL, STANDBY].map((one) => cluster.agent(one).start()));
+    await group.untilWhole();
+    await group.stays("the survivor's own identity at the fallback", WEB, () => group.handOver(MAIL, MAIL));
+  },
+);
+
 const preloaded = groupScenario(
   { name: 'preloaded', about: 'a standby runs the services behind its gate, switched on in place', settings: {} },
   async (group, cluster) => {
@@ -123,7 +148,7 @@ const flapping = groupScenario(
 
 /** Redundancy groups with real agents, etcd and packets. */
 export const redundancyGroups: Suite<RoleCluster> = {
-  scenarios: [nPlusOne, preloaded, frozenHolder, splitBrain, healedPartition, timedDisable, flapping],
+  scenarios: [nPlusOne, survivors, preloaded, frozenHolder, splitBrain, healedPartition, timedDisable, flapping],
   up: (place) => RoleCluster.up(place, { name: 'dgrp', members: MEMBERS }),
   traces: (cluster) => cluster.stack.managerLog(),
   down: (cluster) => cluster.down(),

@@ -50,7 +50,12 @@ function heartbeatWays({ dialer, member }: RedundancyContext): HeartbeatWay[] {
   return [
     { kind: 'icmp', everyMs: 1000, ask: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
     // Each costs a TLS handshake.
-    { kind: 'http', everyMs: 15_000, ask: ({ agentPort: port, ...path }) => port === undefined ? null : agents.ask({ ...path, port }).then(({ ok }) => ok) },
+    {
+      kind: 'http',
+      everyMs: 15_000,
+      ask: ({ agentPort: port, ...path }) =>
+        port === undefined ? null : agents.ask({ ...path, port }).then(({ ok }) => ok),
+    },
   ];
 }
 

@@ -60,16 +60,22 @@ export class Heartbeats {
     const beganMs = this.clock.monotonicMs();
     const answer = ask(path);
     if (answer === null) {
-line.told = null;
-return;
-}
+      line.told = null;
+      return;
+    }
     line.dueMs = Infinity;
     const isHeard = await answer.catch(() => false);
     line.misses = isHeard ? 0 : line.misses + 1;
     const isInDoubt = !isHeard && line.misses < SILENT_AFTER;
     line.dueMs = isInDoubt ? 0 : beganMs + everyMs;
     if (isInDoubt || line.told?.isHeard === isHeard) return;
-    line.told = { machineId: path.machineId, address: path.address, kind, isHeard, since: this.clock.now().toISOString() };
+    line.told = {
+      machineId: path.machineId,
+      address: path.address,
+      kind,
+      isHeard,
+      since: this.clock.now().toISOString(),
+    };
     this.onChange();
   }
 }

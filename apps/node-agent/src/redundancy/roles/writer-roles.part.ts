@@ -94,7 +94,8 @@ export class WriterRolesPart implements MachinePart {
     const observed = this.report() ?? [];
     // If survivors asked too, every server of a group would ask for every other one.
     gaps.follow(this.own.filter((role) => rankIn(role, machineId) !== 'survivor'));
-    if (observed.some(({ state }) => state === 'active')) void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
+    if (observed.some(({ state }) => state === 'active'))
+      void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
   }
 
   private unwatch(): void {
