@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { KNOWN_SECTIONS, type MachineState } from '#libs/contracts';
+import { KNOWN_SECTIONS, type MachineState, type ObservedArbiter } from '#libs/contracts';
 import {
   type Condition,
   type Entry,
@@ -58,6 +58,9 @@ export class KeepingNode {
   trouble: string | null = null;
   /** True: it takes documents, but its keeper does not see them yet. */
   isStuck = false;
+  heartbeats: ObservedArbiter['heartbeats'] = [];
+  /** Addresses that other machines of its segment have, with their MACs. */
+  readonly strangers = new Map<string, string>();
   state: MachineState | null = null;
   readonly keeper: RoleKeeper;
   private carried: readonly RoleAddress[] = [];
@@ -93,7 +96,9 @@ export class KeepingNode {
     const node = new KeepingNode(machine, await machine.connect(), address, arbiter);
     await machine.work(async ({ commandId, type, payload }) => {
       if (type === 'machine-state.apply') node.state = (payload as { state: MachineState }).state;
-      await machine.answer(node.redis, commandId);
+      const asked = type === 'addresses.ask' ? (payload as { addresses: string[] }).addresses : undefined;
+      const answers = asked?.map((one) => ({ address: one, device: 'eth0', holder: node.strangers.get(one) ?? null }));
+      await machine.answer(node.redis, commandId, answers === undefined ? {} : { result: { answers } });
     });
     return node;
   }
@@ -114,7 +119,7 @@ export class KeepingNode {
       writerRoles: this.keeper.report(),
       ...(arbiter === undefined
         ? {}
-        : { arbiter: { hasQuorum: true, voter: 'follower', trouble: null, heartbeats: [] } }),
+        : { arbiter: { hasQuorum: true, voter: 'follower', trouble: null, heartbeats: this.heartbeats } }),
     });
     await this.machine.report(this.redis, report);
   }

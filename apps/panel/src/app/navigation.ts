@@ -31,6 +31,15 @@ export const NAVIGATION: readonly Group[] = [
       { to: '/set-up', text: texts.nav.setUp },
     ],
   },
+  {
+    text: texts.redundancy.group,
+    entries: [
+      { to: '/redundancy/takeover', text: texts.redundancy.title },
+      { to: '/redundancy/groups', text: texts.redundancyGroups.nav },
+      { to: '/redundancy/heartbeats', text: texts.heartbeats.title },
+      { to: '/redundancy/switches', text: texts.switches.title },
+    ],
+  },
   { text: texts.nav.hosting, entries: [{ to: '/sites', text: texts.sites.title }] },
   {
     text: texts.sms.group,

@@ -123,6 +123,25 @@ const sms = [
   ),
 ] as const;
 
+const redundancy = [
+  page(
+    '/redundancy/takeover',
+    lazyRouteComponent(() => import('../pages/redundancy/takeover.js'), 'TakeoverPage'),
+  ),
+  page(
+    '/redundancy/groups',
+    lazyRouteComponent(() => import('../pages/redundancy/groups.js'), 'RedundancyGroupsPage'),
+  ),
+  page(
+    '/redundancy/heartbeats',
+    lazyRouteComponent(() => import('../pages/redundancy/heartbeats.js'), 'HeartbeatsPage'),
+  ),
+  page(
+    '/redundancy/switches',
+    lazyRouteComponent(() => import('../pages/redundancy/switches.js'), 'SwitchesPage'),
+  ),
+] as const;
+
 const activity = [
   page(
     '/operations',
@@ -187,7 +206,7 @@ const access = [
 ] as const;
 
 export const router = createRouter({
-  routeTree: root.addChildren([...overview, ...clustering, ...hosting, ...sms, ...activity, ...access]),
+  routeTree: root.addChildren([...overview, ...clustering, ...redundancy, ...hosting, ...sms, ...activity, ...access]),
   basepath: '/panel',
   defaultPreload: 'intent',
   defaultErrorComponent: BrokenPage,

@@ -14,6 +14,7 @@ import { manager } from './en/manager.js';
 import { metrics } from './en/metrics.js';
 import { moves } from './en/moves.js';
 import { people } from './en/people.js';
+import { redundancy } from './en/redundancy.js';
 import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
@@ -41,6 +42,7 @@ export const en = {
   ...metrics,
   ...moves,
   ...people,
+  ...redundancy,
   ...services,
   ...settings,
   ...shared,

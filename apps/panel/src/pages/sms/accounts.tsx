@@ -7,7 +7,7 @@ import { answerOf, api } from '../../api/client.js';
 import { smsAccountsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 import { paramsOf, PartForm } from './part-form.js';
 import { PartsPage, type PartColumn } from './parts-page.js';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';

@@ -6,7 +6,7 @@ import { answerOf, api } from '../../api/client.js';
 import { smsKeywordsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 import { wordsIn } from '../../ui/typed.js';
 import { paramsOf, PartForm } from './part-form.js';
 import { PartsPage, type PartColumn } from './parts-page.js';

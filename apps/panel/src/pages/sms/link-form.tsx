@@ -6,7 +6,7 @@ import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { Ticks } from './fields.js';
+import { Ticks } from '../../ui/dialogs/choices.js';
 import { countIn, textOf } from '../../ui/typed.js';
 import { paramsOf, PartForm } from './part-form.js';
 import { draftOf, isFitTransport, transportOf, type TransportDraft } from './transport-draft.js';

@@ -7,7 +7,7 @@ import { smsAccountsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { ProblemCard } from '../../ui/problem-card.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 
 type Trial = Schemas['SmsRouteTrialView'];
 const t = texts.smsRoutes;

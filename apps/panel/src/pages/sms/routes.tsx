@@ -6,7 +6,7 @@ import { answerOf, api } from '../../api/client.js';
 import { smsAccountsQuery, smsLinksQuery, smsRoutesQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { Choice, Ticks } from './fields.js';
+import { Choice, Ticks } from '../../ui/dialogs/choices.js';
 import { paramsOf, PartForm } from './part-form.js';
 import { PartsPage, type PartColumn } from './parts-page.js';
 import { RouteTest } from './route-test.js';

@@ -7,7 +7,7 @@ import { smsAccountsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 
 const t = texts.smsMessages;
 

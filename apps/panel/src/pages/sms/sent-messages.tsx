@@ -11,7 +11,7 @@ import { texts } from '../../texts/index.js';
 import { useAddressed, useAddressedChoice } from '../../ui/addressed.js';
 import { Loaded, Nothing } from '../../ui/page.js';
 import { ExactTime } from '../../ui/time.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 import { MessageState } from './message-state.js';
 import { MoreButton } from './more-button.js';
 

@@ -7,7 +7,7 @@ import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 
 type Settings = Schemas['SmsSettingsView'];
 const t = texts.smsSettings;

@@ -2,7 +2,7 @@ import { Checkbox, TextArea } from '@patternfly/react-core';
 import type { ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { Choice } from './fields.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 import type { TransportDraft } from './transport-draft.js';
 
 const t = texts.smsLinks;

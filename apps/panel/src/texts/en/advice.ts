@@ -2,6 +2,8 @@
 const PLACES: readonly (readonly [RegExp, string])[] = [
   [/addresses/, 'Clustering › Addresses'],
   [/cluster/, 'Clustering › Set-up'],
+  [/redundancy-groups/, 'Redundancy › Groups'],
+  [/(?:writer-roles|redundancy)/, 'Redundancy › Takeover'],
   [/nodes/, 'Nodes'],
   [/stores/, 'Hosting'],
   [/policies(?:\/default)?/, 'Policies'],

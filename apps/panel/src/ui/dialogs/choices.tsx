@@ -1,6 +1,6 @@
 import { Checkbox, FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useId, type ReactElement } from 'react';
-import { Field } from '../../ui/dialogs/field.js';
+import { Field } from './field.js';
 
 interface ChoiceProps<T extends string> {
   readonly label: string;

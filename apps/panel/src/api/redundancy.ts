@@ -1,0 +1,27 @@
+import { queryOptions } from '@tanstack/react-query';
+import { answerOf, api } from './client.js';
+
+const LOOK_MS = 2_000;
+const ALL = { params: { query: { limit: 500 } } } as const;
+
+export const redundancyQuery = queryOptions({
+  queryKey: ['redundancy', 'status'],
+  queryFn: () => answerOf(api.GET('/api/v1/redundancy')),
+  refetchInterval: LOOK_MS,
+});
+export const writerRolesQuery = queryOptions({
+  queryKey: ['redundancy', 'roles'],
+  queryFn: () => answerOf(api.GET('/api/v1/writer-roles', ALL)),
+  refetchInterval: LOOK_MS,
+});
+export const redundancyGroupsQuery = queryOptions({
+  queryKey: ['redundancy', 'groups'],
+  queryFn: () => answerOf(api.GET('/api/v1/redundancy-groups', ALL)),
+  refetchInterval: 5_000,
+});
+export const whatIfQuery = (nodeId: string) =>
+  queryOptions({
+    queryKey: ['redundancy', 'what-if', nodeId],
+    queryFn: () => answerOf(api.GET('/api/v1/redundancy/what-if', { params: { query: { nodeId } } })),
+    refetchInterval: 5_000,
+  });

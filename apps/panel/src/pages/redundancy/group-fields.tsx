@@ -1,0 +1,138 @@
+import { Button, Checkbox } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
+import { nodesQuery } from '../../api/machines.js';
+import { texts } from '../../texts/index.js';
+import { Choice, Ticks } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { type GroupDraft, type IdentityDraft, NEW_IDENTITY } from './group-draft.js';
+
+const t = texts.redundancyGroups;
+const FALLBACKS = (['manual', 'automatic'] as const).map((one) => [one, t.fallbacks[one]] as const);
+
+interface FieldsProps {
+  readonly draft: GroupDraft;
+  readonly change: (part: Partial<GroupDraft>) => void;
+}
+
+interface IdentityProps extends FieldsProps {
+  readonly identity: IdentityDraft;
+  readonly place: number;
+}
+
+/** The nodes of the cluster, and chosen ones that have left it: these have to be seen to be replaced. */
+function useNodeOptions(chosen: readonly string[]): (readonly [id: string, name: string])[] {
+  const nodes = useQuery(nodesQuery).data?.items;
+  if (nodes === undefined) return [];
+  const lost = chosen.filter((id) => id !== '' && nodes.every((node) => node.id !== id));
+  return [...nodes.map(({ id, name }) => [id, name] as const), ...lost.map((id) => [id, t.lostNode] as const)];
+}
+
+function IdentityFields({ draft: { identities }, change, identity, place }: IdentityProps): ReactElement {
+  const nodes = useNodeOptions([identity.nodeId]);
+  const field = (name: keyof IdentityDraft) => ({
+    value: identity[name],
+    pointer: `/spec/identities/${place}/${name}`,
+    onChange: (value: string) =>
+      change({ identities: identities.map((one, at) => (at === place ? { ...one, [name]: value } : one)) }),
+  });
+  return (
+    <fieldset className="framed">
+      <legend>{t.identityAt(place + 1)}</legend>
+      <div className="fields">
+        <TextField label={t.identityName} isRequired {...field('name')} />
+        <Choice label={t.regular} options={[['', t.choose], ...nodes]} {...field('nodeId')} />
+        <TextField label={t.addresses} help={t.addressesHelp} isRequired {...field('addresses')} />
+        <TextField label={t.services} help={t.servicesHelp} {...field('services')} />
+        {identities.length > 1 && (
+          <TextField label={t.priority} help={t.priorityHelp} type="number" min={0} max={1000} {...field('priority')} />
+        )}
+      </div>
+      {identities.length > 1 && (
+        <Button
+          variant="link"
+          isInline
+          isDanger
+          className="below"
+          onClick={() => change({ identities: identities.filter((_one, at) => at !== place) })}
+        >
+          {t.removeIdentity(place + 1)}
+        </Button>
+      )}
+    </fieldset>
+  );
+}
+
+/** Who is protected, and who stands by. */
+export function MemberFields({ draft, change }: FieldsProps): ReactElement {
+  const { identities, standbyIds } = draft;
+  const free = useNodeOptions(standbyIds).filter(
+    ([id]) => standbyIds.includes(id) || identities.every(({ nodeId }) => nodeId !== id),
+  );
+  return (
+    <>
+      {identities.map((identity, place) => (
+        <IdentityFields key={place} {...{ draft, change, identity, place }} />
+      ))}
+      <div>
+        <Button variant="secondary" size="sm" onClick={() => change({ identities: [...identities, NEW_IDENTITY] })}>
+          {t.addIdentity}
+        </Button>
+      </div>
+      <Ticks
+        label={t.standbys}
+        help={t.standbysHelp}
+        pointer="/spec/standbyIds"
+        isOrdered
+        options={free}
+        chosen={standbyIds}
+        onChange={(chosen) => change({ standbyIds: chosen })}
+      />
+    </>
+  );
+}
+
+/** When identities move; what concerns only a shared standby is not asked of a pair. */
+export function RuleFields({ draft, change }: FieldsProps): ReactElement {
+  const isShared = draft.identities.length > 1;
+  const seconds = (name: 'stableSeconds' | 'minimumHoldSeconds') =>
+    ({
+      type: 'number',
+      min: 0,
+      value: draft[name],
+      pointer: `/spec/${name}`,
+      onChange: (value: string) => change({ [name]: value }),
+    }) as const;
+  return (
+    <>
+      <Checkbox
+        id="group-preloaded"
+        label={t.preloaded}
+        description={t.preloadedHelp}
+        isChecked={draft.isPreloaded}
+        onChange={(_event, isPreloaded) => change({ isPreloaded })}
+      />
+      {isShared && (
+        <Checkbox
+          id="group-spreads"
+          label={t.spreads}
+          description={t.spreadsHelp}
+          isChecked={draft.spreadsOverSurvivors}
+          onChange={(_event, spreadsOverSurvivors) => change({ spreadsOverSurvivors })}
+        />
+      )}
+      <div className="fields">
+        <Choice
+          label={t.fallback}
+          value={draft.fallback}
+          options={FALLBACKS}
+          onChange={(fallback) => change({ fallback })}
+        />
+        {draft.fallback === 'automatic' && (
+          <TextField label={t.stable} help={t.stableHelp} {...seconds('stableSeconds')} />
+        )}
+        {isShared && <TextField label={t.hold} help={t.holdHelp} {...seconds('minimumHoldSeconds')} />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,137 @@
+import { Card, CardBody, CardHeader, CardTitle, DescriptionList, Label } from '@patternfly/react-core';
+import { ServerGroupIcon } from '@patternfly/react-icons';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { nodesQuery } from '../../api/machines.js';
+import { redundancyGroupsQuery, writerRolesQuery } from '../../api/redundancy.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { ActionButton } from '../../ui/action-button.js';
+import { ColumnTable, type Column } from '../../ui/column-table.js';
+import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
+import { Fact } from '../../ui/fact.js';
+import { Loaded, Nothing, Page } from '../../ui/page.js';
+import { GroupDialog } from './group-dialog.js';
+import { Preflight } from './preflight.js';
+import { RoleState } from './role-state.js';
+
+type Group = Schemas['RedundancyGroupView'];
+type Asked = { readonly what: 'add' } | { readonly what: 'edit' | 'remove'; readonly group: Group };
+const t = texts.redundancyGroups;
+
+function Holder({ name }: { name: string }): ReactElement | null {
+  const role = useQuery(writerRolesQuery).data?.items.find((one) => one.kind === 'identity' && one.name === name);
+  if (role === undefined) return null;
+  return (
+    <>
+      <Link to="/redundancy/takeover">{role.holder?.name ?? texts.writerRoles.nobody}</Link> <RoleState role={role} />
+    </>
+  );
+}
+
+const columnsWith = (nameOf: (nodeId: string) => string): Column<Schemas['IdentityView']>[] => [
+  { heading: t.identity, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.regular, cell: ({ nodeId }) => nameOf(nodeId) },
+  { heading: t.runsOn, cell: ({ name }) => <Holder name={name} /> },
+  { heading: t.addresses, cell: ({ addresses }) => addresses.join(', ') },
+  { heading: t.services, cell: ({ services }) => services.join(', ') || '–' },
+  { heading: t.priority, cell: ({ priority }) => priority },
+];
+
+function GroupCard({ group, ask }: { group: Group; ask: (asked: Asked) => void }): ReactElement {
+  const { name, spec, status } = group;
+  const nodes = useQuery(nodesQuery).data?.items;
+  const nameOf = (nodeId: string): string =>
+    nodes === undefined ? '' : (nodes.find(({ id }) => id === nodeId)?.name ?? t.lostNode);
+  const actions = (['edit', 'remove'] as const).map((what) => (
+    <ActionButton
+      key={what}
+      scope="cluster:write"
+      variant="link"
+      size="sm"
+      isDanger={what === 'remove'}
+      aria-label={`${t[what]} ${name}`}
+      onClick={() => ask({ what, group })}
+    >
+      {t[what]}
+    </ActionButton>
+  ));
+  return (
+    <Card isCompact className="wrap">
+      <CardHeader actions={{ actions, hasNoOffset: true }}>
+        <CardTitle component="h2">{name}</CardTitle>
+      </CardHeader>
+      <CardBody>
+        {spec.description !== '' && <p className="soft">{spec.description}</p>}
+        <ColumnTable label={name} columns={columnsWith(nameOf)} rows={spec.identities} keyOf={(one) => one.name} />
+        <DescriptionList isCompact isAutoFit className="below">
+          <Fact term={t.standbys}>
+            {spec.standbyIds.map(nameOf).join(', ')} {spec.isPreloaded && <Label isCompact>{t.preloaded}</Label>}{' '}
+            {spec.spreadsOverSurvivors && <Label isCompact>{t.spreads}</Label>}
+          </Fact>
+          <Fact term={t.fallback}>
+            {spec.fallback === 'manual' ? t.fallbacks.manual : t.afterStable(spec.stableSeconds)}
+          </Fact>
+          <Fact term={t.preflight}>
+            <Preflight checks={status.checks} />
+          </Fact>
+        </DescriptionList>
+      </CardBody>
+    </Card>
+  );
+}
+
+function RemoveDialog({ group: { id, name, revision }, onClose }: { group: Group; onClose: () => void }): ReactElement {
+  const follow = useFollow();
+  const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+  return (
+    <ConfirmDialog
+      isDanger
+      title={t.removeTitle(name)}
+      about={t.removeWhy}
+      submit={t.remove}
+      typeName={name}
+      send={() => answerOf(api.DELETE('/api/v1/redundancy-groups/{id}', { params }))}
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    />
+  );
+}
+
+/** Redundancy → Groups. */
+export function RedundancyGroupsPage(): ReactElement {
+  const groups = useQuery(redundancyGroupsQuery);
+  const [asked, ask] = useState<Asked | null>(null);
+  const close = (): void => ask(null);
+  const add = (
+    <ActionButton scope="cluster:write" onClick={() => ask({ what: 'add' })}>
+      {t.add}
+    </ActionButton>
+  );
+  return (
+    <Page title={t.title} about={t.about} actions={groups.data?.items.length === 0 ? undefined : add}>
+      <Loaded query={groups}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Nothing title={t.empty} icon={ServerGroupIcon}>
+              <p>{t.emptyWhy}</p>
+              <div className="empty-action">{add}</div>
+            </Nothing>
+          ) : (
+            <div className="stack">
+              {items.map((group) => (
+                <GroupCard key={group.id} group={group} ask={ask} />
+              ))}
+            </div>
+          )
+        }
+      </Loaded>
+      {asked?.what === 'add' && <GroupDialog present={null} onClose={close} />}
+      {asked?.what === 'edit' && <GroupDialog present={asked.group} onClose={close} />}
+      {asked?.what === 'remove' && <RemoveDialog group={asked.group} onClose={close} />}
+    </Page>
+  );
+}

@@ -1,0 +1,79 @@
+import { Title } from '@patternfly/react-core';
+import { HeartbeatIcon } from '@patternfly/react-icons';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { redundancyQuery } from '../../api/redundancy.js';
+import { texts } from '../../texts/index.js';
+import { ColumnTable, type Column } from '../../ui/column-table.js';
+import { Loaded, Nothing, Page } from '../../ui/page.js';
+import { StateIcon } from '../../ui/state-label.js';
+
+type Peer = Schemas['PeerHeartbeatsView'];
+type Address = Schemas['RoleAddressView'];
+const t = texts.heartbeats;
+
+/** A column for each kind of heartbeat that is in use, and in it a line for each path. */
+function peerColumns(peers: readonly Peer[]): Column<Peer>[] {
+  const kinds = new Set(peers.flatMap(({ beats }) => beats.map(({ kind }) => kind)));
+  return [
+    { heading: t.from, cell: ({ from }) => <strong>{from.name}</strong> },
+    { heading: t.to, cell: ({ to }) => to.name },
+    ...[...kinds].map((kind): Column<Peer> => ({
+      heading: t.kinds[kind],
+      cell: ({ beats }) =>
+        beats
+          .filter((beat) => beat.kind === kind)
+          .map(({ address, isHeard }) => (
+            <div key={address} className="with-icon">
+              <StateIcon state={isHeard ? 'up' : 'down'} label={isHeard ? t.heard : t.silent} />
+              {address}
+            </div>
+          )),
+    })),
+    { heading: t.meaning, cell: ({ meaning }) => meaning },
+  ];
+}
+
+const ADDRESS_COLUMNS: readonly Column<Address>[] = [
+  { heading: t.address, cell: ({ address }) => <strong>{address}</strong> },
+  { heading: t.role, cell: ({ roleName }) => roleName },
+  ...(['answering', 'blocked', 'absent', 'unknown'] as const).map((state): Column<Address> => ({
+    heading: t.states[state],
+    cell: ({ nodes }) => nodes.flatMap((node) => (node.state === state ? node.name : [])).join(', ') || '–',
+  })),
+];
+
+/** Redundancy → Heartbeats. */
+export function HeartbeatsPage(): ReactElement {
+  return (
+    <Page title={t.title} about={t.about}>
+      <Loaded query={useQuery(redundancyQuery)}>
+        {({ status: { heartbeats, addresses } }) =>
+          heartbeats.length + addresses.length === 0 ? (
+            <Nothing title={t.empty} icon={HeartbeatIcon}>
+              {t.emptyWhy}
+            </Nothing>
+          ) : (
+            <div className="stack">
+              <Title headingLevel="h2">{t.paths}</Title>
+              <ColumnTable
+                label={t.paths}
+                columns={peerColumns(heartbeats)}
+                rows={heartbeats}
+                keyOf={({ from, to }) => `${from.nodeId} ${to.nodeId}`}
+              />
+              <Title headingLevel="h2">{t.addresses}</Title>
+              <ColumnTable
+                label={t.addresses}
+                columns={ADDRESS_COLUMNS}
+                rows={addresses}
+                keyOf={({ address }) => address}
+              />
+            </div>
+          )
+        }
+      </Loaded>
+    </Page>
+  );
+}

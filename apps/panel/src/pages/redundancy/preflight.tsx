@@ -1,0 +1,26 @@
+import type { ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { texts } from '../../texts/index.js';
+import { StateIcon } from '../../ui/state-label.js';
+
+const t = texts.redundancyGroups;
+
+/** What speaks against a takeover in a group, or that nothing does. */
+export function Preflight({ checks }: { checks: readonly Schemas['GroupCheckView'][] }): ReactElement {
+  const doubts = checks.filter(({ state }) => state !== 'good');
+  return (
+    <ul aria-label={t.preflight}>
+      {doubts.length === 0 && (
+        <li>
+          <StateIcon state="up" label={t.checkStates.good} /> {t.allGood}
+        </li>
+      )}
+      {doubts.map(({ name, state, text }) => (
+        <li key={name}>
+          <StateIcon state={state === 'warning' ? 'degraded' : 'unknown'} label={t.checkStates[state]} />{' '}
+          {t.checks[name]}: {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,99 @@
+import { Card, CardBody, CardFooter, CardTitle, DescriptionList } from '@patternfly/react-core';
+import { Link } from '@tanstack/react-router';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { texts } from '../../texts/index.js';
+import { ActionButton } from '../../ui/action-button.js';
+import { capital } from '../../ui/advice.js';
+import { Fact } from '../../ui/fact.js';
+import { StateIcon } from '../../ui/state-label.js';
+import { Ago, exactly } from '../../ui/time.js';
+import { LockDialog, MoveDialog, UnlockDialog } from './role-dialogs.js';
+import { RoleState } from './role-state.js';
+
+type Role = Schemas['WriterRoleView'];
+const t = texts.writerRoles;
+
+function notesOn({ reason, unprotectedReasons, candidates, move, dampedUntil }: Role): string[] {
+  const notes = [
+    reason,
+    ...unprotectedReasons,
+    ...candidates.flatMap((candidate) => candidate.reason ?? []),
+    ...(move === null ? [] : [t.moving(move.name)]),
+    ...(dampedUntil === null ? [] : [t.damped(exactly(dampedUntil))]),
+  ];
+  return [...new Set(notes)];
+}
+
+function RoleFacts({ role: { holder, epoch, addresses, candidates, lastDrill } }: { role: Role }): ReactElement {
+  return (
+    <DescriptionList isCompact isHorizontal>
+      <Fact term={t.holder}>
+        {holder === null ? (
+          t.nobody
+        ) : (
+          <>
+            <Link to="/nodes/$nodeId" params={{ nodeId: holder.nodeId }}>
+              {holder.name}
+            </Link>{' '}
+            <span className="soft">{t.epoch(epoch)}</span>
+          </>
+        )}
+      </Fact>
+      <Fact term={t.addresses}>{addresses.join(', ')}</Fact>
+      <Fact term={t.candidates}>
+        <ul>
+          {candidates.map(({ nodeId, name, rank, isReady }) => (
+            <li key={nodeId}>
+              <StateIcon state={isReady ? 'up' : 'down'} label={isReady ? t.ready : t.notReady} /> {name}{' '}
+              <span className="soft">{t.ranks[rank]}</span>
+            </li>
+          ))}
+        </ul>
+      </Fact>
+      {lastDrill !== null && (
+        <Fact term={t.lastDrill}>
+          <Ago at={lastDrill.at} /> <span className="soft">{lastDrill.failure ?? t.passed}</span>
+        </Fact>
+      )}
+    </DescriptionList>
+  );
+}
+
+/** A writer role: where it is, why, and what can be ordered for it. */
+export function RoleCard({ role }: { role: Role }): ReactElement {
+  const [asked, ask] = useState<keyof typeof t.actions | null>(null);
+  const dialog = { role, onClose: () => ask(null) };
+  return (
+    <Card isCompact component="section" aria-label={role.name} className="wrap">
+      <CardTitle component="h2">
+        {role.name} <RoleState role={role} />
+      </CardTitle>
+      <CardBody>
+        <ul className="soft above">
+          {notesOn(role).map((note) => (
+            <li key={note}>{capital(note)}</li>
+          ))}
+        </ul>
+        <RoleFacts role={role} />
+      </CardBody>
+      <CardFooter className="page-actions">
+        {(['handover', 'drill', role.lock === null ? 'lock' : 'unlock'] as const).map((what, place) => (
+          <ActionButton
+            key={place}
+            scope="cluster:write"
+            variant="secondary"
+            size="sm"
+            aria-label={`${t.actions[what]} ${role.name}`}
+            onClick={() => ask(what)}
+          >
+            {t.actions[what]}
+          </ActionButton>
+        ))}
+      </CardFooter>
+      {(asked === 'handover' || asked === 'drill') && <MoveDialog what={asked} {...dialog} />}
+      {asked === 'lock' && <LockDialog {...dialog} />}
+      {asked === 'unlock' && <UnlockDialog {...dialog} />}
+    </Card>
+  );
+}

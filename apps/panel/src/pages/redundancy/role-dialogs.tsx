@@ -1,0 +1,103 @@
+import { Alert } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
+import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { Loaded } from '../../ui/page.js';
+import { TimedDialog } from './timed-dialog.js';
+
+const t = texts.writerRoles;
+
+interface RoleDialogProps {
+  readonly role: Schemas['WriterRoleView'];
+  readonly onClose: () => void;
+}
+
+const optionOf = ({ nodeId, name, rank }: Schemas['RoleCandidateView']) =>
+  [nodeId, `${name} (${t.ranks[rank]})`] as const;
+
+/** A handover or a drill, after its pre-check. */
+export function MoveDialog({ what, role, onClose }: RoleDialogProps & { what: 'handover' | 'drill' }): ReactElement {
+  const [others] = useState(role.candidates.filter(({ nodeId }) => nodeId !== role.holder?.nodeId));
+  const [nodeId, setNodeId] = useState((others.find(({ isReady }) => isReady) ?? others[0])?.nodeId);
+  const follow = useFollow();
+  const send = (dryRun: boolean) =>
+    answerOf(
+      api.POST(`/api/v1/writer-roles/{id}/${what}`, {
+        params: { path: { id: role.id }, query: { dryRun } },
+        body: nodeId === undefined ? {} : { nodeId },
+      }),
+    );
+  const preCheck = useQuery({
+    queryKey: ['preview', what, role.id, nodeId],
+    queryFn: () => send(true),
+    retry: false,
+    gcTime: 0,
+  });
+  return (
+    <FormDialog
+      size="small"
+      title={`${t.actions[what]} ${role.name}`}
+      submit={t.actions[what]}
+      isFit={!preCheck.isError}
+      isReady={preCheck.isSuccess}
+      send={() => send(false)}
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    >
+      {nodeId !== undefined && (
+        <Choice label={t.to} value={nodeId} options={others.map(optionOf)} onChange={setNodeId} />
+      )}
+      <Loaded query={preCheck}>
+        {({ hint }) =>
+          preCheck.isSuccess && (
+            <Alert isInline component="h2" variant="info" title={t.passes}>
+              {hint}
+            </Alert>
+          )
+        }
+      </Loaded>
+    </FormDialog>
+  );
+}
+
+export function LockDialog({ role, onClose }: RoleDialogProps): ReactElement {
+  const [nodeId, setNodeId] = useState((role.holder ?? role.candidates[0])?.nodeId ?? '');
+  const params = { path: { id: role.id } };
+  return (
+    <TimedDialog
+      title={`${t.actions.lock} ${role.name}`}
+      about={t.lockWhy}
+      submit={t.actions.lock}
+      send={(terms) => answerOf(api.POST('/api/v1/writer-roles/{id}/lock', { params, body: { ...terms, nodeId } }))}
+      onClose={onClose}
+    >
+      <Choice
+        label={t.to}
+        value={nodeId}
+        options={role.candidates.map(optionOf)}
+        onChange={setNodeId}
+        pointer="/nodeId"
+      />
+    </TimedDialog>
+  );
+}
+
+export function UnlockDialog({ role: { id, name }, onClose }: RoleDialogProps): ReactElement {
+  const follow = useFollow();
+  return (
+    <ConfirmDialog
+      title={`${t.actions.unlock} ${name}`}
+      about={t.unlockWhy}
+      submit={t.actions.unlock}
+      send={() => answerOf(api.POST('/api/v1/writer-roles/{id}/unlock', { params: { path: { id } } }))}
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    />
+  );
+}

@@ -1,0 +1,74 @@
+import { DescriptionList } from '@patternfly/react-core';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { Field } from '../../ui/dialogs/field.js';
+import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { Fact } from '../../ui/fact.js';
+
+type Weekday = Schemas['DrillSchedule']['weekday'];
+const t = texts.redundancy;
+const DAYS = [['none', t.noDrill] as const, ...(Object.entries(t.weekdays) as [Weekday, string][])];
+const HOURS = Array.from({ length: 24 }, (_, hour) => [String(hour), `${hour}:00`] as const);
+
+/** The outage tolerance with the takeover time that follows from it, and the weekly drill. */
+export function SettingsDialog({
+  present,
+  onClose,
+}: {
+  present: Schemas['RedundancyView'];
+  onClose: () => void;
+}): ReactElement {
+  const [{ spec, status, revision }] = useState(present);
+  const [seconds, setSeconds] = useState(spec.outageToleranceSeconds);
+  const [weekday, setWeekday] = useState<Weekday | 'none'>(spec.drill?.weekday ?? 'none');
+  const [hour, setHour] = useState(String(spec.drill?.hourUtc ?? 3));
+  const follow = useFollow();
+  // Each second of tolerance is a second of the lease.
+  const longer = seconds - spec.outageToleranceSeconds;
+  const drill = weekday === 'none' ? null : { weekday, hourUtc: Number(hour) };
+  const params = { header: { 'If-Match': `"${revision}"` } };
+  return (
+    <FormDialog
+      size="small"
+      title={t.settings}
+      submit={t.save}
+      send={() =>
+        answerOf(
+          api.PATCH('/api/v1/redundancy', { params, body: { spec: { outageToleranceSeconds: seconds, drill } } }),
+        )
+      }
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    >
+      <Field
+        label={`${t.tolerance}: ${t.seconds(seconds)}`}
+        help={t.toleranceHelp}
+        pointer="/spec/outageToleranceSeconds"
+      >
+        {({ id, describedBy }) => (
+          <input
+            id={id}
+            className="slider"
+            type="range"
+            min={5}
+            max={300}
+            value={seconds}
+            aria-describedby={describedBy}
+            onChange={({ target }) => setSeconds(target.valueAsNumber)}
+          />
+        )}
+      </Field>
+      <DescriptionList isCompact>
+        <Fact term={t.takeover}>
+          <output>{t.takes(status.takeover.usualSeconds + longer, status.takeover.worstSeconds + longer)}</output>
+        </Fact>
+      </DescriptionList>
+      <Choice label={t.drill} help={t.drillHelp} value={weekday} options={DAYS} onChange={setWeekday} />
+      {drill !== null && <Choice label={t.hour} value={hour} options={HOURS} onChange={setHour} />}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,109 @@
+import { Alert, DescriptionList } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { useLive } from '../../api/live.js';
+import { redundancyQuery, writerRolesQuery } from '../../api/redundancy.js';
+import { texts } from '../../texts/index.js';
+import { ActionButton } from '../../ui/action-button.js';
+import { Fact } from '../../ui/fact.js';
+import { Loaded, Page } from '../../ui/page.js';
+import { DisableDialog, EnableDialog } from './disable-dialogs.js';
+import { RoleCard } from './role-card.js';
+import { SettingsDialog } from './settings-dialog.js';
+import { WhatIf } from './what-if.js';
+
+const t = texts.redundancy;
+
+function Availability({ status }: Pick<Schemas['RedundancyView'], 'status'>): ReactElement {
+  const { isStale } = useLive();
+  if (isStale) return <Alert isInline component="h2" variant="info" title={t.stale} />;
+  if (status.isAvailable) return <Alert isInline component="h2" variant="success" title={t.available} />;
+  return (
+    <Alert isInline component="h2" variant="warning" title={t.unavailable}>
+      <ul className="wrap">
+        {status.reasons.map((reason) => (
+          <li key={reason}>{reason}</li>
+        ))}
+      </ul>
+    </Alert>
+  );
+}
+
+function Terms({ spec, status }: Pick<Schemas['RedundancyView'], 'spec' | 'status'>): ReactElement {
+  return (
+    <DescriptionList isCompact isAutoFit>
+      <Fact term={t.tolerance}>{t.seconds(spec.outageToleranceSeconds)}</Fact>
+      <Fact term={t.takeover}>{t.takes(status.takeover.usualSeconds, status.takeover.worstSeconds)}</Fact>
+      <Fact term={t.drill}>
+        {spec.drill === null ? t.noDrill : t.drillAt(t.weekdays[spec.drill.weekday], spec.drill.hourUtc)}
+      </Fact>
+      {status.voters.length > 0 && (
+        <Fact term={t.voters}>
+          <ul>
+            {status.voters.map(({ nodeId, name, state, reason }) => (
+              <li key={nodeId}>
+                {name} <span className="soft">{reason ?? t.voterStates[state]}</span>
+              </li>
+            ))}
+          </ul>
+        </Fact>
+      )}
+    </DescriptionList>
+  );
+}
+
+/** Redundancy → Takeover. */
+export function TakeoverPage(): ReactElement {
+  const redundancy = useQuery(redundancyQuery);
+  const roles = useQuery(writerRolesQuery);
+  const [asked, ask] = useState<'settings' | 'disable' | 'enable' | null>(null);
+  const close = (): void => ask(null);
+  const { data } = redundancy;
+  const offered =
+    data === undefined ? [] : (['settings', data.status.disabled === null ? 'disable' : 'enable'] as const);
+  const actions = offered.map((what, place) => (
+    <ActionButton key={place} scope="cluster:write" variant="secondary" onClick={() => ask(what)}>
+      {t[what]}
+    </ActionButton>
+  ));
+  return (
+    <Page title={t.title} about={t.about} actions={actions}>
+      <div className="stack">
+        <Loaded query={redundancy}>
+          {({ spec, status }) => (
+            <>
+              <Availability status={status} />
+              <Terms spec={spec} status={status} />
+            </>
+          )}
+        </Loaded>
+        <Loaded query={roles}>
+          {({ items }) =>
+            items.length === 0 ? (
+              <p>
+                <Link to="/redundancy/groups">{t.toGroups}</Link>
+              </p>
+            ) : (
+              <div className="columns">
+                {items.map((role) => (
+                  <RoleCard key={role.id} role={role} />
+                ))}
+              </div>
+            )
+          }
+        </Loaded>
+        <WhatIf />
+        <p>
+          <Link to="/settings" search={{ tab: 'directors' }}>
+            {t.toDirectors}
+          </Link>
+        </p>
+      </div>
+      {asked === 'settings' && data !== undefined && <SettingsDialog present={data} onClose={close} />}
+      {asked === 'disable' && <DisableDialog onClose={close} />}
+      {asked === 'enable' && <EnableDialog onClose={close} />}
+    </Page>
+  );
+}

@@ -1,0 +1,159 @@
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { TestManager } from '../e2e/harness/manager.js';
+import { queueTls } from '../e2e/harness/queue-tls.js';
+import { Stores } from '../e2e/harness/stores.js';
+import { KeepingNode, PatientArbiter } from '../e2e/redundancy/keeping-node.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from './browser.js';
+import { expectFit } from './looks.js';
+
+const AVAILABLE = 'Every role would be taken over';
+let stores: Stores;
+let manager: TestManager;
+let regular: KeepingNode;
+let standby: KeepingNode;
+let witness: KeepingNode;
+let browser: Browser;
+let page: Page;
+
+const dialog = (): Locator => page.getByRole('dialog');
+const card = (): Locator => page.getByRole('region', { name: 'mail', exact: true });
+/** By the keyboard: the toast of the last change may lie over it. */
+const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).press('Enter');
+const open = (name: string): Promise<void> => page.getByRole('link', { name, exact: true }).click();
+
+async function submit(name: string): Promise<void> {
+  await dialog().getByRole('button', { name, exact: true }).click();
+  await dialog().waitFor({ state: 'detached' });
+}
+
+beforeAll(async () => {
+  stores = await Stores.start({ redisTls: queueTls });
+  manager = await TestManager.start(stores);
+  const admin = await manager.logIn();
+  const arbiter = new PatientArbiter();
+  regular = await KeepingNode.join(manager, stores, arbiter, 1);
+  standby = await KeepingNode.join(manager, stores, arbiter, 2);
+  witness = await KeepingNode.join(manager, stores, arbiter, 3);
+  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  browser = await openBrowser();
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 },
+    baseURL: originOf(manager.server),
+    reducedMotion: 'reduce',
+  });
+  page = await context.newPage();
+  page.setDefaultTimeout(PATIENCE_MS);
+  await logInAs(page, 'admin', 'a password for tests only');
+  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+});
+beforeEach(() => {
+  tellPageOnFailure(page);
+});
+afterAll(async () => {
+  await browser.close();
+  await Promise.all([regular, standby, witness].map((node) => node.leave()));
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('redundancy in the panel', () => {
+  it('shows the takeover time while the tolerance is chosen, as the manager reckons it', async () => {
+    await open('Takeover');
+    await press('Tolerance and drill');
+    await dialog().getByRole('slider').fill('120');
+    const foreseen = await dialog().locator('output').innerText();
+    await expectFit(page, 'redundancy-tolerance');
+    await submit('Save');
+    await page.getByText('120 s', { exact: true }).waitFor();
+    await page.getByText(foreseen).waitFor();
+  });
+
+  it('makes a group after its preflight, but not with an address that a stranger has', async () => {
+    for (const node of [regular, standby]) node.strangers.set('10.77.0.99', '02:00:00:00:00:99');
+    await open('Set up a redundancy group');
+    await press('Add group');
+    await dialog().getByLabel('Group name').fill('office');
+    await dialog().getByLabel(/^Name/).fill('mail');
+    await dialog().getByLabel('Regular node').selectOption({ label: 'node-1' });
+    await dialog().getByLabel('Alias addresses').fill('10.77.0.99');
+    await dialog().getByLabel('Services').fill('postfix');
+    await dialog().getByRole('checkbox', { name: 'node-2' }).check();
+    await press('Preflight');
+    await dialog().getByText('02:00:00:00:00:99 answers for it').waitFor();
+    await dialog().getByLabel('Alias addresses').fill('10.77.0.50');
+    await press('Preflight');
+    await dialog().getByText('node-2 has no service postfix').waitFor();
+    await expectFit(page, 'redundancy-group-dialog');
+    await submit('Save');
+    await page.getByRole('row', { name: /mail/ }).getByRole('link', { name: 'node-1' }).waitFor();
+  });
+
+  it('switches preloading on in place', async () => {
+    await press('Edit office');
+    await dialog().getByRole('checkbox', { name: 'Preloaded' }).check();
+    await submit('Save');
+    await page.getByText('Preloaded').waitFor();
+    await expectFit(page, 'redundancy-groups');
+  });
+
+  it('says why a role cannot be handed over, and what a death would cost', async () => {
+    await open('Takeover');
+    standby.trouble = 'its disk is full';
+    await card().getByText('its disk is full').waitFor();
+    await press('Hand over mail');
+    await dialog().getByText('its disk is full').waitFor();
+    expect(await dialog().getByRole('button', { name: 'Hand over' }).isDisabled()).toBe(true);
+    await submit('Cancel');
+    await page.getByLabel('Node that would die').selectOption({ label: 'node-1' });
+    await page.getByRole('row', { name: /mail.*Lost/ }).waitFor();
+    await expectFit(page, 'redundancy-takeover');
+  });
+
+  it('hands a role over, and shows the switch', async () => {
+    standby.trouble = null;
+    await page.getByText(AVAILABLE).waitFor();
+    await press('Hand over mail');
+    await dialog().getByText('mail goes to node-2').waitFor();
+    await submit('Hand over');
+    await card().getByRole('link', { name: 'node-2' }).waitFor();
+    await open('Switches');
+    await page.getByRole('row', { name: /node-1 node-2 Handover admin \d+ 120 ms/ }).waitFor();
+    await expectFit(page, 'redundancy-switches');
+  });
+
+  it('shows which path is silent, and where an alias answers', async () => {
+    const beat = { machineId: standby.machine.id, kind: 'icmp', since: new Date().toISOString() } as const;
+    regular.heartbeats = [
+      { ...beat, address: '10.77.0.22', isHeard: true },
+      { ...beat, address: '10.78.0.22', isHeard: false },
+    ];
+    await open('Heartbeats');
+    await page.getByRole('row', { name: /Heard ?10.77.0.22 Silent ?10.78.0.22/ }).waitFor();
+    await page.getByRole('row', { name: '10.77.0.50 mail node-2 node-1' }).waitFor();
+    await expectFit(page, 'redundancy-heartbeats');
+    regular.heartbeats = [];
+  });
+
+  it.each([
+    ['Lock mail', 'Lock', 'Unlock mail', 'Unlock'],
+    ['Disable for a time', 'Disable', 'Arm again', 'Arm again'],
+  ])('"%s" shows its reason until it is ended', async (begin, confirm, end, confirmEnd) => {
+    await open('Takeover');
+    await press(begin);
+    await dialog().getByLabel('Reason').fill('<b>new switch</b>');
+    await submit(confirm);
+    await card().getByText('<b>new switch</b>').waitFor();
+    await press(end);
+    await submit(confirmEnd);
+    await page.getByText(AVAILABLE).waitFor();
+  });
+
+  it('removes a group', async () => {
+    await open('Groups');
+    await press('Remove office');
+    await dialog().getByRole('textbox').fill('office');
+    await submit('Remove');
+    await page.getByText('No redundancy group yet').waitFor();
+  });
+});
