@@ -149,7 +149,7 @@ describe('writer roles', () => {
   });
 
   it('are armed and unlocked again when the time is over', async () => {
-    expect(await redundancy('disable --for 25h --reason firmware', false)).toContain('--for');
+    expect(await redundancy('disable --for 25h --reason firmware', false)).toContain('--for must be 1 to 1440 minutes');
     await redundancy('disable --for 30m --reason firmware --wait');
     expect(told()?.disabledUntil).toEqual(expect.any(String));
     expect(await redundancy('status')).toMatch(/admin has disabled takeovers until .* firmware/);

@@ -126,6 +126,8 @@ describe(roleAlarms.name, () => {
     ],
     ['a lost majority, once', { a: CUT_OFF, b: DEAD, witness: DEAD }, ['role-quorum error']],
     ['damping', { b: { ...TOOK_OVER, dampedUntil: at(9) } }, ['role-on-standby warning', 'role-damped warning']],
+    ['a start', { a: { state: 'starting' } }, []],
+    ['a start that hangs', { a: { state: 'starting', since: at(-2) } }, ['role-unserved error']],
     ['a cut cable', { a: hears(1, 1, 0, 0) }, ['heartbeat-path warning']],
   ])('judges %s', (_what, given, expected) => {
     const scene = sceneOf(given);

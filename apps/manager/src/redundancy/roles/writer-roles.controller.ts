@@ -129,7 +129,7 @@ export class WriterRolesController {
       waitSeconds,
       view: async ({ role }) =>
         result.operation === null ? role : ((await this.status.roles()).find(({ id }) => id === role?.id) ?? null),
-      hint: ({ role }) => role && forecastOf(role),
+      hint: ({ role }) => (role !== null && result.operation === null ? forecastOf(role) : null),
     });
   }
 }

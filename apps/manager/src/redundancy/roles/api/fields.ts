@@ -7,8 +7,11 @@ import { IsLine } from '../../../platform/http/bodies/text.js';
 export const IsId = (): PropertyDecorator => Matches(ULID, { message: 'must be an id' });
 
 /** A whole number within limits, which the OpenAPI document names too. */
-export const Between = (minimum: number, maximum: number, { required = true } = {}): PropertyDecorator =>
-  applyDecorators(ApiProperty({ type: 'integer', minimum, maximum, required }), IsInt(), Min(minimum), Max(maximum));
+export function Between(minimum: number, maximum: number, { required = true, unit = '' } = {}): PropertyDecorator {
+  const limits = { message: `must be ${minimum} to ${maximum} ${unit}`.trim() };
+  const documented = ApiProperty({ type: 'integer', minimum, maximum, required });
+  return applyDecorators(documented, IsInt(), Min(minimum, limits), Max(maximum, limits));
+}
 
 /** What colleagues read who find an order in force. */
 export const IsReason = (): PropertyDecorator =>

@@ -26,7 +26,7 @@ export class DrillSchedule {
 export class RedundancySpecPatch {
   /** The longest outage of a holder that clients shall have to bear. The longer it is, the more is sat out without a takeover. */
   @Optional()
-  @Between(5, 300, { required: false })
+  @Between(5, 300, { required: false, unit: 'seconds' })
   outageToleranceSeconds?: number;
 
   /** Null: drills only by hand. */
@@ -48,7 +48,7 @@ export class PatchRedundancy {
 
 export class DisableRedundancy {
   /** After so long it is armed again by itself. */
-  @Between(1, 1440)
+  @Between(1, 1440, { unit: 'minutes' })
   minutes!: number;
 
   @IsReason()

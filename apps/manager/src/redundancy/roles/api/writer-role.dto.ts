@@ -28,7 +28,7 @@ export class LockRole {
   nodeId?: string;
 
   /** After so long the lock ends by itself. */
-  @Between(1, 10_080)
+  @Between(1, 10_080, { unit: 'minutes' })
   minutes!: number;
 
   @IsReason()

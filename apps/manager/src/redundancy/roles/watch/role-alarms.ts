@@ -7,6 +7,9 @@ import { deadPaths, heartbeatViews } from '../status/heartbeat-views.js';
 import { minuteText, nodeIn, type Scene, wordIn } from '../status/scene.js';
 import { hasQuorum, voterTroubles, voterViews } from '../status/voter-views.js';
 
+/** A start or stop that takes longer is an outage. */
+const MOVING_MS = 60_000;
+
 const isInMaintenance = ({ machines }: Scene, nodeId: string): boolean =>
   machines.get(nodeId)?.isInMaintenance === true;
 
@@ -18,7 +21,7 @@ export function roleAlarms(scene: Scene, roles: readonly WriterRoleView[]): NewA
   const isDecidable = hasQuorum(scene);
   return [
     ...ofVoters(scene),
-    ...(isDecidable ? roles.flatMap(unserved) : []),
+    ...(isDecidable ? roles.flatMap((role) => unserved(role, scene.now)) : []),
     ...roles.flatMap((role) => ofHistory(scene, role)),
     ...(isDecidable && !isDisabled ? [...ofStandbys(scene, roles), ...ofPaths(scene)] : []),
   ];
@@ -34,9 +37,10 @@ function ofVoters(scene: Scene): NewAlarm[] {
   return [{ code: 'role-quorum', severity: isLost ? 'error' : 'warning', subject: REDUNDANCY, message, hint }];
 }
 
-function unserved({ id, name, state, reason, holder }: WriterRoleView): NewAlarm[] {
+function unserved({ id, name, state, reason, holder, since }: WriterRoleView, now: Date): NewAlarm[] {
+  const isStuck = state === 'moving' && since !== null && now.getTime() - Date.parse(since) > MOVING_MS;
   // A holder that renews its lease but does not report has the alarm of its node.
-  if (holder !== null && state !== 'failing') return [];
+  if (holder !== null && state !== 'failing' && !isStuck) return [];
   const hint = `"directorate redundancy roles ${name}" says what keeps each candidate from it.`;
   return [
     { code: 'role-unserved', severity: 'error', subject: { type: 'writer-role', id, name }, message: reason, hint },
