@@ -38,6 +38,7 @@ import { SmsRebalance1798162059000 } from './1798162059000-sms-rebalance.js';
 import { Arbiter1798164107000 } from './1798164107000-arbiter.js';
 import { WriterRoles1798164157000 } from './1798164157000-writer-roles.js';
 import { RedundancyGroups1798164221000 } from './1798164221000-redundancy-groups.js';
+import { ManagerPair1798164289000 } from './1798164289000-manager-pair.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -81,4 +82,5 @@ export const MIGRATIONS = [
   Arbiter1798164107000,
   WriterRoles1798164157000,
   RedundancyGroups1798164221000,
+  ManagerPair1798164289000,
 ];

@@ -5,6 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { managerPair } from './manager-pair/pair-suite.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
 import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
@@ -96,7 +97,7 @@ const BALANCING: Suite<ScenarioCluster> = {
   traces,
   down: (cluster) => cluster.down(),
 };
-const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups];
+const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups, managerPair];
 const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
 
 function choose(names: readonly string[]): readonly Scenario<unknown>[] {

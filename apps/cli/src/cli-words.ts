@@ -82,6 +82,8 @@ const FIELDS: readonly (readonly [RegExp, string])[] = [
   [/^\/(addresses|roles)\/\d+$/, '--$1'],
   [/^\/(durationSeconds|minutes)$/, '--for'],
   [/^\/spec\/outageToleranceSeconds$/, '--outage-tolerance'],
+  [/^\/spec\/primaryNodeId$/, '<primary>'],
+  [/^\/spec\/secondaryNodeId$/, '<secondary>'],
   [/^\/nodeId$/, '[node]'],
   [/^\/deadlineSeconds$/, '--deadline'],
   [/^\/hold\b.*/, '--hold'],

@@ -6,6 +6,7 @@ import { addApply } from './commands/changes/apply.js';
 import { addAudit } from './commands/access/audit.js';
 import { addCatalogue } from './commands/services/catalogue.js';
 import { addChangeSets } from './commands/changes/change-sets.js';
+import { addManagerPair } from './commands/redundancy/manager-pair.js';
 import { addCluster } from './commands/nodes/cluster.js';
 import { addCommands } from './commands/nodes/commands.js';
 import { addDirectorSettings } from './commands/services/director-settings.js';
@@ -75,6 +76,7 @@ export function buildCli(world: CliWorld): Command {
     new Session(command.optsWithGlobals<GlobalOptions>(), world.environment, world.streams, world.sleep);
   addLogIn(program, sessionOf, world.prompt);
   addCluster(program, sessionOf);
+  addManagerPair(program, sessionOf);
   addManager(program, sessionOf);
   addHealth(program, sessionOf);
   addNodes(program, sessionOf);

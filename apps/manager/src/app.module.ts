@@ -6,6 +6,7 @@ import { AuditModule } from './records/audit/audit.module.js';
 import { AuthApiModule } from './access/access.module.js';
 import { AuthModule } from './access/authentication/auth.module.js';
 import { ChangeSetsModule } from './changes/change-sets/change-sets.module.js';
+import { ManagerPairModule } from './redundancy/manager-pair/manager-pair.module.js';
 import { ClusterApiModule } from './membership/set-up/cluster-api.module.js';
 import { ClusterModule } from './fleet/cluster/cluster.module.js';
 import { DatabaseModule } from './platform/database/database.module.js';
@@ -43,6 +44,7 @@ export class AppModule {
         IdempotencyModule,
         ClusterModule,
         ClusterApiModule,
+        ManagerPairModule,
         AddressesModule,
         LoadBalancingModule,
         HostingModule,

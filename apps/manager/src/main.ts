@@ -1,7 +1,13 @@
 #!/usr/bin/env node
 import 'reflect-metadata';
 import { setFlagsFromString } from 'node:v8';
-import { type ManagerConfig, processEnvironment, readManagerConfig } from '#libs/config';
+import {
+  type ManagerConfig,
+  processEnvironment,
+  readManagerConfig,
+  readPairOrder,
+  withPairDatabase,
+} from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
 
 const USAGE = `directorate-manager: the brain of a Directorate cluster
@@ -17,6 +23,8 @@ const USAGE = `directorate-manager: the brain of a Directorate cluster
   directorate-manager token NAME        makes a token that may do everything, for a program on this machine
 `;
 
+const ownConfig = (): ManagerConfig => withPairDatabase(readManagerConfig(processEnvironment()));
+
 /** Each verb loads only what it needs. */
 async function main(verb: string | undefined, args: readonly string[]): Promise<number> {
   switch (verb) {
@@ -26,10 +34,12 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
       setFlagsFromString('--no-allocation-site-pretenuring');
       // A whole collection takes both processors for a tenth of a second: one per 200 MB instead of one per 40.
       setFlagsFromString('--heap-growing-percent=300');
+      const { awaitTurn } = await import('./pair-turn.js');
+      const config = await awaitTurn(readManagerConfig(processEnvironment()), () => import('./serve.js'));
       // A process of its own for that would take half as long again as the whole start.
       if (args.includes('--with-init')) await makeReady(args);
       const { serve } = await import('./serve.js');
-      await serve(readManagerConfig(processEnvironment()));
+      await serve(config);
       return STAYS;
     }
     case 'init': {
@@ -70,6 +80,10 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
 }
 
 async function makeReady(args: readonly string[]): Promise<number> {
+  if (readPairOrder(ownConfig().stateDir)?.mode === 'standby') {
+    process.stderr.write('This manager stands by; the one that serves keeps certificates and tables up to date.\n');
+    return 0;
+  }
   const { init } = await import('./init/init.js');
   if (args.includes('--with-backup')) await backUpFirst();
   return print(JSON.stringify(await asManager((config) => init(config, new Date()))));
@@ -81,7 +95,7 @@ async function backUpFirst(): Promise<void> {
     import('./backup/before-upgrade.js'),
     import('./installation/site.js'),
   ]);
-  const written = await backUpBeforeUpgrade(installedSite(), readManagerConfig(processEnvironment()));
+  const written = await backUpBeforeUpgrade(installedSite(), ownConfig());
   if (written !== null) process.stderr.write(`The cluster as the former release left it: ${written.file}\n`);
 }
 
@@ -91,7 +105,7 @@ const STAYS = -1;
 /** Root works as the manager's own user: files belong to it, and PostgreSQL knows it. */
 async function asManager<T>(work: (config: ManagerConfig) => Promise<T>): Promise<T> {
   const { asOwnerOf, ownerOf } = await import('#libs/installation');
-  const config = readManagerConfig(processEnvironment());
+  const config = ownConfig();
   const owner = await ownerOf(config.stateDir).catch(() => null);
   return owner === null ? work(config) : asOwnerOf(owner, () => work(config));
 }

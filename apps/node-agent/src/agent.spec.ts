@@ -138,6 +138,8 @@ describe('the agent', () => {
       queueFile: null,
       backup: null,
       importsDir: '/srv/imports',
+      pairDir: '/nonexistent/pair',
+      managerSettingsFile: '/nonexistent/manager.env',
       hostedData: [join(base, 'accounts')],
       device: 'eth0',
       logLevel: 'error',

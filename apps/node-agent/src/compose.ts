@@ -34,6 +34,7 @@ import { readResources } from './machine/resources.js';
 import { QueueConnection, type QueueConnectionOptions } from './queue/queue-connection.js';
 import { NetworkPart } from './network/network.part.js';
 import { composeRedundancy, type Redundancy } from './redundancy/compose-redundancy.js';
+import { composeManagerPair } from './redundancy/manager-pair/compose-manager-pair.js';
 import { EventBuffer } from './reports/event-buffer.js';
 import type { NewEvent } from './shared/new-event.js';
 import { ReportOutbox } from './reports/report-outbox.js';
@@ -173,15 +174,19 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     byRole: (name) => redundancy.identities.wants(name),
     onChange: tellService,
   });
+  const managerPair = composeManagerPair({ config, clock, log, member: () => identity.member() });
   const redundancy: Redundancy = composeRedundancy({
     ...{ host, dialer: tools.dialer, folder, bootId: machine.bootId },
-    ...{ services, device, ownAddresses, clock, log, random },
+    ...{ services, managerPair, device, ownAddresses, clock, log, random },
     member: () => identity.member(),
     onService: tellService,
     onChange: () => reporter.wake(),
   });
   const reconciler: Reconciler = new Reconciler({
-    documents,
+    documents: {
+      current: () => managerPair.adjust(documents.current()),
+      currentOrigin: () => documents.currentOrigin(),
+    },
     member: () => {
       const member = identity.member();
       return copyCheck.reason() === null || member?.isLeaving === true ? member : null;
@@ -268,7 +273,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     identity,
     handlers: commandHandlers({
       ...{ identity, renewal, documents, reconciler, director, services, reporter, diagnosis, leaveCluster, segment },
-      ...{ probe: probeOnce, clock, failover: failover.watch },
+      ...{ probe: probeOnce, clock, failover: failover.watch, managerPair },
       imports: new SiteImports({
         folder: new ImportFolder(config.importsDir),
         sections: () => documents.current()?.sections,

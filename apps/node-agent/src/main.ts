@@ -8,6 +8,7 @@ import { ask } from './cli/ask.js';
 import { examineNode } from './cli/doctor/doctor.js';
 import { importPages } from './cli/import-pages.js';
 import { leave } from './cli/leave.js';
+import { manageAlone } from './cli/manage-alone.js';
 import { refusalOf } from './cli/refusal.js';
 import { setup } from './cli/setup.js';
 import { status } from './cli/status.js';
@@ -27,6 +28,8 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the hand of a Directorate clu
   directorate-agent status [--json]     tell what this server is in the cluster
   directorate-agent doctor [--json]     look at all that the agent needs here, and say how to mend it
   directorate-agent take-over           go on as the member whose disk this is: this server takes the place of the former one
+  directorate-agent manage-alone [--other-is-off]
+                                        end a manager pair whose other server and arbiter are lost, and go on here
   directorate-agent backup              back up the stores of this server now
   directorate-agent restore SITE [--day 2026-12-20] [--replace]
                                         bring the files of a site back; --replace: in place of its present pages
@@ -50,6 +53,7 @@ async function main(args: readonly string[]): Promise<number> {
       ...{ json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' }, version: { type: 'boolean' } },
       ...{ fingerprint: { type: 'string' }, token: { type: 'string' }, now: { type: 'boolean' } },
       ...{ from: { type: 'string' }, day: { type: 'string' }, replace: { type: 'boolean' } },
+      'other-is-off': { type: 'boolean' },
     },
   });
   const [command = '', ...rest] = positionals;
@@ -62,6 +66,7 @@ async function main(args: readonly string[]): Promise<number> {
     'status',
     'doctor',
     'take-over',
+    'manage-alone',
     'leave',
     'import',
     'backup',
@@ -82,6 +87,8 @@ async function main(args: readonly string[]): Promise<number> {
     return print(await ask(config, systemClock, { managers: rest[0], fingerprint, token }));
   }
   if (command === 'status') return print(await status(config, log, asJson));
+  if (command === 'manage-alone')
+    return print(await manageAlone(config, systemClock, log, values['other-is-off'] === true));
   if (command === 'backup') return print(await backUpStores(config, systemClock, log));
   if (command === 'restore') {
     return print(

@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process';
-import { chmod, chown, mkdir, readFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { readPairOrder } from '#libs/config';
+import { changeSettings } from '#libs/installation';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
 import { reachPrefix } from './reach.js';
@@ -136,7 +138,7 @@ export class ManagerStack {
       stopSignal: 'SIGTERM',
       stopTimeoutMs: STOP_TIMEOUT_MS,
       startTimeoutMs: START_TIMEOUT_MS,
-      isReady: () => isServing(this.httpSocket),
+      isReady: () => isServing(this.httpSocket, readPairOrder(this.#stateDir) === null ? '/readyz' : '/livez'),
       ...onEvent(this.options),
     });
     await this.#manager.start();
@@ -148,6 +150,11 @@ export class ManagerStack {
     await this.init();
     await this.startQueue();
     await this.startManager();
+  }
+
+  /** As an installed manager has them for its agent to read. */
+  async writeSettings(file: string): Promise<void> {
+    await writeFile(file, changeSettings('', this.#environment(this.redis.url)), { mode: 0o600 });
   }
 
   /** The last lines of the manager's log. */
@@ -197,10 +204,10 @@ function onEvent(options: ManagerStackOptions): { onEvent?: (message: string) =>
   return options.onEvent === undefined ? {} : { onEvent: options.onEvent };
 }
 
-/** Whether the manager behind this socket says that it is ready. */
-function isServing(socketPath: string): Promise<boolean> {
+/** Whether the manager behind this socket says that it is ready; in a pair, where it may stand by, that it lives. */
+function isServing(socketPath: string, path: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const call = request({ socketPath, path: '/readyz', timeout: 2_000 }, (response) => {
+    const call = request({ socketPath, path, timeout: 2_000 }, (response) => {
       response.resume();
       resolve(response.statusCode === 200);
     });

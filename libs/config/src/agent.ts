@@ -27,6 +27,10 @@ export interface AgentConfig {
   readonly hostedData: readonly string[];
   /** Where admins put what shall be imported into sites. */
   readonly importsDir: string;
+  /** Where a machine of a manager pair keeps the pair's database. */
+  readonly pairDir: string;
+  /** Settings of the manager on this machine, where there is one. */
+  readonly managerSettingsFile: string;
   /** Network device for virtual IPs; null: the device of the first address. */
   readonly device: string | null;
   /** How this machine backs up the stores that it keeps; null: not at all. */
@@ -62,6 +66,11 @@ const agentEnvironment = z
     DIRECTORATE_AGENT_QUEUE_FILE: absolutePath.nullable().default(null),
     DIRECTORATE_AGENT_HOSTED_DATA: pathList.default([]),
     DIRECTORATE_AGENT_IMPORTS_DIR: absolutePath.default('/srv/imports'),
+    DIRECTORATE_AGENT_PAIR_DIR: absolutePath
+      // It stands in the settings of PostgreSQL, and in the path of a socket.
+      .refine((path) => /^[\w./-]{1,80}$/.test(path), 'takes up to 80 letters, digits, dots, hyphens and slashes')
+      .default('/var/lib/directorate-pair'),
+    DIRECTORATE_AGENT_MANAGER_SETTINGS: absolutePath.default('/etc/directorate/manager.env'),
     DIRECTORATE_AGENT_DEVICE: device.nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_TO: parsed(parseBackupPlace).nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE: absolutePath.default('/etc/directorate/backup-password'),
@@ -81,6 +90,8 @@ const agentEnvironment = z
     queueFile: env.DIRECTORATE_AGENT_QUEUE_FILE,
     hostedData: env.DIRECTORATE_AGENT_HOSTED_DATA,
     importsDir: env.DIRECTORATE_AGENT_IMPORTS_DIR,
+    pairDir: env.DIRECTORATE_AGENT_PAIR_DIR,
+    managerSettingsFile: env.DIRECTORATE_AGENT_MANAGER_SETTINGS,
     device: env.DIRECTORATE_AGENT_DEVICE,
     backup:
       env.DIRECTORATE_AGENT_BACKUP_TO === null

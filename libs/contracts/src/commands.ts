@@ -42,6 +42,8 @@ export const commandPayloads = {
   'addresses.ask': z.strictObject({ addresses: z.array(ip).min(1).max(256) }),
   /** Give the virtual IPs that directors share to another one. Never repeated after an interruption; agents that know `failover` know it. */
   'director.hand-over': z.strictObject({}),
+  /** Tell whether the machine could be in a manager pair. Repeatable; agents that know `managerPair` know it. */
+  'manager-pair.examine': z.strictObject({}),
   /** Ask a filer about an export before anything is mounted. Repeatable; agents that serve sites know it since 0.2. */
   'filer.examine': filerQuestion,
   /** Tell what lies ready in the machine's folder of imports, and what of it would be taken. Repeatable. */

@@ -4,6 +4,7 @@ import { commandOutcome } from './commands.js';
 import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
 import { observedArbiter } from './redundancy/arbiter.js';
+import { observedManagerPair } from './redundancy/manager-pair.js';
 import { observedWriterRole } from './redundancy/writer-roles.js';
 import { nodeLoad } from './node-load.js';
 import { observedSite } from './sites.js';
@@ -207,6 +208,7 @@ export const machineReport = z.object({
   failover: observedFailover.optional(),
   /** Each only while its document has the section of that name. */
   arbiter: observedArbiter.optional(),
+  managerPair: observedManagerPair.optional(),
   writerRoles: z.array(observedWriterRole).max(256).optional(),
   /** Only directors know; empty elsewhere. */
   schedulers: z.array(line(20)).max(50),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { failoverSection } from './failover.js';
 import { arbiterSection } from './redundancy/arbiter.js';
+import { managerPairSection } from './redundancy/manager-pair.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { smsSection } from './sms/sms-configuration.js';
@@ -27,6 +28,8 @@ export const documentSections = z.object({
   failover: failoverSection.optional(),
   /** Who votes on writer roles. */
   arbiter: arbiterSection.optional(),
+  /** The manager pair that it is in, or is left of. */
+  managerPair: managerPairSection.optional(),
   /** What it may do while no other machine does. */
   writerRoles: writerRolesSection.optional(),
 });
@@ -42,6 +45,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   sms: 'SMS gateway',
   failover: 'automatic takeover between directors',
   arbiter: 'voting on writer roles',
+  managerPair: 'manager pair',
   writerRoles: 'writer roles',
 };
 

@@ -1,7 +1,7 @@
 export { SpawnRunner, type CommandRunner, writeWhole } from '#libs/host';
 export { fault, type Finding, findingText, good, looked, warning } from '#libs/findings';
 export { asOwnerOf, type Owner, ownerOf } from './owner.js';
-export { dumpDatabase, loadDump } from './postgres-programs.js';
+export { dumpDatabase, dumpWholeDatabase, loadDump } from './postgres-programs.js';
 export { renderRedisConfig, type RedisTls } from './redis-config.js';
 export { changeSettings, parseSettings } from './settings-file.js';
 export { readIfThere } from './read-if-there.js';

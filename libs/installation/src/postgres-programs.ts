@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import type { DatabaseEndpoint } from '#libs/config';
 import { DomainError } from '#libs/errors';
-import { pipeProgram } from '#libs/host';
+import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
 
 const SCHEMA = 'public';
 
@@ -9,6 +9,19 @@ const SCHEMA = 'public';
 export function dumpDatabase(endpoint: DatabaseEndpoint, output: (from: Readable) => Promise<void>): Promise<void> {
   const args = ['--format=custom', '--compress=6', `--schema=${SCHEMA}`, '--no-owner', '--no-privileges'];
   return explained(pipeProgram({ program: 'pg_dump', args, environment: environmentOf(endpoint), output }), 'pg_dump');
+}
+
+/** With all schemas, so with the journal of SMS, too; PostgreSQL may know the `user` by peer log-in. */
+export function dumpWholeDatabase(
+  endpoint: DatabaseEndpoint,
+  user: ProcessUser,
+  output: (from: Readable) => Promise<void>,
+): Promise<void> {
+  const line = wrapCommand(
+    { program: 'pg_dump', args: ['--format=custom', '--compress=1'] },
+    { user, deathSignal: 'KILL' },
+  );
+  return explained(pipeProgram({ ...line, environment: environmentOf(endpoint), output }), 'pg_dump');
 }
 
 /** Fills the empty schema with a dump, wholly or not at all. */

@@ -5,9 +5,8 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findUser } from '#libs/host';
+import { findUser, parsePostmasterFile, readPostmasterFile } from '#libs/host';
 import { findPostgres, EmbeddedPostgres } from './embedded-postgres.js';
-import { parsePostmasterFile, readPostmasterFile } from './postmaster-file.js';
 
 const query = async (url: string, sql: string): Promise<unknown[]> => {
   const client = new pg.Client({ connectionString: url });

@@ -3,8 +3,7 @@ import { chmod, chown, mkdir, readFile, readdir, rename, rm, stat, writeFile } f
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
-import { runToEnd, type ProcessUser, SupervisedProcess } from '#libs/host';
-import { isPostmasterOf, readPostmasterFile } from './postmaster-file.js';
+import { isPostmasterOf, readPostmasterFile, runToEnd, type ProcessUser, SupervisedProcess } from '#libs/host';
 import { claimOwnership, releaseOwnership } from './state-owner.js';
 
 export interface EmbeddedPostgresOptions {

@@ -27,6 +27,7 @@ const NOUNS: Readonly<Record<string, string>> = {
     'change-control': 'cluster',
     redundancy: 'cluster',
     'writer-roles': 'cluster',
+    'manager-pair': 'cluster',
     addresses: 'addresses',
     nodes: 'nodes',
     sizing: 'nodes',

@@ -160,6 +160,11 @@ beforeAll(async () => {
     'DELETE /change-sets/{id}': [`/change-sets/${changeSet}`],
     'DELETE /change-sets/{id}/items/{itemId}': [`/change-sets/${changeSet}/items/${item}`],
     'PATCH /redundancy': ['/redundancy', { spec: { outageToleranceSeconds: 30 } }],
+    'PUT /manager-pair': [
+      '/manager-pair',
+      { spec: { primaryNodeId: NODE, secondaryNodeId: NODE, quorumIp: '10.77.0.5' } },
+    ],
+    'DELETE /manager-pair': ['/manager-pair'],
     'PATCH /change-control': ['/change-control', { spec: {} }],
     'DELETE /join-requests/{id}': [`/join-requests/${joinRequest}`],
     'PATCH /nodes/{id}': [`/nodes/${NODE}`, { spec: { maintenance: true } }],

@@ -109,6 +109,7 @@ export class ScenarioAgent {
       DIRECTORATE_AGENT_ADDRESSES: [this.member.ipv4, this.member.ipv6, ...(this.place.moreAddresses ?? [])].join(','),
       DIRECTORATE_AGENT_SERVICES_DIR: join(this.place.dir, 'services'),
       DIRECTORATE_AGENT_HOSTED_DATA: join(this.place.dir, 'hosted'),
+      ...this.member.settings,
     };
   }
 }

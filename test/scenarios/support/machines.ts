@@ -9,6 +9,8 @@ export interface ScenarioMember {
   readonly ipv6: string;
   readonly roles: readonly MachineRole[];
   readonly placement: MachineSpec['placement'];
+  /** Of its agent, besides those that all have. */
+  readonly settings?: Readonly<Record<string, string>>;
 }
 
 export const member = (

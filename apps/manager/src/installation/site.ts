@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Environment, type ManagerConfig, readManagerConfig } from '#libs/config';
+import { type Environment, type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
 import { type CommandRunner, type Owner, parseSettings, readIfThere, SpawnRunner } from '#libs/installation';
 
 /** Where an installed manager has its parts, and how its machine is asked and changed. */
@@ -41,5 +41,5 @@ export async function siteConfig(site: Site, environment: Environment): Promise<
   const given = Object.fromEntries(
     Object.entries(environment).filter(([, value]) => value !== undefined && value !== ''),
   );
-  return readManagerConfig({ DIRECTORATE_STATE_DIR: site.stateDir, ...stored, ...given });
+  return withPairDatabase(readManagerConfig({ DIRECTORATE_STATE_DIR: site.stateDir, ...stored, ...given }));
 }

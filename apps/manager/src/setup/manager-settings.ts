@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
-import { type ManagerConfig, readManagerConfig } from '#libs/config';
+import { type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
 import { changeSettings, type Owner, readIfThere, writeWhole } from '#libs/installation';
 import { readableFor, settingsFileOf, type Site } from '../installation/site.js';
 import { LocalPostgres } from './local-postgres.js';
@@ -27,7 +27,7 @@ export async function completeSettings(
   if (!settings.has('REDIS_URL')) settings.set('REDIS_URL', ownRedis);
   if (!hasIpv6() && !settings.has('DIRECTORATE_API_ADDRESS')) settings.set('DIRECTORATE_API_ADDRESS', '0.0.0.0');
   if (site.stateDir !== '/var/lib/directorate') settings.set('DIRECTORATE_STATE_DIR', site.stateDir);
-  return readManagerConfig(Object.fromEntries(settings));
+  return withPairDatabase(readManagerConfig(Object.fromEntries(settings)));
 }
 
 const hasIpv6 = (): boolean =>

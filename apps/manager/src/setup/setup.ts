@@ -1,4 +1,4 @@
-import { readManagerConfig } from '#libs/config';
+import { readManagerConfig, withPairDatabase } from '#libs/config';
 import { type Finding, findingText, ownerOf } from '#libs/installation';
 import { backUpBeforeUpgrade } from '../backup/before-upgrade.js';
 import { type Site, storedSettings } from '../installation/site.js';
@@ -20,10 +20,12 @@ import { startUnits } from './start-units.js';
 export async function setup(site: Site, wishes: SetupWishes, person: Person | null, say: Say): Promise<boolean> {
   const settings = new Map([...(await storedSettings(site)), ...wishes.settings]);
   const ownRedis = ownRedisUrl(site);
-  const draft = readManagerConfig({
-    ...{ DATABASE_URL: 'postgres://', REDIS_URL: ownRedis, ...Object.fromEntries(settings) },
-    DIRECTORATE_STATE_DIR: site.stateDir,
-  });
+  const draft = withPairDatabase(
+    readManagerConfig({
+      ...{ DATABASE_URL: 'postgres://', REDIS_URL: ownRedis, ...Object.fromEntries(settings) },
+      DIRECTORATE_STATE_DIR: site.stateDir,
+    }),
+  );
   const isNew = !settings.has('DATABASE_URL');
   const findings = await preflight(site, settings, isNew ? null : draft);
   showFindings(findings, wishes.check, say);

@@ -26,6 +26,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'health.trial': true,
   'addresses.ask': true,
   'director.hand-over': false,
+  'manager-pair.examine': true,
   'filer.examine': true,
   'import.examine': true,
   'site.import': false,

@@ -9,6 +9,7 @@ import { UnfitCertificate } from '../identity/own-certificate.js';
 import { isInTheWayOf } from '../machine-state/changed-concerns.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
+import type { ManagerPair } from '../redundancy/manager-pair/compose-manager-pair.js';
 import type { Reporter } from '../reports/reporter.js';
 import { examineFiler } from '../storage/filer-examination.js';
 import type { ServiceSupervisor } from '../services/service-supervisor.js';
@@ -28,6 +29,7 @@ export interface HandlerParts {
   readonly reconciler: Reconciler;
   readonly director: Director;
   readonly failover: Pick<FailoverWatch, 'handOver'>;
+  readonly managerPair: Pick<ManagerPair, 'examine'>;
   readonly services: ServiceSupervisor;
   readonly reporter: Reporter;
   readonly diagnosis: Diagnosis;
@@ -78,6 +80,7 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     },
     'addresses.ask': async ({ addresses }) => ({ answers: await parts.segment.ask(addresses) }),
     'director.hand-over': () => parts.failover.handOver(),
+    'manager-pair.examine': () => parts.managerPair.examine(),
     'filer.examine': (question) => examineFiler(question),
     'import.examine': (question) => parts.imports.examine(question),
     'site.import': (wanted, context) => parts.imports.make(wanted, (percent, line) => context.progress(percent, line)),

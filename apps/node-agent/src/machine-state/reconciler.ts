@@ -8,7 +8,7 @@ import type { DocumentStore } from './document.store.js';
 import type { Failure, MachinePart, PartFailure, PartResult } from './part.js';
 
 export interface ReconcilerOptions {
-  readonly documents: DocumentStore;
+  readonly documents: Pick<DocumentStore, 'current' | 'currentOrigin'>;
   /** Whose document counts; null: this machine may not change anything now. */
   readonly member: () => { readonly machineId: string; readonly isLeaving: boolean } | null;
   readonly parts: readonly MachinePart[];

@@ -40,6 +40,7 @@ class Rig {
     'certificate.install': () => Promise.resolve(null),
     'addresses.ask': () => Promise.resolve(null),
     'director.hand-over': () => Promise.resolve(null),
+    'manager-pair.examine': () => Promise.resolve(null),
     'filer.examine': () => Promise.resolve(null),
     'import.examine': () => Promise.resolve(null),
     'site.import': () => Promise.resolve(null),

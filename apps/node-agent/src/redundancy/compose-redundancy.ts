@@ -13,6 +13,7 @@ import type { StateFolder } from '../shared/state-folder.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
 import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
 import { IdentityDriver } from './identity/identity-driver.js';
+import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { GapMeter } from './roles/gap-meter.js';
 import { SegmentChecks } from './roles/segment-checks.js';
 import { WriterRolesPart } from './roles/writer-roles.part.js';
@@ -23,6 +24,7 @@ export interface RedundancyContext {
   readonly folder: StateFolder;
   readonly bootId: string;
   readonly member: () => Membership | null;
+  readonly managerPair: ManagerPair;
   readonly services: ServiceSupervisor;
   /** The device of the cluster's segment. */
   readonly device: () => string;
@@ -60,7 +62,7 @@ function heartbeatWays({ dialer, member }: RedundancyContext): HeartbeatWay[] {
 }
 
 export function composeRedundancy(context: RedundancyContext): Redundancy {
-  const { host, folder, services, clock, log, onChange } = context;
+  const { host, folder, services, managerPair, clock, log, onChange } = context;
   const machineId = (): string | undefined => context.member()?.machineId;
   const arbiter = composeArbiter(context);
   const gate = new KernelGate(host.network, context.device);
@@ -73,7 +75,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     heartbeats: () => heartbeats.report(),
   });
   const identities = new IdentityDriver({ services, machineId, roles: () => roles.roles() });
-  const drivers = { identity: checks.around(identities) };
+  const drivers = { identity: checks.around(identities), manager: checks.around(managerPair.driver) };
   const roles: WriterRolesPart = new WriterRolesPart({
     ...{ folder, gate, heartbeats, gaps },
     leadElsewhere: (holderIds) => arbiter.leadElsewhere(holderIds),
@@ -88,11 +90,11 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       }),
   });
   return {
-    parts: [arbiter.part, roles],
+    parts: [arbiter.part, managerPair.part, roles],
     gate,
     identities,
     load: async () => {
-      await Promise.all([arbiter.load(), roles.load()]);
+      await Promise.all([arbiter.load(), managerPair.load(), roles.load()]);
     },
     stop: () => roles.stop(),
     report: () => {
@@ -102,6 +104,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
           ? {}
           : { arbiter: { ...seen, heartbeats: [...seen.heartbeats, ...heartbeats.report()] } }),
         ...(writerRoles === undefined ? {} : { writerRoles }),
+        ...managerPair.report(),
       };
     },
   };

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type pg from 'pg';
-import type { ManagerConfig } from '#libs/config';
+import { type ManagerConfig, readPairOrder } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { fault, type Finding, good, warning } from '#libs/findings';
 import { MIGRATIONS } from '../../../../../migrations/index.js';
@@ -121,6 +121,8 @@ function checkQuorumIp({ quorumIp }: Cluster, config: ManagerConfig): Finding[] 
     const mend = 'directorate-manager setup';
     return [warning('Quorum IP', { found: 'none is chosen yet', effect: 'No node can join.', mend })];
   }
+  if (readPairOrder(config.stateDir)?.mode === 'standby')
+    return [good('Quorum IP', `${quorumIp}, with the manager that serves`)];
   const own = Object.values(networkInterfaces()).flatMap((all) => (all ?? []).map(({ address }) => address));
   if (own.includes(quorumIp) || config.addresses?.includes(quorumIp) === true) return [good('Quorum IP', quorumIp)];
   return [

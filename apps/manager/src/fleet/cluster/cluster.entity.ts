@@ -1,6 +1,7 @@
 import { Column, Entity } from 'typeorm';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 import type { Topology } from './cluster.js';
+import type { ManagerPair } from './manager-pair.js';
 
 /** The one row of the cluster; its id is the cluster id of the certificates. */
 @Entity('cluster')
@@ -17,6 +18,9 @@ export class ClusterEntity extends VersionedEntity {
   /** How many healthy nodes a change of PHP pools leaves undisturbed; null: half of them. */
   @Column('int', { nullable: true })
   minHealthyNodes!: number | null;
+
+  @Column('jsonb', { nullable: true })
+  managerPair!: ManagerPair | null;
 
   @Column('double precision')
   epoch!: number;

@@ -1,3 +1,5 @@
+import type { ManagerPair } from './manager-pair.js';
+
 /** `one-nic`: everything on one public network. `two-nic`: a second, private network only for the cluster's own traffic. */
 export const TOPOLOGIES = ['one-nic', 'two-nic'] as const;
 export type Topology = (typeof TOPOLOGIES)[number];
@@ -9,6 +11,7 @@ export interface ClusterRecord {
   readonly name: string | null;
   readonly topology: Topology | null;
   readonly quorumIp: string | null;
+  readonly managerPair: ManagerPair | null;
   /** Number of the manager's present term. */
   readonly epoch: number;
   /** Grows with each change of where the manager is. */

@@ -25,10 +25,11 @@ export interface ManagerAddress {
 export class ManagerAddresses {
   constructor(@Inject(MANAGER_CONFIG) private readonly config: ManagerConfig) {}
 
-  list(): ManagerAddress[] {
+  /** `carried`: those that its agent gives it, which no configuration names. */
+  list(carried: readonly string[] = []): ManagerAddress[] {
     const present = addressesOfDevices();
     if (this.config.addresses === undefined) return present.filter(({ address }) => unusableBecause(address) === null);
-    return [...new Set(this.config.addresses.map(canonicalAddress))].map(
+    return [...new Set([...this.config.addresses, ...carried].map(canonicalAddress))].map(
       (address) => present.find((candidate) => candidate.address === address) ?? describe(address, null, null),
     );
   }

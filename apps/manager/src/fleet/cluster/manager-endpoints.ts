@@ -3,6 +3,7 @@ import type { ManagerEndpoints } from '#libs/contracts';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { ClusterRecord } from './cluster.js';
 import { ManagerAddresses } from './manager-addresses.js';
+import { livingPair } from './manager-pair.js';
 
 const DEFAULT_API_PORT = 7443;
 const ADDRESSES_MAX = 16;
@@ -15,11 +16,15 @@ export class ManagerEndpointsService {
     private readonly addresses: ManagerAddresses,
   ) {}
 
-  of(cluster: Pick<ClusterRecord, 'quorumIp' | 'endpointsSequence'>): ManagerEndpoints {
+  of(cluster: Pick<ClusterRecord, 'quorumIp' | 'managerPair' | 'endpointsSequence'>): ManagerEndpoints {
     const own = this.addresses.list().map(({ address }) => address);
     const first = cluster.quorumIp === null ? [] : [cluster.quorumIp];
+    const pair = livingPair(cluster);
+    const coming = pair === null ? [] : [pair.address];
+    // At its own addresses a machine of a pair has a queue also while nobody reads it.
+    const addresses = pair === null || pair.phase === 'starting' ? [...first, ...own, ...coming] : coming;
     return {
-      addresses: [...new Set([...first, ...own])].slice(0, ADDRESSES_MAX),
+      addresses: [...new Set(addresses)].slice(0, ADDRESSES_MAX),
       redisPort: this.config.redisTlsPort,
       apiPort: this.config.apiPort === 0 ? DEFAULT_API_PORT : this.config.apiPort,
       sequence: cluster.endpointsSequence,

@@ -16,6 +16,7 @@ const ASKED: readonly CommandType[] = [
   'health.probe',
   'addresses.ask',
   'health.trial',
+  'manager-pair.examine',
   'filer.examine',
   'import.examine',
   'site.import',

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { messagesVersionOf } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
+import { quorumCarriers } from '../cluster/manager-pair.js';
 import { readCluster } from '../cluster/read-cluster.js';
 import type { Machine } from '../machines/machine.js';
 import { MachineRepository } from '../machines/machine.repository.js';
@@ -54,6 +55,7 @@ export class ClusterViewReader {
     return {
       clusterId: cluster.id,
       epoch: Math.max(1, cluster.epoch),
+      quorumCarrierIds: quorumCarriers(cluster),
       ...context,
       virtualServices: await this.section('virtualServices', tx),
       adoptions: await this.section('adoptions', tx),

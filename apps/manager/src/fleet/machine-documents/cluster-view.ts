@@ -68,6 +68,8 @@ export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | '
 export interface ClusterView extends ContributedSections {
   readonly clusterId: string;
   readonly epoch: number;
+  /** The machines that carry the quorum IP. Absent: those with the role `manager`. */
+  readonly quorumCarrierIds?: readonly string[] | undefined;
   /** In the order in which they became members. */
   readonly machines: readonly ViewedMachine[];
   /** By machine. Absent: nothing. */

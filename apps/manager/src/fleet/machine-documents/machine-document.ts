@@ -20,7 +20,8 @@ function addressesOf(machine: ViewedMachine, view: ClusterView, shared: Readonly
   const virtualIps = view.virtualIps
     .filter(({ address }) => !shared.has(canonicalAddress(address)))
     .filter(({ address }) => activeDirectorOfAddress(address, view)?.id === machine.id);
-  const quorumIp = view.quorumIp !== null && machine.roles.includes('manager') ? [view.quorumIp] : [];
+  const isCarrier = view.quorumCarrierIds?.includes(machine.id) ?? machine.roles.includes('manager');
+  const quorumIp = view.quorumIp !== null && isCarrier ? [view.quorumIp] : [];
   const unasked = new Set(virtualIps.filter(({ isUnasked }) => isUnasked === true).map(({ address }) => address));
   const carried = (purpose: MachineAddress['purpose']) => {
     return ({ address, prefixLength }: NetworkAddress): MachineAddress => ({

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DocumentSections, KeptStore, MountedStore, ServedSite, StoreBacking, StoreFolder } from '#libs/contracts';
 import { failoverSteps } from './failover-steps.js';
+import { pairSteps } from './pair-steps.js';
 import { arbiterSteps, roleSteps } from './role-steps.js';
 import { smsSteps } from './sms-steps.js';
 
@@ -19,6 +20,7 @@ export function sectionSteps(before: DocumentSections, after: DocumentSections):
       return [step(`mount ${is.name} ${sourceOf(is)}`, was === undefined ? 'sites have their files there' : MOVED)];
     }),
     ...compared<ServedSite>(before.sites?.served, after.sites?.served, siteSteps),
+    ...pairSteps(before.managerPair, after.managerPair),
     ...smsSteps(before.sms, after.sms),
     ...failoverSteps(before.failover, after.failover),
     ...arbiterSteps(before.arbiter, after.arbiter),

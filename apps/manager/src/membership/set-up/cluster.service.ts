@@ -16,6 +16,7 @@ import type { SetUpCluster } from './cluster.dto.js';
 import { ClusterEntity } from '../../fleet/cluster/cluster.entity.js';
 import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
 import { ManagerEndpointsService } from '../../fleet/cluster/manager-endpoints.js';
+import { livingPair, quorumCarriers } from '../../fleet/cluster/manager-pair.js';
 import { type QuorumIpCandidate, quorumIpCandidates, quorumIpFaults } from '../../fleet/cluster/quorum-ip.js';
 
 /** Sets the cluster up, and moves it to another quorum IP later. */
@@ -38,7 +39,9 @@ export class ClusterService {
 
   async candidates(tx: EntityManager = this.transactor.reader): Promise<QuorumIpCandidate[]> {
     const virtualIps = await readAddresses(tx, 'virtual-ip');
-    return quorumIpCandidates(this.addresses.list(), new Set(virtualIps.map(({ address }) => address)));
+    const cluster = await this.get(tx);
+    const ofPair = quorumCarriers(cluster) === undefined || cluster.quorumIp === null ? [] : [cluster.quorumIp];
+    return quorumIpCandidates(this.addresses.list(ofPair), new Set(virtualIps.map(({ address }) => address)));
   }
 
   /** Takes name, topology and quorum IP; a new quorum IP is announced to every member. */
@@ -74,6 +77,11 @@ export class ClusterService {
 
   private async placeQuorumIp(tx: EntityManager, cluster: ClusterEntity, input: SetUpCluster): Promise<boolean> {
     const quorumIp = canonicalAddress(input.spec.quorumIp);
+    if (cluster.quorumIp !== quorumIp && livingPair(cluster) !== null) {
+      throw new DomainError('conflict', 'The quorum IP belongs to the manager pair.', {
+        hint: 'Remove the pair first.',
+      });
+    }
     const candidates = await this.candidates(tx);
     const faults = quorumIpFaults(quorumIp, input.spec.topology, candidates);
     if (faults.length > 0) throw invalidInput(faults);

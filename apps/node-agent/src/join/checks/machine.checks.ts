@@ -1,7 +1,7 @@
 import { access, readdir, statfs } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import type { JoinTestRequest } from '#libs/contracts';
 import type { Membership } from '../../identity/identity.js';
+import { isPortFree } from '../../shared/is-port-free.js';
 import { fail, pass, warn, type JoinCheck, type CheckFinding } from './check.js';
 
 const MIB = 1024 * 1024;
@@ -43,14 +43,6 @@ export function portsCheck(agentPort: number): JoinCheck {
         : fail(told.join(', '), 'Stop the program that has the port (ss -ltnp shows it), or leave out the role.');
     },
   };
-}
-
-function isPortFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => resolve(false));
-    server.listen(port, () => server.close(() => resolve(true)));
-  });
 }
 
 export function agentVersionCheck(version: string): JoinCheck {

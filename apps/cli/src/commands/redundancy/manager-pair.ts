@@ -1,0 +1,100 @@
+import { type Command, Option } from 'commander';
+import { unwrap, type Schemas } from '#libs/api-client';
+import { asChange, type ChangeOptions, changeQuery, settle } from '../../change.js';
+import type { SessionOf } from '../../cli.js';
+import { UsageError } from '../../exit-codes.js';
+import { wholeNumber } from '../../options.js';
+import type { Session } from '../../session.js';
+import { nodeIdOf } from '../nodes/nodes.js';
+
+type Spec = Schemas['ManagerPairSpec'];
+type PairOptions = ChangeOptions & Pick<Spec, 'fallback' | 'stableSeconds'>;
+
+const PATH = '/api/v1/manager-pair';
+
+const withFallback = (command: Command): Command =>
+  asChange(command)
+    .addOption(
+      new Option('--fallback <kind>', 'how the manager returns to the primary').choices(['manual', 'automatic']),
+    )
+    .option(
+      '--stable-seconds <seconds>',
+      'how long the primary has to be ready for an automatic fallback',
+      wholeNumber,
+    );
+
+async function put(session: Session, etag: string, spec: Spec, options: PairOptions): Promise<void> {
+  const { fallback, stableSeconds } = options;
+  const said = {
+    ...(fallback === undefined ? {} : { fallback }),
+    ...(stableSeconds === undefined ? {} : { stableSeconds }),
+  };
+  const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+  await settle(
+    session,
+    unwrap(await session.api.PUT(PATH, { params, body: { spec: { ...spec, ...said } } })).body,
+    options,
+  );
+}
+
+/** `manager-pair status | set-up | change | remove`. */
+export function addManagerPair(program: Command, sessionOf: SessionOf): void {
+  const noun = program.command('manager-pair').description('two nodes that take turns as the manager');
+
+  noun
+    .command('status')
+    .alias('show')
+    .description('say which node serves, and whether the other one could take over')
+    .action(async (_options: unknown, command: Command) => {
+      const { api, printer } = sessionOf(command);
+      const { body } = unwrap(await api.GET(PATH));
+      if (body.spec === null) {
+        printer.text('There is no manager pair.', body);
+        return;
+      }
+      const { primaryNodeId, quorumIp, fallback = 'manual' } = body.spec;
+      printer.table(body, body.status.members, [
+        { heading: 'NODE', cell: ({ name }) => name },
+        { heading: 'RANK', cell: ({ nodeId }) => (nodeId === primaryNodeId ? 'primary' : 'secondary') },
+        { heading: 'STATE', cell: ({ state }) => state },
+        { heading: 'TROUBLE', cell: ({ trouble }) => trouble },
+        { heading: 'LAST KEPT COPY', cell: ({ keptCopies }) => keptCopies[0] ?? null },
+      ]);
+      printer.note(`The pair at ${quorumIp} is ${body.status.state}; its fallback is ${fallback}.`);
+    });
+
+  withFallback(noun.command('set-up <primary> <secondary>'))
+    .description('pair the node on which the manager runs with a second one; --dry-run examines both')
+    .requiredOption('--quorum-ip <address>', 'a free address, which will lead to the manager that serves')
+    .action(
+      async (primary: string, secondary: string, options: PairOptions & { quorumIp: string }, command: Command) => {
+        const session = sessionOf(command);
+        const { etag } = unwrap(await session.api.GET(PATH));
+        const [primaryNodeId, secondaryNodeId] = [await nodeIdOf(session, primary), await nodeIdOf(session, secondary)];
+        await put(session, etag, { primaryNodeId, secondaryNodeId, quorumIp: options.quorumIp }, options);
+      },
+    );
+
+  withFallback(noun.command('change'))
+    .description('change the fallback, or which of the two nodes is the primary')
+    .option('--primary <node>', 'where the manager belongs')
+    .action(async (options: PairOptions & { primary?: string }, command: Command) => {
+      const session = sessionOf(command);
+      const { body, etag } = unwrap(await session.api.GET(PATH));
+      const { spec } = body;
+      if (spec === null) throw new UsageError('There is no manager pair yet: directorate manager-pair set-up.');
+      const primaryNodeId =
+        options.primary === undefined ? spec.primaryNodeId : await nodeIdOf(session, options.primary);
+      const secondaryNodeId = primaryNodeId === spec.secondaryNodeId ? spec.primaryNodeId : spec.secondaryNodeId;
+      await put(session, etag, { ...spec, primaryNodeId, secondaryNodeId }, options);
+    });
+
+  asChange(noun.command('remove'))
+    .description('end the pair: the node that serves goes on alone')
+    .action(async (options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const { etag } = unwrap(await session.api.GET(PATH));
+      const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+      await settle(session, unwrap(await session.api.DELETE(PATH, { params })).body, options);
+    });
+}

@@ -1,0 +1,48 @@
+import { watchFile } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type ManagerConfig, type PairOrder, pairOrderFile, readPairOrder, withPairDatabase } from '#libs/config';
+import { createLogger } from '#libs/logging';
+import { closeListeners, listen } from './listeners.js';
+import { standbyAnswers } from './platform/lease/standby-answers.js';
+
+const LOOK_MS = 200;
+const WATCH_MS = 1000;
+const END_MS = 5000;
+
+const turnOf = (order: PairOrder | null): string =>
+  JSON.stringify([order?.pairId, order?.epoch, order?.mode === 'standby']);
+
+/**
+ * In a manager pair the agent says when this manager serves. Resolves then, with the settings for it, and ends the process when
+ * that turn is over: its supervisor starts it again. `warmUp` is done while it waits.
+ */
+export async function awaitTurn(config: ManagerConfig, warmUp: () => Promise<unknown>): Promise<ManagerConfig> {
+  const { stateDir } = config;
+  const say = (line: string): void => createLogger('manager', config.logLevel).info(line);
+  let order = readPairOrder(stateDir);
+  if (order?.mode === 'standby') {
+    const { partnerName } = order;
+    const listeners = await listen(
+      config,
+      standbyAnswers(() => partnerName),
+    );
+    say(`Standing by in the pair with ${partnerName}.`);
+    await warmUp();
+    while (order?.mode === 'standby') {
+      await sleep(LOOK_MS);
+      order = readPairOrder(stateDir);
+    }
+    await closeListeners(listeners, 0);
+  }
+  const turn = turnOf(order);
+  const look = (): void => {
+    if (turnOf(readPairOrder(stateDir)) === turn) return;
+    say('The agent has another order for the manager pair. This manager ends; started again, it follows it.');
+    process.kill(process.pid, 'SIGTERM');
+    setTimeout(() => process.exit(0), END_MS).unref();
+  };
+  watchFile(pairOrderFile(stateDir), { interval: WATCH_MS, persistent: false }, look);
+  // For what changed before the watch began.
+  setTimeout(look, WATCH_MS).unref();
+  return withPairDatabase(config, order);
+}

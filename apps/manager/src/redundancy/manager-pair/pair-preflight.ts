@@ -1,0 +1,103 @@
+import { Injectable } from '@nestjs/common';
+import { pairExamination } from '#libs/contracts';
+import { isInNetwork, isPrivateAddress, reservedPlaceOf } from '#libs/domain';
+import { DomainError, messageOf } from '#libs/errors';
+import type { ClusterRecord } from '../../fleet/cluster/cluster.js';
+import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
+import type { SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { SegmentQuestions } from '../../fleet/segment/segment-questions.js';
+import { addressInUse } from '../../load-balancing/addresses/taken.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { Voters } from '../arbiter/voters.js';
+import { RoleSources } from '../sources/role-sources.js';
+import type { ManagerPairSpec } from './manager-pair.dto.js';
+import { type Examined, pairObstacles } from './pair-obstacles.js';
+
+const PATIENCE_MS = 20_000;
+
+const unfit = (field: keyof ManagerPairSpec, message: string): DomainError =>
+  invalidInput([{ pointer: `/spec/${field}`, message }]);
+
+function memberOf(
+  { machines }: SectionContext,
+  spec: ManagerPairSpec,
+  field: 'primaryNodeId' | 'secondaryNodeId',
+): ViewedMachine {
+  const machine = machines.find(({ id }) => id === spec[field]);
+  if (machine === undefined) throw unfit(field, 'is no member of the cluster');
+  if (machine.sections?.includes('managerPair') !== true) throw unfit(field, `needs a newer agent on ${machine.name}`);
+  return machine;
+}
+
+function prefixLengthOn({ name, addresses }: ViewedMachine, wanted: string): number {
+  const network = addresses.find(({ address, prefixLength }) => isInNetwork(wanted, address, prefixLength));
+  if (network === undefined) throw unfit('quorumIp', `is in no network of ${name}`);
+  const place = reservedPlaceOf(wanted, network.prefixLength);
+  if (place !== null) throw unfit('quorumIp', `is the ${place} address`);
+  return network.prefixLength;
+}
+
+/** Looks at all that a new pair needs, before anything is changed. */
+@Injectable()
+export class PairPreflight {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly view: ClusterViewReader,
+    private readonly voters: Voters,
+    private readonly roles: RoleSources,
+    private readonly questions: MachineQuestions,
+    private readonly segment: SegmentQuestions,
+  ) {}
+
+  /** Refuses what cannot work; gives the prefix length of the new quorum IP. */
+  async pass(actor: Actor, cluster: ClusterRecord, spec: ManagerPairSpec): Promise<number> {
+    const tx = this.transactor.reader;
+    await this.voters.assertPossible(tx);
+    const context = await this.view.context(tx);
+    const [primary, secondary] = [memberOf(context, spec, 'primaryNodeId'), memberOf(context, spec, 'secondaryNodeId')];
+    if (primary === secondary) throw unfit('secondaryNodeId', 'must be another node than the primary');
+    const address = spec.quorumIp;
+    const prefixLength = Math.max(prefixLengthOn(primary, address), prefixLengthOn(secondary, address));
+    if (cluster.topology === 'two-nic' && !isPrivateAddress(address)) {
+      throw unfit('quorumIp', 'must be a private address in the topology two-nic');
+    }
+    if (address !== cluster.quorumIp || address !== cluster.managerPair?.inheritedIp) {
+      await this.assertUnused(context, address);
+      await this.segment.ask(actor, [{ address, machineId: secondary.id, machineName: secondary.name }]);
+    }
+    const [first, second] = await Promise.all([this.examine(actor, primary), this.examine(actor, secondary)]);
+    const [size] = await rowsOf<{ bytes: number }>(tx, 'SELECT pg_database_size(current_database())::float8 AS bytes');
+    const obstacles = pairObstacles(first, second, { id: cluster.id, databaseBytes: size?.bytes ?? 0 });
+    if (obstacles.length === 0) return prefixLength;
+    throw new DomainError('conflict', obstacles.join(' '), { hint: 'Nothing was changed. Mend this, and try again.' });
+  }
+
+  private async assertUnused(context: SectionContext, wanted: string): Promise<void> {
+    const roles = await this.roles.read(this.transactor.reader, context);
+    const users = [
+      { name: 'the present manager', addresses: context.quorumIp === null ? [] : [context.quorumIp] },
+      { name: 'virtual services', addresses: context.virtualIps },
+      ...context.machines,
+      ...roles,
+    ];
+    const user = users.find(({ addresses }) => addresses.some(({ address }) => address === wanted));
+    if (user !== undefined) throw addressInUse(wanted, '/spec/quorumIp', `is an address of ${user.name}`);
+  }
+
+  private async examine(actor: Actor, { id, name }: ViewedMachine): Promise<Examined> {
+    const answer = await this.questions
+      .ask(actor, {
+        ...{ machineId: id, machineName: name, type: 'manager-pair.examine', payload: {}, patienceMs: PATIENCE_MS },
+        ...{ kind: 'manager-pair.examine', title: `Examine ${name} for a manager pair` },
+        step: 'Look at its manager, PostgreSQL and disk',
+      })
+      .catch((cause: unknown) => {
+        throw new DomainError('conflict', messageOf(cause), { hint: `See that the agent on ${name} runs.`, cause });
+      });
+    return { name, ...pairExamination.parse(answer) };
+  }
+}

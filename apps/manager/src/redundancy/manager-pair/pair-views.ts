@@ -1,0 +1,52 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { readPairOrder } from '#libs/config';
+import type { ClusterEntity } from '../../fleet/cluster/cluster.entity.js';
+import { livingPair } from '../../fleet/cluster/manager-pair.js';
+import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { isFresh, staleReason } from '../../fleet/observations/freshness.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
+import { Clock } from '../../platform/config/clock.js';
+import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
+import type { ManagerPairMember, ManagerPairView } from './manager-pair.dto.js';
+
+@Injectable()
+export class PairViews {
+  constructor(
+    @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+    private readonly machines: MachineRepository,
+    private readonly observations: ObservationStore,
+    private readonly clock: Clock,
+  ) {}
+
+  async of(cluster: ClusterEntity): Promise<ManagerPairView> {
+    const { revision } = cluster;
+    const pair = livingPair(cluster);
+    if (pair === null) return { revision, spec: null, status: { state: 'standalone', roleId: null, members: [] } };
+    const { id: roleId, phase, primaryId, secondaryId, address, fallback, stableSeconds } = pair;
+    const names = new Map((await this.machines.list()).map(({ id, name }) => [id, name]));
+    const members = [primaryId, secondaryId].map((id) => this.member(roleId, id, names.get(id) ?? id));
+    const isProtected = ['active', 'ready'].every((wanted) => members.some(({ state }) => state === wanted));
+    const running = isProtected ? 'protected' : 'unprotected';
+    return {
+      revision,
+      spec: { primaryNodeId: primaryId, secondaryNodeId: secondaryId, quorumIp: address, fallback, stableSeconds },
+      status: { state: phase === 'starting' || phase === 'ending' ? phase : running, roleId, members },
+    };
+  }
+
+  private member(roleId: string, nodeId: string, name: string): ManagerPairMember {
+    const [observation, now] = [this.observations.of(nodeId), this.clock.now()];
+    const known = { nodeId, name, keptCopies: observation?.report.managerPair?.keptCopies ?? [] };
+    if (!isFresh(observation, now)) return { ...known, state: 'silent', trouble: staleReason(name, observation, now) };
+    const role = observation.report.writerRoles?.find(({ id }) => id === roleId);
+    if (role === undefined) return { ...known, state: 'not-ready', trouble: 'It has not taken the pair up yet.' };
+    // What it said to the former manager is fresh for some seconds yet.
+    const order = readPairOrder(this.config.stateDir);
+    if (order?.pairId === roleId && role.epoch < order.epoch) {
+      return { ...known, state: 'silent', trouble: `${name} has not reported since the last switch.` };
+    }
+    const { state, trouble } = role;
+    if (state === 'active') return { ...known, state, trouble };
+    return { ...known, state: state === 'standby' && trouble === null ? 'ready' : 'not-ready', trouble };
+  }
+}

@@ -1,0 +1,113 @@
+import type { AgentConfig } from '#libs/config';
+import { type MachineReport, type MachineState, PAIR_DATABASE_PORT, type PairExamination } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { nodeServerName } from '#libs/pki';
+import type { RoleDriver } from '#libs/redundancy';
+import type { Membership } from '../../identity/identity.js';
+import type { MachinePart } from '../../machine-state/part.js';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import { connectionTo } from './database-settings.js';
+import { examine } from './examine.js';
+import { ManagerDriver } from './manager-driver.js';
+import { type Pair, PairMachine } from './pair-machine.js';
+
+interface PairContext {
+  readonly config: Pick<AgentConfig, 'pairDir' | 'managerSettingsFile'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface ManagerPair {
+  readonly part: MachinePart;
+  readonly driver: RoleDriver;
+  load(): Promise<void>;
+  /** The document that counts: who has gone on alone carries the quorum IP before any manager can say so. */
+  adjust(document: MachineState | null): MachineState | null;
+  examine(): Promise<PairExamination>;
+  report(): Pick<MachineReport, 'managerPair'>;
+}
+
+const COPIES_TOLD = 16;
+
+export const pairMachineOf = ({ config, clock, log }: PairContext): PairMachine =>
+  new PairMachine({
+    ...{ dir: config.pairDir, managerSettingsFile: config.managerSettingsFile },
+    ...{ listenAddress: '*', port: PAIR_DATABASE_PORT, clock, log },
+  });
+
+/** The partner's PostgreSQL; null: there is no partner. */
+export function sourceIn(document: MachineState | null, { database }: PairMachine): string | null {
+  const partner = document?.sections?.managerPair?.partner ?? null;
+  if (document === null || partner === null) return null;
+  const serverName = nodeServerName(partner.machineId, document.clusterId);
+  return connectionTo({ serverName, addresses: partner.addresses }, database.place);
+}
+
+function withoutRole(document: MachineState, roleId: string): MachineState {
+  const section = document.sections?.writerRoles;
+  const role = section?.roles.find(({ id }) => id === roleId);
+  if (section === undefined || role === undefined) return document;
+  const carried = role.addresses.map((one) => ({ ...one, purpose: 'quorum-ip' as const, announce: true }));
+  const writerRoles = { ...section, roles: section.roles.filter((one) => one !== role) };
+  return {
+    ...document,
+    addresses: [...document.addresses, ...carried],
+    sections: { ...document.sections, writerRoles },
+  };
+}
+
+export function composeManagerPair(context: PairContext & { readonly member: () => Membership | null }): ManagerPair {
+  const machine = pairMachineOf(context);
+  const adjusted = new WeakMap<MachineState, MachineState>();
+  let document: MachineState | null = null;
+  let keptCopies: string[] = [];
+  let failure: string | null = null;
+  let isSettling = false;
+
+  const pair = (): Pair | null => {
+    const [section, member, source] = [document?.sections?.managerPair, context.member(), sourceIn(document, machine)];
+    if (section === undefined || section.partner === null || member === null || source === null) return null;
+    return { ...section, partner: section.partner, member, source };
+  };
+  const driver = new ManagerDriver(machine, pair, context.clock, context.log);
+  // Beside the other parts: a database may take minutes.
+  const settle = async (): Promise<void> => {
+    if (isSettling || machine.state.current() === null) return;
+    isSettling = true;
+    failure = await driver.settle(() => document?.sections?.managerPair).then(() => null, messageOf);
+    keptCopies = (await machine.database.kept()).slice(0, COPIES_TOLD);
+    isSettling = false;
+  };
+  return {
+    driver,
+    part: {
+      id: 'manager-pair',
+      name: 'manager pair',
+      reconcile: (next) => {
+        document = next;
+        void settle();
+        const failures = failure === null ? [] : [{ subject: 'manager pair', message: failure, concerns: [] }];
+        return Promise.resolve({ aim: '', steps: [], failures });
+      },
+    },
+    load: async () => {
+      const state = await machine.state.load().catch((error: unknown) => {
+        failure = `state.json in ${machine.state.dir} cannot be read: ${messageOf(error)}`;
+        return null;
+      });
+      // The manager needs its database also when this machine is no member any more.
+      if (state?.isAlone === true) void settle();
+    },
+    adjust: (stored) => {
+      const state = machine.state.current();
+      if (stored === null || state?.isAlone !== true) return stored;
+      const known = adjusted.get(stored);
+      const counted = known === undefined || known === stored ? withoutRole(stored, state.pairId) : known;
+      adjusted.set(stored, counted);
+      return counted;
+    },
+    examine: () => examine(machine),
+    report: () => (machine.state.current() === null ? {} : { managerPair: { keptCopies } }),
+  };
+}

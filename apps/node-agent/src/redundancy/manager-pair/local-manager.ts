@@ -1,0 +1,66 @@
+import { once } from 'node:events';
+import { createWriteStream } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { get, type IncomingMessage } from 'node:http';
+import { get as getByTls } from 'node:https';
+import { json } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { z } from 'zod';
+import { type ManagerConfig, type PairOrder, pairOrderFile, readManagerConfig, readPairOrder } from '#libs/config';
+import { DomainError } from '#libs/errors';
+import { writeWhole } from '#libs/host';
+import { dumpWholeDatabase, ownerOf, parseSettings, readIfThere } from '#libs/installation';
+
+const readiness = z.object({ status: z.string(), role: z.string(), version: z.string() });
+const ANSWER_MS = 3000;
+
+/** The manager that is installed on this machine. Its supervisor runs it; the agent tells it by a file whether to serve. */
+export class LocalManager {
+  constructor(private readonly settingsFile: string) {}
+
+  async config(): Promise<ManagerConfig> {
+    const text = await readIfThere(this.settingsFile);
+    if (text !== null) return readManagerConfig(Object.fromEntries(parseSettings(text, this.settingsFile)));
+    const remedy = 'install directorate-manager and run directorate-setup';
+    throw new DomainError('not-found', `No manager is set up (${this.settingsFile} is missing): ${remedy}.`);
+  }
+
+  async order(): Promise<PairOrder | null> {
+    return readPairOrder((await this.config()).stateDir);
+  }
+
+  /** Null: it goes back to the database of its own settings. */
+  async tell(order: PairOrder | null): Promise<void> {
+    const { stateDir } = await this.config();
+    const [file, text] = [pairOrderFile(stateDir), JSON.stringify(order)];
+    if (order === null) await rm(file, { force: true });
+    else if ((await readIfThere(file)) !== text) {
+      await writeWhole(file, text, { mode: 0o640, owner: await ownerOf(stateDir) });
+    }
+  }
+
+  /** Null: it does not answer. */
+  async readiness(): Promise<z.infer<typeof readiness> | null> {
+    const { httpSocket, apiAddress, apiPort } = await this.config();
+    const question = { path: '/readyz', signal: AbortSignal.timeout(ANSWER_MS) };
+    const host = ['::', '0.0.0.0'].includes(apiAddress) ? '127.0.0.1' : apiAddress;
+    // Nothing is told to it, and its certificate changes when it joins the pair.
+    const call =
+      apiPort === 0 && httpSocket !== undefined
+        ? get({ ...question, socketPath: httpSocket })
+        : getByTls({ ...question, host, port: apiPort, rejectUnauthorized: false });
+    call.on('error', () => undefined);
+    try {
+      const [answer] = (await once(call, 'response')) as [IncomingMessage];
+      return readiness.parse(await json(answer));
+    } catch {
+      return null;
+    }
+  }
+
+  /** The database of its own settings. */
+  async dump(file: string): Promise<void> {
+    const { database, stateDir } = await this.config();
+    await dumpWholeDatabase(database, await ownerOf(stateDir), (from) => pipeline(from, createWriteStream(file)));
+  }
+}

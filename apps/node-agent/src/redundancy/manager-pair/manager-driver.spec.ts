@@ -1,0 +1,242 @@
+import { once } from 'node:events';
+import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { readPairOrder } from '#libs/config';
+import { findUser, readPostmasterFile } from '#libs/host';
+import { createCa, createKeyAndCsr, signCsr } from '#libs/pki';
+import type { RoleSight, Term } from '#libs/redundancy';
+import { EmbeddedPostgres } from '#libs/stores';
+import { systemClock as clock } from '../../shared/clock.js';
+import { Log } from '../../shared/log.js';
+import { connectionTo } from './database-settings.js';
+import { ManagerDriver } from './manager-driver.js';
+import { type Pair, PairMachine } from './pair-machine.js';
+import { parseRecord } from './pair-state.js';
+
+interface Side {
+  readonly pair: Pair;
+  readonly machine: PairMachine;
+  readonly driver: ManagerDriver;
+  readonly stateDir: string;
+  readonly logged: string[];
+}
+
+const ROLE = { id: 'pair' };
+const ADDRESSES = { a: '127.0.0.2', b: '127.0.0.3' };
+const WAIT = { timeout: 150_000, interval: 250 };
+const UNREAD = new Log(
+  'error',
+  () => undefined,
+  () => clock.now(),
+);
+const closing: (() => unknown)[] = [];
+/** The arbiter, played by hand. */
+let sight: RoleSight = { holderId: null, epoch: 0, record: null, isKnown: true };
+let isArbiterAway = false;
+let term: Term;
+let a: Side;
+let b: Side;
+
+async function makeSides(dir: string, databaseUrl: string): Promise<[Side, Side]> {
+  const ca = await createCa({ clusterId: 'cluster', now: new Date(), years: 1 });
+  const reservation = createServer().listen(0, '127.0.0.1');
+  await once(reservation, 'listening');
+  closing.push(() => reservation.close());
+  const { port } = reservation.address() as AddressInfo;
+  const make = async (name: 'a' | 'b', other: 'a' | 'b'): Promise<Side> => {
+    const stateDir = join(dir, name);
+    const [socket, managerSettingsFile] = [join(stateDir, 'http.sock'), join(stateDir, 'manager.env')];
+    await mkdir(join(stateDir, 'pki'), { recursive: true });
+    await writeFile(join(stateDir, 'secrets.key'), `key of ${name}`);
+    await writeFile(
+      managerSettingsFile,
+      `DATABASE_URL=${databaseUrl}\nREDIS_URL=unix:///none\nDIRECTORATE_STATE_DIR=${stateDir}
+       DIRECTORATE_API_PORT=0\nDIRECTORATE_HTTP_SOCKET=${socket}`,
+    );
+    const manager = createServer((_, answer) =>
+      answer.end(JSON.stringify({ status: 'ready', version: '1', role: readPairOrder(stateDir)?.mode ?? 'active' })),
+    ).listen(socket);
+    const logged: string[] = [];
+    const machine = new PairMachine({
+      ...{ dir: join(dir, `${name}-pair`), listenAddress: ADDRESSES[name], port, managerSettingsFile, clock },
+      log: new Log(
+        'info',
+        (line) => logged.push(line),
+        () => clock.now(),
+      ),
+    });
+    closing.push(
+      () => manager.close(),
+      () => machine.database.server.stop(),
+    );
+    const { keyPem, csrPem } = await createKeyAndCsr({ machineId: name });
+    const names = { commonName: name, dnsNames: [`${name}.test`] };
+    const certificatePem = await signCsr({ ...ca, ...names, csrPem, usage: 'both', now: new Date(), days: 1 });
+    const pair = {
+      ...{ ...ROLE, isFounder: name === 'a', isEnding: false, partner: { machineId: other, name: other } },
+      member: { machineId: name, caPem: ca.caPem, certificatePem, keyPem },
+      source: connectionTo({ serverName: `${other}.test`, addresses: [ADDRESSES[other]] }, machine.database.place),
+    };
+    return { pair, machine, driver: new ManagerDriver(machine, () => pair, clock, UNREAD), stateDir, logged };
+  };
+  return Promise.all([make('a', 'b'), make('b', 'a')]);
+}
+
+async function win({ driver, pair }: Side): Promise<void> {
+  const next: Term = {
+    ...{ epoch: sight.epoch + 2, record: sight.record, signal: new AbortController().signal },
+    writeRecord: (record) => {
+      if (isArbiterAway) return Promise.reject(new Error('no majority'));
+      sight = { ...sight, record };
+      return Promise.resolve();
+    },
+  };
+  await driver.activate(ROLE, next);
+  term = next;
+  sight = { ...sight, holderId: pair.member.machineId, epoch: next.epoch };
+}
+
+const inSync = (holder: Side, standby: Side): Promise<void> =>
+  vi.waitFor(async () => {
+    expect(await holder.driver.serve(ROLE, term)).toBeNull();
+    expect(await standby.driver.standBy(ROLE, sight)).toBeNull();
+  }, WAIT);
+
+const ask = ({ machine: { database } }: Side, sql: string): Promise<string> => database.server.ask(sql, database.url);
+const notes = (side: Side): Promise<string> => ask(side, `SELECT string_agg(text, ' ' ORDER BY text) FROM sms.note`);
+const write = (side: Side, text: string): Promise<boolean> =>
+  ask(side, `INSERT INTO sms.note VALUES ('${text}')`).then(
+    () => true,
+    () => false,
+  );
+const waitsForStandby = (side: Side): Promise<void> =>
+  vi.waitFor(async () => {
+    expect(await ask(side, `SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`)).toBe('1');
+  }, WAIT);
+
+async function crash({ machine: { database } }: Side): Promise<void> {
+  const file = await readPostmasterFile(database.server.place.dataDir);
+  if (file === null) throw new Error('PostgreSQL does not run');
+  process.kill(file.pid, 'SIGQUIT');
+  await vi.waitFor(async () => expect(await database.server.isRunning()).toBe(false), WAIT);
+}
+
+describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL', { timeout: 300_000 }, () => {
+  beforeAll(async () => {
+    const dir = await mkdtemp(join(tmpdir(), 'pair-'));
+    await chmod(dir, 0o755);
+    const former = new EmbeddedPostgres({
+      dir: join(dir, 'former'),
+      user: await findUser('postgres'),
+      isDurable: false,
+    });
+    closing.push(
+      () => rm(dir, { recursive: true }),
+      () => former.stop(),
+    );
+    await former.start();
+    [a, b] = await makeSides(dir, former.url);
+    const tables = `CREATE TABLE manager_lease (holder text); CREATE SCHEMA sms; CREATE TABLE sms.note AS SELECT '1' AS text`;
+    const asAfterRestore = 'ALTER SCHEMA public RENAME TO former; CREATE SCHEMA public';
+    await a.machine.database.server.ask(`${asAfterRestore}; ${tables}`, former.url);
+  });
+
+  afterAll(async () => {
+    for (const close of closing.toReversed()) await close();
+  });
+
+  it('begins with the data and the keys of the founder, and keeps what the other one had', async () => {
+    await expect(win(b)).rejects.toThrow('may lack');
+    expect(await a.driver.standBy(ROLE, sight)).toBeNull();
+    await win(a);
+    await inSync(a, b);
+    expect(await notes(b)).toBe('1');
+    expect([a, b].map(({ stateDir }) => readPairOrder(stateDir)?.mode)).toEqual(['active', 'standby']);
+    expect(await readFile(join(b.stateDir, 'secrets.key'), 'utf8')).toBe('key of a');
+    expect(await readFile(join(b.machine.state.dir, 'before-pair', 'secrets.key'), 'utf8')).toBe('key of b');
+  });
+
+  it('lets no other node of the cluster read the data', async () => {
+    await expect(
+      a.machine.database.dutyAt(
+        connectionTo({ serverName: 'a.test', addresses: [ADDRESSES.a] }, a.machine.database.place),
+      ),
+    ).rejects.toThrow('certificate authentication failed');
+  });
+
+  it('confirms without the standby only when the arbiter knows, and that standby cannot take over', async () => {
+    await crash(b);
+    const written = write(a, '2');
+    isArbiterAway = true;
+    await vi.waitFor(async () => expect(await a.driver.serve(ROLE, term)).toBe('no majority'), WAIT);
+    await waitsForStandby(a);
+    isArbiterAway = false;
+    await a.driver.serve(ROLE, term);
+    expect(await written).toBe(true);
+    expect(await b.driver.standBy(ROLE, { ...sight, holderId: null })).toContain('may lack');
+    await expect(win(b)).rejects.toThrow('may lack');
+    await inSync(a, b);
+  });
+
+  it('confirms nothing on a primary that was replaced, keeps its late write, and rewinds it', async () => {
+    await writeFile(join(a.stateDir, 'pki', 'door.json'), 'uploaded');
+    await a.driver.serve(ROLE, term);
+    await write(a, '3');
+    await win(b);
+    const late = write(a, 'too-late');
+    await waitsForStandby(a);
+    await crash(a);
+    expect(await late).toBe(false);
+    await write(b, '4');
+    await inSync(b, a);
+    await expect.poll(() => notes(a)).toBe('1 2 3 4');
+    expect(await readFile(join(b.stateDir, 'pki', 'door.json'), 'utf8')).toBe('uploaded');
+    expect(a.logged).toEqual([expect.stringContaining('was rewound')]);
+    const { database } = a.machine;
+    expect((await database.server.run('pg_restore', ['-f', '-', ...(await database.kept())])).stdout).toContain(
+      'too-late',
+    );
+  });
+
+  it('hands over with nothing to keep, also to a manager that misses an answer', async () => {
+    await inSync(b, a);
+    vi.spyOn(a.machine.manager, 'readiness').mockResolvedValueOnce(null);
+    expect(await a.driver.standBy(ROLE, sight)).toBeNull();
+    await b.driver.deactivate(ROLE);
+    await win(a);
+    await inSync(a, b);
+    expect(await b.machine.database.kept()).toEqual([]);
+  });
+
+  it('never starts on data whose rewind was cut short, but clones it', async () => {
+    await a.driver.deactivate(ROLE);
+    await win(b);
+    await a.machine.state.change({ isWhole: false });
+    await inSync(b, a);
+    expect(a.logged.at(-1)).toContain('cloning');
+  });
+
+  it('goes on alone by the word of an admin, and the former holder does not come back beside it', async () => {
+    await crash(b);
+    await a.machine.state.wishAlone(ROLE.id);
+    await a.driver.settle(() => undefined);
+    await write(a, '5');
+    expect(await notes(a)).toBe('1 2 3 4 5');
+    expect(readPairOrder(a.stateDir)?.mode).toBe('alone');
+    expect(parseRecord(sight.record)?.primaryId).toBe('b');
+    const restarted = new ManagerDriver(b.machine, () => b.pair, clock, UNREAD);
+    expect(await restarted.standBy(ROLE, { ...sight, holderId: null })).toBe('a has gone on alone.');
+  });
+
+  it('founds the next pair on the same data, whatever its manager has locked', async () => {
+    const locking = ask(a, 'BEGIN; LOCK manager_lease; SELECT pg_sleep(600)').catch(() => 'ended');
+    await expect.poll(() => ask(a, `SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'`)).toBe('1');
+    const next = { ...a.pair, id: 'next' };
+    await new ManagerDriver(a.machine, () => next, clock, UNREAD).activate(next, { ...term, record: null });
+    expect([await locking, await notes(a)]).toEqual(['ended', '1 2 3 4 5']);
+  });
+});

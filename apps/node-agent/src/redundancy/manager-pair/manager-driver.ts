@@ -1,0 +1,215 @@
+import type { ManagerPairSection, WriterRole } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import type { RoleDriver, RoleSight, Term } from '#libs/redundancy';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import { Mutex } from '../../shared/mutex.js';
+import { oneLine } from '../../shared/one-line.js';
+import { Follower } from './follower.js';
+import type { Pair, PairMachine } from './pair-machine.js';
+import { type PairRecord, parseRecord } from './pair-state.js';
+import { Synchrony } from './synchrony.js';
+
+type Role = Pick<WriterRole, 'id'>;
+
+/** For so long a manager may not serve before the other machine is the better place. */
+const PATIENCE_MS = { start: 180_000, restart: 30_000 };
+/** A manager that stands by is silent for seconds while it loads its code. */
+const SILENCE_MS = 15_000;
+/** Each attempt interrupts the manager. */
+const FOUND_AGAIN_MS = 600_000;
+/** Who has seen no holder for so long may have been given up by its partner. */
+const AWAY_MS = 30_000;
+const FILES_EVERY_MS = 60_000;
+const ENDED = 'The pair has ended.';
+
+/** The writer role `manager`: its holder has the primary database and the manager that serves. */
+export class ManagerDriver implements RoleDriver {
+  private readonly mutex = new Mutex();
+  private readonly follower: Follower;
+  private synchrony: Synchrony | null = null;
+  private founding = { failure: '', againAtMs: -Infinity };
+  private managerDueAtMs = 0;
+  private holderSeenAtMs = -Infinity;
+  private standbySeenAtMs = -Infinity;
+  private lastTrouble: string | null = null;
+  private filesDueAtMs = -Infinity;
+
+  constructor(
+    private readonly machine: PairMachine,
+    private readonly pair: () => Pair | null,
+    private readonly clock: Clock,
+    private readonly log: Log,
+  ) {
+    this.follower = new Follower(machine, clock);
+  }
+
+  standBy(role: Role, sight: RoleSight): Promise<string | null> {
+    return this.troubleOf(role, ENDED, async (pair) => {
+      const { machine, follower } = this;
+      if (follower.isBusy()) return follower.words(pair);
+      const record = parseRecord(sight.record);
+      if (machine.hasDataOf(pair.id)) await this.fence(pair);
+      if (!sight.isKnown) return 'The arbiter cannot be asked.';
+      if (record === null) return this.whyNotFound(pair);
+      const isLed = sight.holderId === pair.partner.machineId;
+      if (isLed) this.holderSeenAtMs = this.clock.monotonicMs();
+      if (this.hasAllCommits(pair, record)) return this.keepReady(pair);
+      if (!isLed || record.epoch !== sight.epoch)
+        return `Its database may lack what ${pair.partner.name} has confirmed.`;
+      await follower.step(pair, record);
+      return follower.words(pair);
+    });
+  }
+
+  activate(role: Role, term: Term): Promise<void> {
+    return this.mutex.run(async () => {
+      const { machine } = this;
+      const pair = this.livingPair(role);
+      if (pair === null) throw new Error(ENDED);
+      if (this.synchrony?.term.epoch === term.epoch) return;
+      const record = parseRecord(term.record);
+      const isEntitled = record === null ? this.mayFound(pair) : this.hasAllCommits(pair, record);
+      if (!isEntitled || this.follower.isBusy()) throw new Error('Its database may lack confirmed changes.');
+      if (!machine.hasDataOf(pair.id)) await this.found(pair, term);
+      term.signal.throwIfAborted();
+      await machine.database.introduce(pair.member, pair.partner.machineId);
+      // Before the record changes: if this fails, the former holder can still come back.
+      await machine.promote();
+      await machine.publishFiles();
+      const synchrony = new Synchrony(machine.database, pair.member.machineId, term);
+      await synchrony.release();
+      await machine.state.change({ standbyName: null });
+      await machine.tell('active', term.epoch);
+      this.synchrony = synchrony;
+      this.managerDueAtMs = this.clock.monotonicMs() + PATIENCE_MS.start;
+    });
+  }
+
+  serve(role: Role, term: Term): Promise<string | null> {
+    return this.troubleOf(role, null, async (pair) => {
+      const { machine, synchrony, clock } = this;
+      if (synchrony === null) return 'Its database was not made the primary.';
+      if (pair.isEnding) {
+        // First of all: the partner may never hear of the end, and must not take the role that becomes free.
+        await synchrony.release();
+        await machine.runAlone();
+        return null;
+      }
+      await synchrony.step();
+      await machine.database.introduce(pair.member, pair.partner.machineId);
+      await machine.publishFiles();
+      await machine.tell('active', term.epoch);
+      const isReady = (await machine.manager.readiness())?.status === 'ready';
+      if (isReady) this.managerDueAtMs = clock.monotonicMs() + PATIENCE_MS.restart;
+      return clock.monotonicMs() > this.managerDueAtMs
+        ? 'Its manager does not serve: directorate-manager doctor'
+        : null;
+    });
+  }
+
+  deactivate(role: Role): Promise<void> {
+    return this.mutex.run(async () => {
+      this.synchrony = null;
+      const { machine } = this;
+      if (this.follower.isBusy() || machine.state.current()?.isAlone === true) return;
+      if (machine.hasDataOf(role.id)) await machine.fence();
+    });
+  }
+
+  /** `settle` does the rest, also for a role that went while the agent did not run. */
+  forget(): Promise<void> {
+    return this.mutex.run(() => Promise.resolve(void (this.synchrony = null)));
+  }
+
+  /** Does what needs no arbiter: goes on alone, or retires from a pair that is no more. */
+  settle(read: () => ManagerPairSection | undefined): Promise<void> {
+    return this.mutex.run(async () => {
+      const { machine } = this;
+      const [state, section] = [machine.state.current(), read()];
+      if (state === null || this.follower.isBusy()) return;
+      const own = section?.id === state.pairId ? section : undefined;
+      const isLeftAlone = state.isAlone || own?.partner === null || (await machine.state.isWishedAlone());
+      if (isLeftAlone && state.isWhole) return machine.runAlone();
+      if (own?.partner === null) await machine.abandonFounding();
+      else if (own === undefined) {
+        // An admin who has removed the order runs this manager for something else.
+        if ((await machine.manager.order().catch(() => null)) !== null) await machine.tell('standby');
+        await machine.database.server.stop();
+      }
+    });
+  }
+
+  private livingPair(role: Role): Pair | null {
+    const [pair, state] = [this.pair(), this.machine.state.current()];
+    return pair?.id !== role.id || (state?.pairId === role.id && state.isAlone) ? null : pair;
+  }
+
+  private troubleOf(
+    role: Role,
+    ifEnded: string | null,
+    work: (pair: Pair) => Promise<string | null>,
+  ): Promise<string | null> {
+    return this.mutex.run(async () => {
+      const pair = this.livingPair(role);
+      const trouble = pair === null ? ifEnded : await work(pair).catch(messageOf);
+      if (trouble !== this.lastTrouble) this.log.info('the manager pair changed its condition', { trouble });
+      this.lastTrouble = trouble;
+      return trouble === null ? null : oneLine(trouble, 500);
+    });
+  }
+
+  private async fence({ member, partner }: Pair): Promise<void> {
+    this.synchrony = null;
+    await this.machine.fence();
+    await this.machine.database.introduce(member, partner.machineId);
+  }
+
+  private hasAllCommits(pair: Pair, { primaryId, standbyName }: PairRecord): boolean {
+    if (!this.machine.hasDataOf(pair.id)) return false;
+    if (primaryId === pair.member.machineId) return true;
+    return standbyName !== null && standbyName === this.machine.state.current()?.standbyName;
+  }
+
+  private async keepReady({ source, partner }: Pair): Promise<string | null> {
+    const { machine, clock } = this;
+    const { database } = machine;
+    this.follower.caughtUp();
+    const wasAway = clock.monotonicMs() - this.holderSeenAtMs > AWAY_MS;
+    if (wasAway && (await database.dutyAt(source).catch(() => null)) === 'alone') {
+      return `${partner.name} has gone on alone.`;
+    }
+    const name = machine.state.current()?.standbyName ?? null;
+    if (name === null || !database.isStandby()) return null;
+    await database.runAs({ kind: 'standby', source, name });
+    if (clock.monotonicMs() > this.filesDueAtMs) {
+      await machine.installFiles();
+      this.filesDueAtMs = clock.monotonicMs() + FILES_EVERY_MS;
+    }
+    if ((await machine.manager.readiness())?.role === 'standby') this.standbySeenAtMs = clock.monotonicMs();
+    const isWaiting = clock.monotonicMs() - this.standbySeenAtMs < SILENCE_MS;
+    return isWaiting ? null : 'Its manager does not answer: systemctl status directorate-manager';
+  }
+
+  private mayFound(pair: Pair): boolean {
+    const state = this.machine.state.current();
+    return pair.isFounder && (state?.pairId !== pair.id || state.standbyName === null);
+  }
+
+  private async whyNotFound(pair: Pair): Promise<string | null> {
+    if (!this.mayFound(pair)) return 'The arbiter does not know yet which database is the newest.';
+    const state = this.machine.state.current();
+    if (state?.pairId === pair.id && !state.isWhole) await this.machine.abandonFounding();
+    return this.clock.monotonicMs() < this.founding.againAtMs ? this.founding.failure : null;
+  }
+
+  private async found(pair: Pair, { signal }: Term): Promise<void> {
+    try {
+      await this.machine.found(pair, signal);
+    } catch (error) {
+      const failure = `The data could not be moved into the pair; this is tried every ten minutes: ${messageOf(error)}`;
+      if (!signal.aborted) this.founding = { failure, againAtMs: this.clock.monotonicMs() + FOUND_AGAIN_MS };
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,219 @@
+import { constants, existsSync } from 'node:fs';
+import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { findUser, PostgresServer, syncFolder, writeWhole } from '#libs/host';
+import { readIfThere } from '#libs/installation';
+import type { Membership } from '../../identity/identity.js';
+import type { Clock } from '../../shared/clock.js';
+import { accessText, type DatabasePlace, type Duty, MANAGER, settingsText } from './database-settings.js';
+import type { ManagerFiles } from './manager-files.js';
+
+const DUMPS_KEPT = 10;
+
+/** The functions are those that pg_rewind calls. The manager's role cannot reach the table with its keys. */
+const FOUNDATION = `
+  CREATE ROLE ${MANAGER} LOGIN;
+  CREATE DATABASE ${MANAGER} OWNER ${MANAGER};
+  CREATE ROLE replicator LOGIN REPLICATION;
+  GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
+    pg_read_binary_file(text, bigint, bigint, boolean) TO replicator;
+  CREATE TABLE manager_files AS SELECT ''::text AS content;`;
+
+/** The PostgreSQL of a manager pair on this machine. It decides nothing. */
+export class PairDatabase {
+  readonly server: PostgresServer;
+  private readonly dataDir: string;
+  /** Whether the server is known to have read its files as they are. */
+  private isLoaded = false;
+
+  constructor(
+    readonly place: DatabasePlace,
+    private readonly clock: Clock,
+  ) {
+    this.dataDir = this.path('data');
+    this.server = new PostgresServer({
+      ...{ dataDir: this.dataDir, configFile: this.path('postgresql.conf'), startLog: this.path('log', 'start.log') },
+      ...{ socketDir: this.path('run'), port: place.port },
+    });
+  }
+
+  /** For the manager. */
+  get url(): string {
+    return `postgres://${MANAGER}@/${MANAGER}?host=${encodeURIComponent(this.path('run'))}&port=${this.place.port}`;
+  }
+
+  hasData(): boolean {
+    return existsSync(this.path('data', 'PG_VERSION'));
+  }
+
+  isStandby(): boolean {
+    return existsSync(this.path('data', 'standby.signal'));
+  }
+
+  async makeFolders(managerGid: number): Promise<void> {
+    const { uid } = await findUser('postgres');
+    for (const [name, mode] of Object.entries({ '.': 0o710, run: 0o710, log: 0o700, kept: 0o700 })) {
+      await mkdir(this.path(name), { recursive: true });
+      const folder = await open(this.path(name), constants.O_DIRECTORY | constants.O_NOFOLLOW);
+      await Promise.all([folder.chmod(mode), folder.chown(uid, managerGid)]).finally(() => folder.close());
+    }
+  }
+
+  /** Who this machine is, and which one may read its data. */
+  introduce(own: Pick<Membership, 'caPem' | 'certificatePem' | 'keyPem'>, partnerId: string): Promise<void> {
+    return this.configure({
+      'ca.pem': own.caPem,
+      'node.pem': `${own.certificatePem}\n${own.keyPem}`,
+      'ident.conf': `partner ${partnerId} replicator\n`,
+    });
+  }
+
+  async runAs(duty: Duty): Promise<void> {
+    await this.configure({ 'hba.conf': accessText(duty), 'postgresql.conf': settingsText(duty, this.place) });
+    await this.server.start();
+  }
+
+  /** Makes it empty, in the place of any data. */
+  async create(): Promise<void> {
+    await this.discard();
+    const locale = ['--encoding=UTF8', '--locale=C', '--lc-ctype=C.UTF-8'];
+    await this.server.run('initdb', ['-D', this.dataDir, '-U', 'postgres', '--data-checksums', ...locale]);
+    await this.runAs({ kind: 'fenced' });
+    await this.server.ask(FOUNDATION);
+  }
+
+  async load(writeDump: (file: string) => Promise<void>): Promise<void> {
+    const file = this.path('first.dump');
+    try {
+      await this.write(file, '');
+      await writeDump(file);
+      const whole = ['--no-comments', '--no-tablespaces', '--no-owner', '--no-privileges', '--single-transaction'];
+      await this.server.run('pg_restore', [...whole, '-d', this.server.connection(MANAGER, MANAGER), file]);
+      await this.server.ask('ANALYZE', this.server.connection(MANAGER));
+    } finally {
+      await rm(file, { force: true });
+    }
+  }
+
+  /** Without the checkpoint pg_rewind would take the former primary for one on the same timeline, and leave it as it is. */
+  async promote(): Promise<void> {
+    await this.runAs({ kind: 'fenced' });
+    const isDone = await this.server.ask('SELECT CASE WHEN pg_is_in_recovery() THEN pg_promote() ELSE true END');
+    if (isDone !== 't') throw new Error('PostgreSQL was not promoted within a minute');
+    // The manager need not wait for the lease of one that cannot reach this database.
+    await this.server.ask('CHECKPOINT; UPDATE manager_lease SET holder = NULL', this.server.connection(MANAGER));
+  }
+
+  /** The present data stays until the copy is whole; `beforeSwap` is called then. */
+  async clone(source: string, beforeSwap: () => Promise<void>): Promise<void> {
+    const draft = this.path('clone');
+    await rm(draft, { recursive: true, force: true });
+    await this.server.run('pg_basebackup', ['-w', '-d', source, '-D', draft, '-X', 'stream', '-c', 'fast', '-s', '1']);
+    await this.write(join(draft, 'standby.signal'), '');
+    await beforeSwap();
+    await this.discard();
+    await rename(draft, this.dataDir);
+    await syncFolder(this.place.dir);
+  }
+
+  /** Whether it was shut down in order, and the source has all that it wrote. */
+  isContainedIn(source: string): Promise<boolean> {
+    return this.runRewind(source, '--dry-run').then(
+      (words) => words.includes('no rewind required'),
+      () => false,
+    );
+  }
+
+  async rewind(source: string): Promise<void> {
+    await this.runRewind(source);
+    await this.markStandby();
+  }
+
+  markStandby(): Promise<void> {
+    return this.write(this.path('data', 'standby.signal'), '');
+  }
+
+  /** Dumps the manager's database as it is, and leaves the server shut down in order. */
+  async keepDump(): Promise<void> {
+    const draft = this.path('late.dump');
+    try {
+      await this.runAs({ kind: 'fenced' });
+      await this.server.run('pg_dump', ['--format=custom', '-f', draft, '-d', this.server.connection(MANAGER)]);
+      await rename(draft, `${this.nextKept()}.dump`);
+      await syncFolder(this.path('kept'));
+    } finally {
+      await rm(draft, { force: true });
+      await this.server.stop();
+    }
+    for (const old of (await this.kept()).filter((path) => path.endsWith('.dump')).slice(DUMPS_KEPT)) await rm(old);
+  }
+
+  async putAside(): Promise<void> {
+    await this.server.stop();
+    if (existsSync(this.dataDir)) await rename(this.dataDir, `${this.nextKept()}.data`);
+  }
+
+  /** The newest first. */
+  async kept(): Promise<string[]> {
+    const names = await readdir(this.path('kept')).catch(() => []);
+    return names
+      .toSorted()
+      .toReversed()
+      .map((name) => this.path('kept', name));
+  }
+
+  async isReceiving(): Promise<boolean> {
+    return (await this.server.ask('SELECT status FROM pg_stat_wal_receiver')) === 'streaming';
+  }
+
+  /** The kind of the other one's duty. */
+  dutyAt(source: string): Promise<string> {
+    return this.server.ask('SHOW directorate.duty', `${source} dbname=template1`);
+  }
+
+  async storeFiles(files: ManagerFiles): Promise<void> {
+    const content = Buffer.from(JSON.stringify(files)).toString('base64');
+    await this.server.ask(`UPDATE manager_files SET content = '${content}'`);
+  }
+
+  async storedFiles(): Promise<ManagerFiles> {
+    const content = await this.server.ask('SELECT content FROM manager_files');
+    return z.record(z.string(), z.string()).parse(JSON.parse(Buffer.from(content, 'base64').toString()));
+  }
+
+  private async runRewind(source: string, ...more: readonly string[]): Promise<string> {
+    const args = ['-D', this.dataDir, '--no-ensure-shutdown', `--source-server=${source} dbname=postgres`, ...more];
+    const { stderr } = await this.server.run('pg_rewind', args);
+    // It ends well then, without having compared anything.
+    if (stderr.includes('same timeline')) throw new Error('Both databases were written on the same timeline');
+    return stderr;
+  }
+
+  private async discard(): Promise<void> {
+    await this.server.stop();
+    await rm(this.dataDir, { recursive: true, force: true });
+  }
+
+  private async configure(files: Readonly<Record<string, string>>): Promise<void> {
+    for (const [name, text] of Object.entries(files)) {
+      if ((await readIfThere(this.path(name))) === text) continue;
+      this.isLoaded = false;
+      await this.write(this.path(name), text);
+    }
+    if (!this.isLoaded) await this.server.reload();
+    this.isLoaded = true;
+  }
+
+  private async write(path: string, text: string): Promise<void> {
+    await writeWhole(path, text, { mode: 0o600, owner: await findUser('postgres') });
+  }
+
+  private nextKept(): string {
+    return this.path('kept', this.clock.now().toISOString().replaceAll(':', '-'));
+  }
+
+  private path(...names: readonly string[]): string {
+    return join(this.place.dir, ...names);
+  }
+}

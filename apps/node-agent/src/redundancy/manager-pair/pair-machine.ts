@@ -1,0 +1,185 @@
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { PairOrder } from '#libs/config';
+import { messageOf } from '#libs/errors';
+import { ownerOf } from '#libs/installation';
+import type { Membership } from '../../identity/identity.js';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import type { DatabasePlace } from './database-settings.js';
+import { LocalManager } from './local-manager.js';
+import { installManagerFiles, type ManagerFiles, readManagerFiles } from './manager-files.js';
+import { PairDatabase } from './pair-database.js';
+import { PairStateFile } from './pair-state.js';
+
+export interface PairMachineOptions extends DatabasePlace {
+  readonly managerSettingsFile: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** The pair as this machine's document has it. */
+export interface Pair {
+  readonly id: string;
+  readonly isFounder: boolean;
+  readonly isEnding: boolean;
+  readonly member: Pick<Membership, 'machineId' | 'caPem' | 'certificatePem' | 'keyPem'>;
+  readonly partner: { readonly machineId: string; readonly name: string };
+  /** The partner's PostgreSQL, for libpq. */
+  readonly source: string;
+}
+
+const MANAGER_STOP_MS = 120_000;
+const LOOK_MS = 300;
+
+/** The steps that a machine of a pair takes with its database and its manager; each may be cut short and taken again. */
+export class PairMachine {
+  readonly state: PairStateFile;
+  readonly database: PairDatabase;
+  readonly manager: LocalManager;
+  private published: ManagerFiles | null = null;
+
+  constructor(private readonly options: PairMachineOptions) {
+    const { dir, listenAddress, port, clock } = options;
+    this.state = new PairStateFile(dir);
+    this.database = new PairDatabase({ dir: join(dir, 'postgres'), listenAddress, port }, clock);
+    this.manager = new LocalManager(options.managerSettingsFile);
+  }
+
+  hasDataOf(pairId: string): boolean {
+    const state = this.state.current();
+    return state?.pairId === pairId && state.isWhole && this.database.hasData();
+  }
+
+  async tell(mode: PairOrder['mode'], epoch = 0): Promise<void> {
+    const state = this.state.current();
+    if (state === null) return;
+    const { pairId, machineId, partnerName } = state;
+    await this.manager.tell({ pairId, machineId, partnerName, mode, epoch, databaseUrl: this.database.url });
+  }
+
+  /** Nothing is written here any more. */
+  async fence(): Promise<void> {
+    this.published = null;
+    try {
+      await this.tell('standby');
+    } finally {
+      if (!this.database.isStandby()) await this.database.server.stop();
+    }
+  }
+
+  /** Brings the manager's data into the pair. Its former database stays as it is, and serves again if this fails. */
+  async found(pair: Pair, signal: AbortSignal): Promise<void> {
+    if (this.state.current()?.isAlone === true) {
+      await this.state.change({ pairId: pair.id, partnerName: pair.partner.name, isAlone: false });
+      // Sessions of the manager would hold their locks while no commit is confirmed.
+      return this.fence();
+    }
+    await this.enter(pair);
+    try {
+      await this.database.create();
+      await this.tell('standby');
+      await this.untilStandingBy(signal);
+      await this.database.load((file) => this.manager.dump(file));
+    } catch (error) {
+      await this.abandonFounding();
+      throw error;
+    }
+    await this.state.change({ isWhole: true });
+  }
+
+  async abandonFounding(): Promise<void> {
+    await this.manager.tell(null);
+    await this.database.server.stop();
+  }
+
+  /** Makes the data a part of the partner's history, and only then follows it under the new name. */
+  async follow(pair: Pair, name: string, { isStuck }: { readonly isStuck: boolean }): Promise<void> {
+    const { database, state } = this;
+    await this.enter(pair);
+    if ((await database.dutyAt(pair.source)) !== 'primary') throw new Error('Its database is not the primary yet');
+    await this.fence();
+    if (this.hasDataOf(pair.id) && !database.isStandby()) await this.turnAround(pair.source);
+    if (isStuck || !this.hasDataOf(pair.id)) {
+      this.options.log.info('cloning the database of the manager pair');
+      await database.clone(pair.source, () => state.change({ isWhole: false }));
+    }
+    await state.change({ isWhole: true, standbyName: name });
+    await database.runAs({ kind: 'standby', source: pair.source, name });
+    await this.installFiles();
+  }
+
+  /** Writable and with the newest keys, but still confirming nothing. */
+  async promote(): Promise<void> {
+    await this.database.promote();
+    if (this.state.current()?.standbyName !== null) await this.installFiles();
+  }
+
+  /** The manager's files reach the standby as the data does. */
+  async publishFiles(): Promise<void> {
+    const files = await readManagerFiles((await this.manager.config()).stateDir);
+    if (isDeepStrictEqual(files, this.published)) return;
+    await this.database.storeFiles(files);
+    this.published = files;
+  }
+
+  async installFiles(): Promise<void> {
+    const aside = join(this.state.dir, `before-${this.state.current()?.pairId ?? ''}`);
+    await installManagerFiles((await this.manager.config()).stateDir, await this.database.storedFiles(), aside);
+  }
+
+  /** Serves without partner and arbiter from now on; a manager that serves is not interrupted. */
+  async runAlone(): Promise<void> {
+    const state = this.state.current();
+    if (state?.isAlone !== true) {
+      if (state?.standbyName !== null || this.database.isStandby()) await this.promote();
+      await this.state.change({ isAlone: true, standbyName: null });
+    }
+    await this.database.runAs({ kind: 'alone' });
+    await this.tell('alone', (await this.manager.order().catch(() => null))?.epoch);
+  }
+
+  private async enter({ id, member, partner }: Pair): Promise<void> {
+    const { gid } = await ownerOf((await this.manager.config()).stateDir);
+    await this.database.makeFolders(gid);
+    if (this.state.current()?.pairId !== id) {
+      await this.database.putAside();
+      await this.state.write({
+        ...{ pairId: id, machineId: member.machineId, partnerName: partner.name },
+        ...{ isWhole: false, standbyName: null, isAlone: false },
+      });
+    }
+    await this.database.introduce(member, partner.machineId);
+  }
+
+  /** Makes a former primary a standby, or leaves it to be cloned. What only it has is kept first. */
+  private async turnAround(source: string): Promise<void> {
+    const { database, state } = this;
+    const { log } = this.options;
+    if (await database.isContainedIn(source)) return database.markStandby();
+    try {
+      await database.keepDump();
+    } catch (error) {
+      log.warn('the former primary cannot be dumped; its data is put aside', { error: messageOf(error) });
+      return database.putAside();
+    }
+    await state.change({ isWhole: false });
+    try {
+      await database.rewind(source);
+      await state.change({ isWhole: true });
+      log.info('the former primary was rewound');
+    } catch (error) {
+      log.warn('the former primary cannot be rewound', { error: messageOf(error) });
+    }
+  }
+
+  private async untilStandingBy(signal: AbortSignal): Promise<void> {
+    const { clock } = this.options;
+    const untilMs = clock.monotonicMs() + MANAGER_STOP_MS;
+    while ((await this.manager.readiness())?.role !== 'standby') {
+      signal.throwIfAborted();
+      if (clock.monotonicMs() > untilMs) throw new Error('The manager did not come back after it was told to stand by');
+      await clock.sleep(LOOK_MS);
+    }
+  }
+}

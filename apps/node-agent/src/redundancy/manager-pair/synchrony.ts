@@ -1,0 +1,62 @@
+import type { Term } from '#libs/redundancy';
+import type { PairDatabase } from './pair-database.js';
+import { type PairRecord, standbyNameOf } from './pair-state.js';
+
+/**
+ * Keeps one promise for a term: while the arbiter's record names the standby, no commit is confirmed without it. So commits begin to
+ * wait before it is named, and stop waiting only after the name is gone.
+ */
+export class Synchrony {
+  private readonly name: string;
+  private isAwaited = false;
+  /** Commits after this position have waited for the standby. */
+  private awaitedFrom: string | null = null;
+  private isNamed = false;
+
+  constructor(
+    private readonly database: PairDatabase,
+    private readonly machineId: string,
+    readonly term: Term,
+  ) {
+    this.name = standbyNameOf(term.epoch);
+  }
+
+  /** Goes on without the standby, which cannot take over from then on. */
+  async release(): Promise<void> {
+    this.isNamed = false;
+    await this.record(null);
+    this.isAwaited = false;
+    this.awaitedFrom = null;
+    await this.run();
+  }
+
+  async step(): Promise<void> {
+    await this.run();
+    const { server } = this.database;
+    const row = await server.ask(`
+      SELECT sync_state, flush_lsn >= '${this.awaitedFrom ?? '0/0'}' FROM pg_stat_replication
+      WHERE application_name = '${this.name}' AND state = 'streaming' ORDER BY sync_state DESC LIMIT 1`);
+    const [state, hasAll] = row.split('|');
+    if (row === '') {
+      if (this.isAwaited) await this.release();
+    } else if (!this.isAwaited) {
+      this.isAwaited = true;
+      await this.run();
+    } else if (state === 'sync' && this.awaitedFrom === null) {
+      // Sessions learn from the checkpointer that they must wait (SyncRepUpdateSyncStandbysDefined).
+      this.awaitedFrom = await server.ask('CHECKPOINT; SELECT pg_current_wal_flush_lsn()');
+    } else if (state === 'sync' && hasAll === 't' && !this.isNamed) {
+      await this.record(this.name);
+      this.isNamed = true;
+    }
+  }
+
+  private run(): Promise<void> {
+    return this.database.runAs({ kind: 'primary', standby: this.isAwaited ? this.name : null });
+  }
+
+  private record(standbyName: string | null): Promise<void> {
+    const record: PairRecord = { primaryId: this.machineId, epoch: this.term.epoch, standbyName };
+    return this.term.writeRecord(JSON.stringify(record));
+  }
+}

@@ -1,0 +1,103 @@
+import { existsSync } from 'node:fs';
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { DomainError } from '#libs/errors';
+import { SpawnRunner } from '../command/spawn-runner.js';
+import { findUser } from '../processes/find-user.js';
+import { wrapCommand } from '../processes/run-as.js';
+import { isPostmasterOf, readPostmasterFile } from './postmaster-file.js';
+
+export interface PostgresPlace {
+  readonly dataDir: string;
+  /** Outside of the data, so that no clone or rewind brings that of another server. */
+  readonly configFile: string;
+  /** For what it says before its own logging begins. */
+  readonly startLog: string;
+  readonly socketDir: string;
+  readonly port: number;
+}
+
+type Program = 'initdb' | 'psql' | `pg_${'ctl' | 'basebackup' | 'rewind' | 'dump' | 'restore'}`;
+
+const VERSIONS_DIR = '/usr/lib/postgresql';
+const COPY_MS = 6 * 3_600_000;
+const QUERY_MS = 120_000;
+const SHOWN_CHARACTERS = 300;
+
+/** A PostgreSQL of Debian's programs with data of its own, run as the user postgres. It outlives whoever starts it. */
+export class PostgresServer {
+  private readonly commands = new SpawnRunner();
+
+  constructor(readonly place: PostgresPlace) {}
+
+  /** The major version of its data, else the newest that is installed; null: none is. */
+  async version(): Promise<number | null> {
+    const ofData = await readFile(join(this.place.dataDir, 'PG_VERSION'), 'utf8').catch(() => null);
+    const names = ofData === null ? await readdir(VERSIONS_DIR).catch(() => []) : [ofData.trim()];
+    const installed = names.filter((name) => existsSync(join(VERSIONS_DIR, name, 'bin', 'pg_ctl')));
+    return installed.length === 0 ? null : Math.max(...installed.map(Number));
+  }
+
+  async isRunning(): Promise<boolean> {
+    const file = await readPostmasterFile(this.place.dataDir);
+    return file !== null && isPostmasterOf(file.pid, this.place.dataDir);
+  }
+
+  async start(): Promise<void> {
+    if (await this.isRunning()) return;
+    const { dataDir, configFile, startLog, socketDir, port } = this.place;
+    // After a boot the numbers in the locks may be those of other processes.
+    for (const file of [join(dataDir, 'postmaster.pid'), join(socketDir, `.s.PGSQL.${port}.lock`), startLog]) {
+      await rm(file, { force: true });
+    }
+    await this.control('start', '-t', '600', '-l', startLog, '-o', `-c config_file='${configFile}'`).catch(
+      async (cause: unknown) => {
+        const words = (await readFile(startLog, 'utf8').catch(() => '')).trim().slice(-SHOWN_CHARACTERS);
+        throw new DomainError('command-failed', `PostgreSQL does not start: ${words}`, { cause });
+      },
+    );
+  }
+
+  /** A standby that listens gets everything first. */
+  async stop(): Promise<void> {
+    if (!(await this.isRunning())) return;
+    await this.control('stop', '-m', 'fast', '-t', '30').catch(() => this.control('stop', '-m', 'immediate'));
+  }
+
+  async reload(): Promise<void> {
+    if (await this.isRunning()) await this.control('reload');
+  }
+
+  /** For libpq. What is written by it waits for no standby. */
+  connection(database = 'postgres', user = 'postgres'): string {
+    const { socketDir, port } = this.place;
+    return `host='${socketDir}' port=${port} dbname=${database} user=${user} connect_timeout=10 options=-csynchronous_commit=local`;
+  }
+
+  /** The rows, one a line, with `|` between their columns. */
+  async ask(statements: string, connection = this.connection()): Promise<string> {
+    const args = ['-XAtqw', '-v', 'ON_ERROR_STOP=1', '-v', 'VERBOSITY=terse', '-d', connection];
+    return (await this.run('psql', args, { stdin: statements, timeoutMs: QUERY_MS })).stdout.trim();
+  }
+
+  /** Rejects with the program's last words. */
+  async run(
+    program: Program,
+    args: readonly string[],
+    terms: { readonly stdin?: string; readonly timeoutMs: number } = { timeoutMs: COPY_MS },
+  ): Promise<{ readonly stdout: string; readonly stderr: string }> {
+    const version = await this.version();
+    if (version === null) throw new DomainError('unavailable', 'PostgreSQL is not installed: apt install postgresql');
+    const line = wrapCommand(
+      { program: 'env', args: ['--chdir=/', join(VERSIONS_DIR, String(version), 'bin', program), ...args] },
+      { user: await findUser('postgres'), deathSignal: 'KILL' },
+    );
+    const result = await this.commands.run({ ...line, ...terms, expectedExitCodes: [0, 1, 2, 3] });
+    if (result.exitCode === 0) return result;
+    throw new DomainError('command-failed', result.stderr.trim().slice(-SHOWN_CHARACTERS) || `${program} failed`);
+  }
+
+  private async control(...args: readonly string[]): Promise<void> {
+    await this.run('pg_ctl', ['-D', this.place.dataDir, '-w', ...args]);
+  }
+}

@@ -1,0 +1,162 @@
+import { chmod, mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Schemas } from '#libs/api-client';
+import { PAIR_DATABASE_PORT } from '#libs/contracts';
+import { ManagerStack } from '../../../lab/src/demo/manager-stack.js';
+import { RoleCluster } from '../redundancy/role-cluster.js';
+import { Api } from '../support/api.js';
+import type { ClusterPlace } from '../support/cluster.js';
+import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
+import { eventually, expect } from '../support/scenario.js';
+
+export const PAIR_IP = '10.86.0.15';
+export const LIMIT_MS = 300_000;
+/** Both managers start while a lease runs, and may have to share one processor. */
+export const TOLERANCE_SECONDS = 12;
+
+/** A machine with a manager. */
+export interface Side {
+  readonly member: ScenarioMember;
+  readonly stack: ManagerStack;
+  /** Its own manager, whether that serves or not. */
+  readonly api: Api;
+}
+
+const memberIn = (dir: string, name: string, host: number, role: 'standby' | 'witness'): ScenarioMember => ({
+  ...{ name, ipv4: `10.86.0.${host}`, ipv6: `fd86::${host}`, roles: [role], placement: 'host' },
+  settings: {
+    DIRECTORATE_AGENT_PAIR_DIR: join(dir, name),
+    DIRECTORATE_AGENT_MANAGER_SETTINGS: join(dir, `${name}.env`),
+  },
+});
+
+/** Two machines that were each set up as a manager, and a witness; all three are members of the first one's cluster. */
+export class PairCluster {
+  #token = '';
+
+  private constructor(
+    readonly roles: RoleCluster,
+    readonly sides: readonly [Side, Side],
+    readonly witness: ScenarioMember,
+    private readonly dir: string,
+  ) {}
+
+  static async up(place: ClusterPlace): Promise<PairCluster> {
+    // The user postgres may not be able to reach the checkout.
+    const dir = await mkdtemp('/var/tmp/directorate-pair-');
+    await chmod(dir, 0o755);
+    const [first, second] = [memberIn(dir, MANAGER.name, 10, 'standby'), memberIn(dir, 'second', 12, 'standby')];
+    const witness = memberIn(dir, 'witness', 13, 'witness');
+    const roles = await RoleCluster.up(place, { name: 'pair', members: [first, second, witness] });
+    const stack = await ManagerStack.create({
+      ...{ projectDir: place.projectDir, dir: join(roles.place.stateDir, 'cluster', 'second') },
+      ...{ prefix: roles.machine(second).argvInside([]), addresses: [second.ipv4], isDurable: false },
+    });
+    const sides = [
+      { member: first, stack: roles.stack, api: roles.api },
+      { member: second, stack, api: new Api(stack.httpSocket) },
+    ] as const;
+    const cluster = new PairCluster(roles, sides, witness, dir);
+    await cluster.#prepare().catch(async (error: unknown) => {
+      await cluster.down();
+      throw error;
+    });
+    return cluster;
+  }
+
+  /** The command line on the client's machine; what it printed. */
+  cli(address: string, ...words: string[]): Promise<string> {
+    const { stack, place } = this.roles;
+    return this.roles.run(
+      CLIENT,
+      ...['env', `DIRECTORATE_URL=https://${address}:${MANAGER.apiPort}`, `DIRECTORATE_TOKEN=${this.#token}`],
+      ...[
+        `DIRECTORATE_CA_FILE=${stack.caFile}`,
+        process.execPath,
+        join(place.projectDir, 'dist/bundle/cli.mjs'),
+        ...words,
+      ],
+    );
+  }
+
+  /** As a browser on the client's machine that knows the cluster's authority and keeps its cookies. */
+  browse(path: string, ...more: string[]): Promise<string> {
+    const jar = join(this.dir, 'cookies');
+    return this.roles.run(
+      CLIENT,
+      ...[
+        'curl',
+        '-sS',
+        '--fail-with-body',
+        '--noproxy',
+        '*',
+        '--connect-timeout',
+        '2',
+        '-m',
+        '20',
+        '-b',
+        jar,
+        '-c',
+        jar,
+      ],
+      ...['--cacert', this.roles.stack.caFile, '--connect-to', `::${PAIR_IP}:`],
+      ...[`https://localhost:${MANAGER.apiPort}/api/v1${path}`, ...more],
+    );
+  }
+
+  sql({ member }: Side, statement: string): Promise<string> {
+    const place = ['-h', join(this.dir, member.name, 'postgres/run'), '-p', String(PAIR_DATABASE_PORT)];
+    return this.roles.run(member, 'psql', '-XAt', ...place, '-U', 'directorate', '-c', statement);
+  }
+
+  async until({ api }: Side, state: Schemas['ManagerPairStatus']['state']): Promise<Schemas['ManagerPairStatus']> {
+    const look = async (): Promise<Schemas['ManagerPairStatus']> => {
+      const { status } = await api.get<Schemas['ManagerPairView']>('/manager-pair');
+      expect(status.state === state, JSON.stringify(status));
+      return status;
+    };
+    return (await eventually(`the pair to be ${state}`, LIMIT_MS, look, 1000)).value;
+  }
+
+  /** Sets the pair up where there is none; the side that serves, and the one that is ready. */
+  async paired(): Promise<readonly [Side, Side]> {
+    const [first, second] = this.sides;
+    const isFirst = (await first.api.call('GET', '/manager-pair')).status === 200;
+    const [active, standby] = isFirst ? [first, second] : [second, first];
+    if ((await active.api.get('/manager-pair'))['spec'] === null) {
+      const names = [active.member.name, standby.member.name];
+      await this.cli(active.member.ipv4, 'manager-pair', 'set-up', ...names, '--quorum-ip', PAIR_IP);
+    }
+    await this.until(active, 'protected');
+    return [active, standby];
+  }
+
+  async powerOff({ member, stack }: Side): Promise<void> {
+    await this.roles.cut(member);
+    await Promise.all([stack.manager, stack.redis, stack.postgres].map((one) => one.kill({ stayDown: true })));
+    await this.roles.powerOff(member);
+  }
+
+  async powerOn({ member, stack }: Side): Promise<void> {
+    await this.roles.powerOn(member);
+    await stack.startQueue();
+    // As under systemd, it ends and is started again until the agent has told it what it is.
+    await eventually('the manager to start', LIMIT_MS, () => stack.startManager().then(() => true));
+  }
+
+  async down(): Promise<void> {
+    await this.sides[1].stack.stop().catch(() => undefined);
+    await this.roles.down();
+    await rm(this.dir, { recursive: true, force: true });
+  }
+
+  async #prepare(): Promise<void> {
+    const [first, second] = this.sides;
+    [this.#token] = await Promise.all([first.stack.issueToken('pair'), second.stack.start()]);
+    second.api.useToken(this.#token);
+    for (const { member, stack } of this.sides) await stack.writeSettings(join(this.dir, `${member.name}.env`));
+    await first.api.finish(
+      await first.api.change('PATCH', '/redundancy', { spec: { outageToleranceSeconds: TOLERANCE_SECONDS } }),
+    );
+  }
+}
