@@ -39,6 +39,7 @@ import { Arbiter1798164107000 } from './1798164107000-arbiter.js';
 import { WriterRoles1798164157000 } from './1798164157000-writer-roles.js';
 import { RedundancyGroups1798164221000 } from './1798164221000-redundancy-groups.js';
 import { ManagerPair1798164289000 } from './1798164289000-manager-pair.js';
+import { AlarmWays1798165277000 } from './1798165277000-alarm-ways.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -83,4 +84,5 @@ export const MIGRATIONS = [
   WriterRoles1798164157000,
   RedundancyGroups1798164221000,
   ManagerPair1798164289000,
+  AlarmWays1798165277000,
 ];

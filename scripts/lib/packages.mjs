@@ -53,6 +53,9 @@ const SERVICES = [
   'rpcbind.service',
   'quota.service',
   'gammu-smsd.service',
+  'snmptrapd.service',
+  'snmptrapd.socket',
+  'snmpd.service',
   'etcd.service',
 ];
 
@@ -72,6 +75,7 @@ export const E2E = [
   { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
   KANNEL,
   { package: 'tshark', anyOf: ['/usr/bin/tshark'] },
+  { package: 'snmptrapd', anyOf: ['/usr/sbin/snmptrapd'] },
 ];
 
 /** What the specs of sites need: the servers of a node. */

@@ -1,3 +1,5 @@
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { SmallCluster } from '../e2e/harness/small-cluster.js';
@@ -16,7 +18,7 @@ const button = (name: string) => page.getByRole('button', { name, exact: true })
 const dialog = () => page.getByRole('dialog');
 const field = (label: string) => dialog().getByLabel(label);
 const save = async (): Promise<void> => {
-  await dialog().getByRole('button', { name: 'Save' }).click();
+  await dialog().getByRole('button', { name: /^Save/ }).click();
   await dialog().waitFor({ state: 'detached' });
 };
 const idOf = async (kind: string, name: string): Promise<string> => {
@@ -185,5 +187,26 @@ describe('SMS dispatch', () => {
     await button('Notifications').click();
     await button('Send a test to those who are saved').click();
     await dialog().getByText('Queued as the SMS').waitFor();
+  });
+
+  it('tells of alarms by SNMP, escalates and mutes them', async () => {
+    const receiver = createSocket('udp4').bind(0, '127.0.0.1').unref();
+    await once(receiver, 'listening');
+    await button('Escalation: off').click();
+    await field('Further phones').fill('+44 7700 900998');
+    await button('Second path for SMS: off').click();
+    await button('SNMP traps: off').click();
+    await field('Receivers').fill(`127.0.0.1:${receiver.address().port}`);
+    await field('Community').fill('c0mmunity');
+    await field('Mute for').fill('60');
+    await save();
+    await page.getByText('Notifications are muted until').waitFor();
+    await button('Notifications').click();
+    await button('Escalation: on').waitFor();
+    await button('Second path for SMS: off').click();
+    await Promise.all([once(receiver, 'message'), button('Test SNMP').click()]);
+    await dialog().getByText('Traps get no answer').waitFor();
+    await expectFit(page, 'alarm-ways');
+    receiver.close();
   });
 });

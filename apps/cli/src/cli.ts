@@ -98,7 +98,7 @@ export function buildCli(world: CliWorld): Command {
   addOperations(program, sessionOf);
   addCommands(program, sessionOf);
   addEvents(program, sessionOf);
-  addAlarms(program, sessionOf);
+  addAlarms(program, sessionOf, world.prompt);
   addRedundancyGroups(program, sessionOf);
   addStores(program, sessionOf);
   addSites(program, sessionOf);

@@ -2975,7 +2975,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows who is told of alarms by mail and SMS. */
+        /** Shows who is told of alarms, and what has not reached them yet. */
         get: operations["notification.get"];
         put?: never;
         post?: never;
@@ -8596,6 +8596,35 @@ export interface components {
             host: string;
             from: string;
         };
+        AlarmProviderView: {
+            body: string | null;
+            headers: string[];
+            url: string;
+        };
+        AlarmSnmpView: {
+            receivers: string[];
+            inform: boolean;
+            oid: string;
+        };
+        AlarmEscalation: {
+            /**
+             * @description From when the first people were told.
+             * @example 30
+             */
+            afterMinutes: number;
+            /**
+             * @example [
+             *       "lead@shop.example"
+             *     ]
+             */
+            emails: string[];
+            /**
+             * @example [
+             *       "+44 7700 900124"
+             *     ]
+             */
+            phones: string[];
+        };
         NotificationSpecView: {
             emails: string[];
             /**
@@ -8607,8 +8636,30 @@ export interface components {
             /** @enum {string} */
             leastSeverity: "warning" | "error";
             mail: components["schemas"]["MailServerView"] | null;
+            provider: components["schemas"]["AlarmProviderView"] | null;
+            snmp: components["schemas"]["AlarmSnmpView"] | null;
+            repeatMinutes: number | null;
+            escalation: components["schemas"]["AlarmEscalation"] | null;
             enabled: boolean;
             sender: string;
+        };
+        WaitingNoticesView: {
+            /** @enum {string} */
+            way: "sms" | "mail" | "provider" | "snmp";
+            count: number;
+            /** @description Null: not tried yet. */
+            fault: string | null;
+            to: string;
+            /** Format: date-time */
+            since: string;
+        };
+        NotificationStatusView: {
+            /**
+             * Format: date-time
+             * @description Null: not muted.
+             */
+            mutedUntil: string | null;
+            waiting: components["schemas"]["WaitingNoticesView"][];
         };
         NotificationView: {
             /**
@@ -8622,6 +8673,7 @@ export interface components {
              */
             revision: number;
             spec: components["schemas"]["NotificationSpecView"];
+            status: components["schemas"]["NotificationStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
@@ -8638,6 +8690,40 @@ export interface components {
              * @example directorate@shop.example
              */
             from: string;
+        };
+        AlarmProviderSpec: {
+            /** @example https://sms.example/send */
+            url: string;
+            /**
+             * @description With a body the request is a POST, without one a GET.
+             * @example to={to}&text={text}
+             */
+            body?: string | null;
+            /**
+             * @example [
+             *       "Authorization: Bearer {secret}"
+             *     ]
+             */
+            headers?: string[];
+            /** @description Never shown. Absent: it stays, as long as the host does. */
+            secret?: string;
+        };
+        AlarmSnmpSpec: {
+            /**
+             * @example [
+             *       "monitor.example:162"
+             *     ]
+             */
+            receivers: string[];
+            /**
+             * @description The branch under which the traps and their fields are.
+             * @example 1.3.6.1.4.1.8072.9999.9999
+             */
+            oid?: string;
+            /** @description Never shown. Absent: it stays, as long as no receiver is added. */
+            community?: string;
+            /** @description True: informs, which are sent until the receiver confirms them. */
+            inform?: boolean;
         };
         NotificationSpecPatch: {
             /**
@@ -8665,6 +8751,22 @@ export interface components {
             leastSeverity?: "warning" | "error";
             /** @description Through which server mails go; null: that of the SMS settings. */
             mail?: components["schemas"]["MailServerSpec"] | null;
+            /** @description A second path for each SMS, which needs no gateway; null: none. */
+            provider?: components["schemas"]["AlarmProviderSpec"] | null;
+            /** @description Who gets SNMPv2c traps; null: nobody. */
+            snmp?: components["schemas"]["AlarmSnmpSpec"] | null;
+            /**
+             * @description How often an alarm is told again until it is acknowledged; null: never.
+             * @example 15
+             */
+            repeatMinutes?: number | null;
+            /** @description Who else is told of an alarm that nobody acknowledges; null: nobody. */
+            escalation?: components["schemas"]["AlarmEscalation"] | null;
+            /**
+             * @description Holds all alarms back for so long from now; null: no longer.
+             * @example 15
+             */
+            muteMinutes?: number | null;
             /** @description False: nobody is told; who it would be is kept. */
             enabled?: boolean;
         };
@@ -8672,6 +8774,8 @@ export interface components {
             spec: components["schemas"]["NotificationSpecPatch"];
         };
         NotifiedView: {
+            /** @enum {string} */
+            way: "sms" | "mail" | "provider" | "snmp";
             /** @example +447700900123 */
             to: string;
             /** @description False: it did not work. */
@@ -46372,7 +46476,10 @@ export interface operations {
     };
     "notification.try": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only this way. */
+                way?: "sms" | "mail" | "provider" | "snmp";
+            };
             header?: {
                 /** @description Any text of at most 255 characters, such as a UUID. For 24 hours the same request with the same key gets the same answer. */
                 "Idempotency-Key"?: string;

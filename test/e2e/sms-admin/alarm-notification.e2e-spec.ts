@@ -107,10 +107,10 @@ describe('notifications of alarms', () => {
     await notify();
     expect(mails).toHaveLength(1);
     isClosed = false;
-    await cluster.database.rows('UPDATE alarm_mail SET due_at = now()');
+    await cluster.database.rows('UPDATE alarm_notice SET due_at = now()');
     await notify();
     expect(mails).toHaveLength(2);
-    expect(await cluster.database.rows('SELECT id FROM alarm_mail')).toEqual([]);
+    expect(await cluster.database.rows('SELECT id FROM alarm_notice')).toEqual([]);
   });
 
   it('can be tried, and say how that went', async () => {

@@ -137,6 +137,23 @@ describe('directorate sms', () => {
     await done('alarms', 'notification', 'update', '--phones', '07700 900999', '--least', 'error', '--enable');
     expect(await done('alarms', 'notification', 'show')).toMatch(/phones +447700900999/);
     expect(await done('alarms', 'notification', 'test')).toMatch(/\+447700900999 +yes +Queued/);
+    const notification = (...args: string[]): Promise<string> => done('alarms', 'notification', ...args);
+    expect(await notification('test', '--way', 'mail')).not.toContain('Queued');
+    await notification('update', '--disable');
+    await notification('provider', 'https://sms.example/send', '--body', 'to={to}&text={text}&key={secret}');
+    await notification('snmp', 'monitor.example', '--inform');
+    await notification('repeat', '15m');
+    await notification('escalate', '1h', '--phones', '07700 900998');
+    await notification('mute', '2h');
+    expect(JSON.parse(await done('-o', 'json', 'alarms', 'notification', 'show'))).toMatchObject({
+      spec: {
+        ...{ provider: { url: 'https://sms.example/send' }, snmp: { receivers: ['monitor.example'], inform: true } },
+        ...{ repeatMinutes: 15, escalation: { afterMinutes: 60, phones: ['447700900998'] } },
+      },
+    });
+    expect(await notification('show')).toMatch(/muted.?until +\d/i);
+    for (const verb of ['provider', 'snmp', 'repeat', 'escalate', 'mute']) await notification(verb, 'off');
+    expect(await notification('show')).not.toMatch(/example|447700900998/);
   });
 
   it('is documents that apply has nothing to do for, and makes all of it from them', async () => {

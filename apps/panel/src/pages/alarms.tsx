@@ -16,6 +16,7 @@ import { ProblemCard } from '../ui/problem-card.js';
 import { SeverityLabel } from '../ui/severity-label.js';
 import { Ago } from '../ui/time.js';
 import { NotificationDialog } from './alarms/notification-dialog.js';
+import { NotificationStatus } from './alarms/notification-status.js';
 
 type Alarm = Schemas['AlarmView'];
 const t = texts.alarms;
@@ -103,6 +104,7 @@ export function AlarmsPage(): ReactElement {
       }
     >
       <HappeningsTabs present="/alarms" />
+      <NotificationStatus />
       {acknowledge.error !== null && <ProblemCard error={acknowledge.error} />}
       <div className="toolbar" role="group" aria-label={texts.events.filters}>
         <ToggleGroup aria-label={t.which}>

@@ -1,13 +1,12 @@
 import type { AcceptedMessage, SmsAccount, SmsClass, SmsEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { previewText, readPhoneNumber } from '#libs/sms';
+import { previewText, readPhoneNumber, wholeCharacters } from '#libs/sms';
 import { MOST_PARTS } from '#libs/smpp';
 import type { Allowances } from '../accounts/allowances.js';
 import type { Settled } from '../configuration/configuration.js';
 import { type Dispatcher, type NewMessage, NoRoute } from '../dispatch/dispatcher.js';
 import { JournalAway } from '../journal/journal-client.js';
 import { newId } from '../shared/new-id.js';
-import { wholeCharacters } from '../shared/whole-characters.js';
 
 /** A message as a client gives it. */
 export interface Submission {

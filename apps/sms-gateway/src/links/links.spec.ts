@@ -1,8 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { JournalAnswer, SmsLink } from '#libs/contracts';
+import { filled, writingOf } from '#libs/sms';
 import { Breaker } from './breaker.js';
 import { GatewayLink } from './gateway-link.js';
-import { filled, valueAt, writingOf } from './http/template.js';
+import { valueAt } from './http/json-pointer.js';
 import { LinkSet } from './link-set.js';
 import { meantIds } from './smpp/provider-ids.js';
 import type { SendOutcome, Transport } from './transport.js';

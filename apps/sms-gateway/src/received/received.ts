@@ -2,14 +2,13 @@ import { ulid } from 'ulid';
 import type { MessageReceipt, SmsLink } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Complaints } from '#libs/nest-kit';
-import { matchKeyword, previewText } from '#libs/sms';
+import { matchKeyword, previewText, wholeCharacters } from '#libs/sms';
 import type { Settled } from '../configuration/configuration.js';
 import type { Dispatcher, NewMessage } from '../dispatch/dispatcher.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { TransportEvents } from '../links/transport.js';
 import { Batches } from '../shared/batches.js';
 import { oneLine } from '../shared/one-line.js';
-import { wholeCharacters } from '../shared/whole-characters.js';
 
 export interface ReceivedOptions {
   readonly journal: Pick<JournalClient, 'ask'>;

@@ -1,4 +1,4 @@
-import { wholeCharacters } from './whole-characters.js';
+import { wholeCharacters } from '#libs/sms';
 
 /** Words of a provider as the journal takes them: for a control character it would refuse the whole batch. */
 export const oneLine = (text: string, longest = 300): string =>

@@ -1,9 +1,9 @@
 import { array, assert, asyncProperty, integer } from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { wholeCharacters } from '#libs/sms';
 import { Batches } from './batches.js';
 import { newId } from './new-id.js';
 import { Rate } from './rate.js';
-import { wholeCharacters } from './whole-characters.js';
 
 const soon = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

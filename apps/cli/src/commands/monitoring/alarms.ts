@@ -4,6 +4,7 @@ import { idempotent } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { listAll } from '../../lookup.js';
 import type { Column } from '../../output/table.js';
+import type { Prompt } from '../../prompt.js';
 import { addNotification } from './notification.js';
 
 const COLUMNS: readonly Column<Schemas['AlarmView']>[] = [
@@ -17,7 +18,7 @@ const COLUMNS: readonly Column<Schemas['AlarmView']>[] = [
 ];
 
 /** `alarms list | show | acknowledge | notification`. */
-export function addAlarms(program: Command, sessionOf: SessionOf): void {
+export function addAlarms(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const noun = program.command('alarms').description('what needs somebody');
 
   noun
@@ -51,5 +52,5 @@ export function addAlarms(program: Command, sessionOf: SessionOf): void {
       session.printer.object(unwrap(await session.api.POST('/api/v1/alarms/{id}/acknowledge', { params })).body);
     });
 
-  addNotification(noun, sessionOf);
+  addNotification(noun, sessionOf, prompt);
 }

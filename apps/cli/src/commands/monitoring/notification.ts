@@ -5,11 +5,14 @@ import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
 import type { Column } from '../../output/table.js';
+import type { Prompt } from '../../prompt.js';
+import { addTimes, addWays } from './notification-ways.js';
 
 const TOLD: readonly Column<Schemas['NotifiedView']>[] = [
   { heading: 'TO', cell: ({ to }) => to },
   { heading: 'WORKED', cell: ({ ok }) => ok },
   { heading: 'HOW', cell: ({ detail }) => detail },
+  { heading: 'WAY', cell: ({ way }) => way },
 ];
 
 interface NotifyOptions extends ChangeOptions {
@@ -23,9 +26,17 @@ interface NotifyOptions extends ChangeOptions {
   readonly disable?: boolean;
 }
 
-/** `alarms notification show | update | test`: who is told of alarms by mail and SMS. */
-export function addNotification(alarms: Command, sessionOf: SessionOf): void {
-  const noun = alarms.command('notification').description('who is told of alarms by mail and SMS');
+/** `alarms notification`: who is told of alarms, how and when. */
+export function addNotification(alarms: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const noun = alarms.command('notification').description('who is told of alarms by mail, SMS and SNMP');
+  const save = async (command: Command, spec: Schemas['NotificationSpecPatch']): Promise<void> => {
+    const options = command.opts<ChangeOptions>();
+    const session = sessionOf(command);
+    const { etag } = unwrap(await session.api.GET('/api/v1/alarms/notification'));
+    const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+    const answer = await session.api.PATCH('/api/v1/alarms/notification', { params, body: { spec } });
+    settleStored(session, unwrap(answer).body, options);
+  };
 
   noun
     .command('show')
@@ -49,19 +60,19 @@ export function addNotification(alarms: Command, sessionOf: SessionOf): void {
       const spec = specOf(options);
       if (Object.keys(spec).length === 0)
         throw new UsageError('Say what shall change, such as --phones NUMBER --enable.');
-      const session = sessionOf(command);
-      const { etag } = unwrap(await session.api.GET('/api/v1/alarms/notification'));
-      const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
-      const answer = await session.api.PATCH('/api/v1/alarms/notification', { params, body: { spec } });
-      settleStored(session, unwrap(answer).body, options);
+      await save(command, spec);
     });
+
+  addWays(noun, save, prompt);
+  addTimes(noun, save);
 
   noun
     .command('test')
     .description('tell everybody now that this is a test, and say how that went')
-    .action(async (_options: unknown, command: Command) => {
+    .addOption(new Option('--way <way>', 'only this way').choices(['sms', 'mail', 'provider', 'snmp']))
+    .action(async ({ way }: Partial<Pick<Schemas['NotifiedView'], 'way'>>, command: Command) => {
       const session = sessionOf(command);
-      const params = { header: idempotent() };
+      const params = { header: idempotent(), query: way === undefined ? {} : { way } };
       session.printer.list(unwrap(await session.api.POST('/api/v1/alarms/notification/test', { params })).body, TOLD);
     });
 }

@@ -8,23 +8,27 @@ import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
 import { Changes, Creates, Refuses, Shows } from '../../platform/http/openapi.js';
 import { NotificationTrialView, NotificationView, PatchNotification } from './notification.dto.js';
-import type { NotificationEntity } from './notification.entity.js';
 import { NotificationService } from './notification.service.js';
+import { NotificationTrial } from './trial.js';
+import { NotificationTrialQuery } from './ways.dto.js';
 
 @ApiTags('alarms')
 @RequireScope('alarms:read')
 @Controller('api/v1/alarms/notification')
 export class NotificationController {
-  constructor(private readonly notification: NotificationService) {}
+  constructor(
+    private readonly notification: NotificationService,
+    private readonly trial: NotificationTrial,
+  ) {}
 
-  /** Shows who is told of alarms by mail and SMS. */
+  /** Shows who is told of alarms, and what has not reached them yet. */
   @Get()
   @Shows(NotificationView)
   @Refuses()
   async get(@Res({ passthrough: true }) reply: FastifyReply): Promise<NotificationView> {
     const row = await this.notification.get();
     void reply.header('etag', etagOf(row.revision));
-    return toView(row);
+    return this.notification.view(row);
   }
 
   /** Changes who is told of alarms, and nothing else. */
@@ -41,7 +45,7 @@ export class NotificationController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<NotificationView> {
     const result = await this.notification.patch(actor, spec, precondition, query.dryRun);
-    return answerStored(reply, result, { view: toView(result.object), status: 200 });
+    return answerStored(reply, result, { view: await this.notification.view(result.object), status: 200 });
   }
 
   /** Tells everybody now that this is a test, and says how that went. */
@@ -50,13 +54,7 @@ export class NotificationController {
   @HttpCode(200)
   @Creates()
   @Shows(NotificationTrialView, 200, 'How it went for each.')
-  async try(): Promise<NotificationTrialView> {
-    return { items: await this.notification.try() };
+  async try(@Query() { way }: NotificationTrialQuery): Promise<NotificationTrialView> {
+    return { items: await this.trial.run(way) };
   }
-}
-
-function toView(row: NotificationEntity): NotificationView {
-  const { id, revision, createdAt, updatedAt, isEnabled, emails, phones, sender, leastSeverity, mail } = row;
-  const spec = { enabled: isEnabled, emails, phones, sender, leastSeverity, mail };
-  return { id, revision, createdAt, updatedAt, spec };
 }

@@ -18,9 +18,19 @@ import {
 } from 'class-validator';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, Nullable, Optional } from '../../platform/http/bodies/text.js';
+import { type Way, WAYS } from './notices.js';
+import {
+  AlarmEscalation,
+  AlarmProviderSpec,
+  AlarmProviderView,
+  AlarmSnmpSpec,
+  AlarmSnmpView,
+  DAY_MINUTES,
+  NotificationStatusView,
+  TARGETS_MAX,
+} from './ways.dto.js';
 
 const SEVERITIES = ['warning', 'error'] as const;
-const TARGETS_MAX = 20;
 
 export class MailServerSpec {
   @ApiProperty({ example: 'mail.example' })
@@ -84,6 +94,46 @@ export class NotificationSpecPatch {
   @ValidateNested()
   @Type(() => MailServerSpec)
   mail?: MailServerSpec | null;
+
+  /** A second path for each SMS, which needs no gateway; null: none. */
+  @ApiPropertyOptional({ type: AlarmProviderSpec, nullable: true })
+  @Nullable()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => AlarmProviderSpec)
+  provider?: AlarmProviderSpec | null;
+
+  /** Who gets SNMPv2c traps; null: nobody. */
+  @ApiPropertyOptional({ type: AlarmSnmpSpec, nullable: true })
+  @Nullable()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => AlarmSnmpSpec)
+  snmp?: AlarmSnmpSpec | null;
+
+  /** How often an alarm is told again until it is acknowledged; null: never. */
+  @ApiPropertyOptional({ type: 'integer', nullable: true, example: 15 })
+  @Nullable()
+  @IsInt()
+  @Min(1)
+  @Max(DAY_MINUTES)
+  repeatMinutes?: number | null;
+
+  /** Who else is told of an alarm that nobody acknowledges; null: nobody. */
+  @ApiPropertyOptional({ type: AlarmEscalation, nullable: true })
+  @Nullable()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => AlarmEscalation)
+  escalation?: AlarmEscalation | null;
+
+  /** Holds all alarms back for so long from now; null: no longer. */
+  @ApiPropertyOptional({ type: 'integer', nullable: true, example: 15 })
+  @Nullable()
+  @IsInt()
+  @Min(1)
+  @Max(DAY_MINUTES)
+  muteMinutes?: number | null;
 }
 
 export class PatchNotification {
@@ -119,14 +169,31 @@ export class NotificationSpecView {
 
   @ApiProperty({ type: MailServerView, nullable: true })
   mail!: MailServerView | null;
+
+  @ApiProperty({ type: AlarmProviderView, nullable: true })
+  provider!: AlarmProviderView | null;
+
+  @ApiProperty({ type: AlarmSnmpView, nullable: true })
+  snmp!: AlarmSnmpView | null;
+
+  @ApiProperty({ type: 'integer', nullable: true })
+  repeatMinutes!: number | null;
+
+  @ApiProperty({ type: AlarmEscalation, nullable: true })
+  escalation!: AlarmEscalation | null;
 }
 
 export class NotificationView extends ObjectView {
   spec!: NotificationSpecView;
+
+  status!: NotificationStatusView;
 }
 
 /** How a trial went for one of those who are told. */
 export class NotifiedView {
+  @ApiProperty({ enum: WAYS })
+  way!: Way;
+
   @ApiProperty({ example: '+447700900123' })
   to!: string;
 

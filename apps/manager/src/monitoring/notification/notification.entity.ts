@@ -10,7 +10,28 @@ export interface MailServer {
   readonly from: string;
 }
 
-/** Who is told of alarms. How far that has come is in the same row, but no part of what people set. */
+/** An SMS provider that the manager calls itself. */
+export interface Provider {
+  readonly url: string;
+  readonly body: string | null;
+  readonly headers: string[];
+  readonly sealedSecret: string | null;
+}
+
+export interface Snmp {
+  readonly receivers: string[];
+  readonly inform: boolean;
+  readonly oid: string;
+  readonly sealedCommunity: string;
+}
+
+interface Escalation {
+  readonly afterMinutes: number;
+  readonly emails: string[];
+  readonly phones: string[];
+}
+
+/** Who is told of alarms. */
 @Entity('alarm_notification')
 export class NotificationEntity extends VersionedEntity {
   @Column('boolean')
@@ -32,4 +53,19 @@ export class NotificationEntity extends VersionedEntity {
   /** Null: that of the SMS settings. */
   @Column('jsonb', { nullable: true })
   mail!: MailServer | null;
+
+  @Column('jsonb', { nullable: true })
+  provider!: Provider | null;
+
+  @Column('jsonb', { nullable: true })
+  snmp!: Snmp | null;
+
+  @Column('int', { nullable: true })
+  repeatMinutes!: number | null;
+
+  @Column('jsonb', { nullable: true })
+  escalation!: Escalation | null;
+
+  @Column({ type: 'timestamptz', nullable: true, precision: 3 })
+  mutedUntil!: Date | null;
 }

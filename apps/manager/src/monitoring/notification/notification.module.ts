@@ -2,16 +2,22 @@ import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChangesModule } from '../../changes/changes.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
+import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
+import { Courier } from './courier.js';
+import { DatabaseWatch } from './database-watch.js';
 import { NotificationController } from './notification.controller.js';
 import { NotificationEntity } from './notification.entity.js';
 import { NotificationService } from './notification.service.js';
 import { AlarmNotifier } from './notifier.js';
+import { NoticeOutbox } from './outbox.js';
+import { NotificationTrial } from './trial.js';
+import { WaySettings } from './way-settings.js';
 
-/** Tells people of alarms, by mail and SMS. */
+/** Tells people of alarms, by mail, SMS and SNMP. */
 @Module({
-  imports: [DatabaseModule, ChangesModule, SmsModule, TypeOrmModule.forFeature([NotificationEntity])],
+  imports: [DatabaseModule, ChangesModule, SecretsModule, SmsModule, TypeOrmModule.forFeature([NotificationEntity])],
   controllers: [NotificationController],
-  providers: [NotificationService, AlarmNotifier],
+  providers: [NotificationService, WaySettings, NotificationTrial, AlarmNotifier, DatabaseWatch, NoticeOutbox, Courier],
 })
 export class NotificationModule {}

@@ -1,6 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf } from '#libs/errors';
-import { sendMail } from '#libs/nest-kit';
 import { readPhoneNumber, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
@@ -8,13 +6,18 @@ import { readCluster } from '../../fleet/cluster/read-cluster.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readEntities } from '../../platform/database/prepared.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { assertMatches, type Precondition } from '../../platform/http/headers/etag.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { readSmsSettings } from '../../sms/configuration/settings/read-settings.js';
-import { OutgoingMessages } from '../../sms/messages/outgoing.js';
-import type { NotificationSpecPatch, NotifiedView } from './notification.dto.js';
+import type { Reach } from './courier.js';
+import { recipientsOf, shownAs } from './notices.js';
+import type { NotificationSpecPatch, NotificationSpecView, NotificationView } from './notification.dto.js';
 import { type MailServer, NOTIFICATION_ID, NotificationEntity } from './notification.entity.js';
+import { NoticeOutbox } from './outbox.js';
+import { markAllTold } from './told-alarms.js';
+import { WaySettings } from './way-settings.js';
 
 const SMTP_PORT = 25;
 /** As many letters as a sender may have. */
@@ -26,7 +29,8 @@ export class NotificationService {
   constructor(
     private readonly transactor: Transactor,
     private readonly changes: ChangesService,
-    private readonly outgoing: OutgoingMessages,
+    private readonly ways: WaySettings,
+    private readonly outbox: NoticeOutbox,
     private readonly clock: Clock,
   ) {}
 
@@ -38,6 +42,7 @@ export class NotificationService {
     return Object.assign(new NotificationEntity(), {
       ...{ id: NOTIFICATION_ID, revision: 0, createdAt: now, updatedAt: now, isEnabled: false },
       ...{ emails: [], phones: [], sender: SENDER, leastSeverity: 'warning', mail: null },
+      ...{ provider: null, snmp: null, repeatMinutes: null, escalation: null, mutedUntil: null },
     });
   }
 
@@ -54,53 +59,64 @@ export class NotificationService {
         assertMatches(precondition, row.revision);
         const [before, wasEnabled] = [audited(row), row.isEnabled];
         await this.apply(tx, row, spec);
+        await this.applyWays(row, spec);
         const object = await tx.save(row);
-        // What was raised before concerns nobody who is told from now on.
-        if (object.isEnabled && !wasEnabled) {
-          await tx.query('UPDATE alarm_notification SET position = (SELECT coalesce(max(position), 0) FROM event)');
-        }
+        // What was raised before is no news to those who are told from now on.
+        if (object.isEnabled && !wasEnabled) await markAllTold(tx, this.clock.now());
+        await this.outbox.keepOnly(tx, object.isEnabled ? recipientsOf(object) : []);
         const subject = { type: 'alarm-notification', id: object.id, name: 'alarm notification' };
         return { subject, before, after: audited(object), object };
       },
     });
   }
 
-  /** Tells everybody now, as if there were an alarm. */
-  async try(): Promise<NotifiedView[]> {
-    const { emails, phones, sender, mail } = await this.get();
-    const { name } = await readCluster(this.transactor.reader);
-    const text = `${name ?? 'Directorate'}: this is a test. Alarms will reach you here.`;
-    const server = mail ?? (await readSmsSettings(this.transactor.reader)).mail;
-    const told: NotifiedView[] = [];
-    for (const phone of phones) {
-      const message = { to: phone, from: sender, text, class: 'urgent', accountId: null } as const;
-      const id = await this.transactor.run((tx) => this.outgoing.queue(tx, message));
-      told.push({ to: `+${phone}`, ok: true, detail: `Queued as the SMS ${id}.` });
-    }
-    for (const to of emails) {
-      const fault =
-        server === null
-          ? 'No mail server is set.'
-          : await sendMail(server, { to, subject: text, text }).then(() => null, messageOf);
-      told.push({ to, ok: fault === null, detail: fault ?? 'The mail server took it.' });
-    }
-    return told;
+  async view(row: NotificationEntity): Promise<NotificationView> {
+    const { id, revision, createdAt, updatedAt } = row;
+    const mutedUntil = row.mutedUntil !== null && row.mutedUntil > this.clock.now() ? row.mutedUntil : null;
+    const waiting = await this.outbox.waiting();
+    for (const one of waiting) one.to = shownAs(one);
+    return {
+      id,
+      revision,
+      createdAt,
+      updatedAt,
+      spec: { enabled: row.isEnabled, ...shown(row) },
+      status: { mutedUntil, waiting },
+    };
+  }
+
+  async reachIfEnabled(): Promise<Reach | null> {
+    const settings = await this.get();
+    return settings.isEnabled ? this.reachOf(settings) : null;
+  }
+
+  async reachOf(settings: NotificationEntity): Promise<Reach> {
+    const { reader } = this.transactor;
+    const cluster = (await readCluster(reader)).name ?? SENDER;
+    const mail = settings.mail ?? (await readSmsSettings(reader)).mail;
+    const gateways = await rowsOf(reader, `SELECT id FROM machine WHERE 'sms' = ANY(roles) LIMIT 1`);
+    return { settings, cluster, mail, usesGateways: gateways.length > 0 || settings.provider === null };
+  }
+
+  private async applyWays(row: NotificationEntity, spec: NotificationSpecPatch): Promise<void> {
+    const { provider, snmp, repeatMinutes, muteMinutes } = spec;
+    if (provider !== undefined) row.provider = await this.ways.provider(provider, row.provider);
+    if (snmp !== undefined) row.snmp = await this.ways.snmp(snmp, row.snmp);
+    if (repeatMinutes !== undefined) row.repeatMinutes = repeatMinutes;
+    if (muteMinutes === undefined) return;
+    row.mutedUntil = muteMinutes === null ? null : new Date(this.clock.now().getTime() + muteMinutes * 60_000);
   }
 
   private async apply(tx: EntityManager, row: NotificationEntity, spec: NotificationSpecPatch): Promise<void> {
     const settings = await readSmsSettings(tx);
-    const read = (spec.phones ?? []).map((phone) => readPhoneNumber(phone, settings.country));
-    const faults = read.flatMap((one, at) =>
-      'fault' in one ? [{ pointer: `/spec/phones/${at}`, message: one.fault }] : [],
-    );
-    if (faults.length > 0) throw invalidInput(faults);
     row.isEnabled = spec.enabled ?? row.isEnabled;
     row.emails = spec.emails ?? row.emails;
-    if (spec.phones !== undefined) row.phones = read.flatMap((one) => ('number' in one ? [one.number] : []));
+    if (spec.phones !== undefined) row.phones = numbersOf(spec.phones, settings.country, '/spec/phones');
+    if (spec.escalation !== undefined) row.escalation = escalationOf(spec.escalation, settings.country);
     row.sender = spec.sender === undefined ? row.sender : readSender(spec.sender, settings.country);
     row.leastSeverity = spec.leastSeverity ?? row.leastSeverity;
     if (spec.mail !== undefined) row.mail = serverOf(spec.mail);
-    if (row.emails.length === 0 || (row.mail ?? settings.mail) !== null) return;
+    if (recipientsOf(row).every(({ way }) => way !== 'mail') || (row.mail ?? settings.mail) !== null) return;
     throw invalidInput([{ pointer: '/spec/mail', message: 'is missing: no server is known that sends the mails' }]);
   }
 }
@@ -108,7 +124,38 @@ export class NotificationService {
 const serverOf = (mail: NotificationSpecPatch['mail']): MailServer | null =>
   mail ? { host: mail.host, port: mail.port ?? SMTP_PORT, from: mail.from } : null;
 
-const audited = ({ isEnabled, emails, phones, sender, leastSeverity, mail }: NotificationEntity): object => ({
-  ...{ isEnabled, emails: [...emails], phones: [...phones], sender, leastSeverity },
-  mail: mail === null ? null : { host: mail.host, port: mail.port, from: mail.from },
+type Country = Parameters<typeof readPhoneNumber>[1];
+
+function numbersOf(phones: readonly string[], country: Country, pointer: string): string[] {
+  const read = phones.map((phone) => readPhoneNumber(phone, country));
+  const faults = read.flatMap((one, at) =>
+    'fault' in one ? [{ pointer: `${pointer}/${at}`, message: one.fault }] : [],
+  );
+  if (faults.length > 0) throw invalidInput(faults);
+  return read.flatMap((one) => ('number' in one ? [one.number] : []));
+}
+
+function escalationOf(spec: NotificationEntity['escalation'], country: Country): NotificationEntity['escalation'] {
+  if (spec === null) return null;
+  const { afterMinutes, emails, phones } = spec;
+  const pointer = '/spec/escalation/phones';
+  if (emails.length + phones.length === 0)
+    throw invalidInput([{ pointer, message: 'must name somebody, unless an e-mail address does' }]);
+  return { afterMinutes, emails, phones: numbersOf(phones, country, pointer) };
+}
+
+/** Without secrets. */
+function shown(row: NotificationEntity): Omit<NotificationSpecView, 'enabled'> {
+  const { emails, phones, sender, leastSeverity, mail, provider, snmp, repeatMinutes, escalation } = row;
+  return {
+    ...{ emails, phones, sender, leastSeverity, mail: serverOf(mail), repeatMinutes, escalation },
+    provider: provider && { url: provider.url, body: provider.body, headers: provider.headers },
+    snmp: snmp && { receivers: snmp.receivers, inform: snmp.inform, oid: snmp.oid },
+  };
+}
+
+const audited = (row: NotificationEntity): object => ({
+  ...{ isEnabled: row.isEnabled, ...shown(row), mutedUntil: row.mutedUntil?.toISOString() ?? null },
+  // That a secret is another one can be seen by the nonce with which its seal begins.
+  seals: [row.provider?.sealedSecret, row.snmp?.sealedCommunity].map((sealed) => sealed?.slice(0, 8) ?? null),
 });

@@ -11,20 +11,27 @@ export interface PostAnswer {
   readonly retryAfter: string | undefined;
 }
 
-/** Sends one body by POST; follows no redirect, reads at most a little of the answer, and gives up after ten seconds. */
-export function post(target: Target, headers: Readonly<Record<string, string>>, body: string): Promise<PostAnswer> {
+/** Sends one body by POST, or none by GET; follows no redirect, reads at most a little of the answer, and gives up after ten seconds. */
+export function post(
+  target: Target,
+  headers: Readonly<Record<string, string>>,
+  body: string | null,
+): Promise<PostAnswer> {
   const { url } = target;
   return new Promise((resolve, reject) => {
+    const options: RequestOptions = {
+      method: body === null ? 'GET' : 'POST',
+      agent: false,
+      lookup: target.lookup,
+      headers:
+        body === null
+          ? headers
+          : { 'content-type': 'application/json', ...headers, 'content-length': Buffer.byteLength(body) },
+    };
+    const call = url.protocol === 'https:' ? httpsRequest(url, options) : httpRequest(url, options);
     const timer = setTimeout(() => {
       call.destroy(new Error(`no answer within ${TIMEOUT_MS / 1000} s`));
     }, TIMEOUT_MS);
-    const options: RequestOptions = {
-      method: 'POST',
-      agent: false,
-      lookup: target.lookup,
-      headers: { ...headers, 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) },
-    };
-    const call = url.protocol === 'https:' ? httpsRequest(url, options) : httpRequest(url, options);
     call.on('error', (error) => {
       clearTimeout(timer);
       reject(error);
@@ -37,7 +44,7 @@ export function post(target: Target, headers: Readonly<Record<string, string>>, 
         resolve(answer);
       });
     });
-    call.end(body);
+    call.end(body ?? undefined);
   });
 }
 

@@ -1,43 +1,19 @@
-import { Button, Checkbox } from '@patternfly/react-core';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { Checkbox } from '@patternfly/react-core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { ProblemCard } from '../../ui/problem-card.js';
 import { wordsIn } from '../../ui/typed.js';
+import { draftOf, patchOf } from './notification-draft.js';
+import { Trial } from './notification-trial.js';
+import { FurtherWays } from './notification-ways.js';
 
 type Notification = Schemas['NotificationView'];
 const t = texts.notification;
 const KEY = ['alarms', 'notification'];
-
-/** Sends a test to those who are set now, and says how that went. */
-function Trial(): ReactElement {
-  const { mutate, data, error, isPending } = useMutation({
-    mutationFn: () => answerOf(api.POST('/api/v1/alarms/notification/test')),
-  });
-  return (
-    <div className="stack" role="status">
-      <div>
-        <Button variant="secondary" size="sm" isLoading={isPending} onClick={() => mutate()}>
-          {t.test}
-        </Button>
-      </div>
-      {error !== null && <ProblemCard error={error} />}
-      {data !== undefined && (
-        <ul className="lines">
-          {data.items.map(({ to, ok, detail }) => (
-            <li key={to}>
-              <strong>{to}</strong> {ok ? detail : t.failed(detail)}
-            </li>
-          ))}
-        </ul>
-      )}
-    </div>
-  );
-}
 
 function Form({ notification, onClose }: { notification: Notification; onClose: () => void }): ReactElement {
   const { spec, revision } = notification;
@@ -48,9 +24,11 @@ function Form({ notification, onClose }: { notification: Notification; onClose: 
   const [isUrgentOnly, setUrgentOnly] = useState(spec.leastSeverity === 'error');
   const [host, setHost] = useState(spec.mail?.host ?? '');
   const [from, setFrom] = useState(spec.mail?.from ?? '');
+  const [draft, setDraft] = useState(() => draftOf(spec));
   const queries = useQueryClient();
   const port = spec.mail === null || spec.mail.host !== host.trim() ? {} : { port: spec.mail.port };
   const wanted = {
+    ...patchOf(draft),
     ...{ enabled: isEnabled, emails: wordsIn(emails), phones: wordsIn(phones), sender },
     leastSeverity: isUrgentOnly ? ('error' as const) : ('warning' as const),
     mail: host.trim() === '' ? null : { host: host.trim(), from: from.trim(), ...port },
@@ -94,7 +72,7 @@ function Form({ notification, onClose }: { notification: Notification; onClose: 
         pointer="/spec/emails"
         placeholder="admin@shop.example"
       />
-      {emails.trim() !== '' && (
+      {(emails + draft.emails).trim() !== '' && (
         <>
           <TextField
             label={t.host}
@@ -123,13 +101,19 @@ function Form({ notification, onClose }: { notification: Notification; onClose: 
         isChecked={isUrgentOnly}
         onChange={(_event, checked) => setUrgentOnly(checked)}
       />
-      {revision > 0 && <Trial />}
+      <FurtherWays draft={draft} onChange={setDraft} />
+      <Trial spec={spec} />
     </FormDialog>
   );
 }
 
 /** Who is told of alarms by SMS and e-mail; nothing else changes with it. */
 export function NotificationDialog({ onClose }: { onClose: () => void }): ReactElement | null {
-  const { data } = useQuery({ queryKey: KEY, queryFn: () => answerOf(api.GET('/api/v1/alarms/notification')) });
-  return data === undefined ? null : <Form notification={data} onClose={onClose} />;
+  // The form begins with what is saved now, never with what was cached.
+  const { data, isFetchedAfterMount } = useQuery({
+    queryKey: KEY,
+    refetchOnMount: 'always',
+    queryFn: () => answerOf(api.GET('/api/v1/alarms/notification')),
+  });
+  return data === undefined || !isFetchedAfterMount ? null : <Form notification={data} onClose={onClose} />;
 }

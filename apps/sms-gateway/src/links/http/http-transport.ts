@@ -1,8 +1,9 @@
 import type { SmsTransport } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { filled, typeOf, type Values, writingOf } from '#libs/sms';
 import type { OutgoingMessage, SendOutcome, Transport } from '../transport.js';
 import { keptId } from './receipts.js';
-import { filled, typeOf, valueAt, type Values, writingOf } from './template.js';
+import { valueAt } from './json-pointer.js';
 
 type Provider = Extract<SmsTransport, { kind: 'http' }>;
 

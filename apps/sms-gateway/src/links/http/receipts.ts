@@ -1,6 +1,6 @@
 import type { MessageReceipt, SmsTransport } from '#libs/contracts';
 import { oneLine } from '../../shared/one-line.js';
-import { valuesAt } from './template.js';
+import { valuesAt } from './json-pointer.js';
 
 type Rules = NonNullable<Extract<SmsTransport, { kind: 'http' }>['receipts']>;
 

@@ -1,4 +1,4 @@
-import { wholeCharacters } from '../../shared/whole-characters.js';
+import { wholeCharacters } from './whole-characters.js';
 
 export type Values = Readonly<Record<'to' | 'from' | 'text' | 'id' | 'secret', string>>;
 /** How a value is written so that it stays one, whatever characters it has. */
@@ -29,20 +29,4 @@ export function typeOf(body: string): string {
   if (/^\s*(\[\s*)?\{\s*"/.test(body)) return 'application/json';
   if (/^\s*</.test(body)) return 'application/xml';
   return /^[\w.[\]-]+=\S*\s*$/.test(body) ? 'application/x-www-form-urlencoded' : 'text/plain;charset=UTF-8';
-}
-
-/** What a JSON Pointer (RFC 6901) finds as text; null: nothing. */
-export const valueAt = (document: unknown, pointer: string): string | null => valuesAt(document, pointer)[0] ?? null;
-
-/** The same with `*` for each member of a list. */
-export function valuesAt(document: unknown, pointer: string): (string | null)[] {
-  let values = [document];
-  for (const step of pointer.split('/').slice(1)) {
-    const name = step.replaceAll('~1', '/').replaceAll('~0', '~');
-    values = values.flatMap((value): unknown[] => {
-      if (name === '*' && Array.isArray(value)) return value;
-      return [typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined];
-    });
-  }
-  return values.map((value) => (typeof value === 'string' || typeof value === 'number' ? String(value) : null));
 }

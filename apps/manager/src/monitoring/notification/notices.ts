@@ -1,0 +1,87 @@
+import { durationText } from '../../platform/common/duration.js';
+import { newId } from '../../platform/common/new-id.js';
+import type { News } from './news.js';
+import type { NotificationEntity } from './notification.entity.js';
+import type { Trap } from './snmp.js';
+import { wordingOf } from './wording.js';
+
+/** `sms`: through the cluster's gateways. `provider`: an SMS that the manager hands to a provider itself. */
+export const WAYS = ['sms', 'mail', 'provider', 'snmp'] as const;
+export type Way = (typeof WAYS)[number];
+
+export interface Recipient {
+  readonly way: Way;
+  readonly to: string;
+}
+
+/** One message on one way to one recipient. */
+export interface Notice extends Recipient {
+  readonly id: string;
+  readonly subject: string;
+  readonly text: string;
+  readonly trap: Trap | null;
+}
+
+export const keyOf = ({ way, to }: Recipient): string => `${way} ${to}`;
+export const shownAs = ({ way, to }: Recipient): string => (way === 'sms' || way === 'provider' ? `+${to}` : to);
+
+/** Everybody once on each way; `isFurther`: only told of what was escalated. */
+export function recipientsOf(settings: NotificationEntity): (Recipient & { isFurther: boolean })[] {
+  const { phones, emails, escalation, provider, snmp } = settings;
+  const on = (way: Way, first: string[], further: string[] = []): ReturnType<typeof recipientsOf> =>
+    [...new Set([...first, ...further])].map((to) => ({ way, to, isFurther: !first.includes(to) }));
+  return [
+    ...on('sms', phones, escalation?.phones),
+    ...on('mail', emails, escalation?.emails),
+    ...(provider === null ? [] : on('provider', phones, escalation?.phones)),
+    ...on('snmp', snmp?.receivers ?? []),
+  ];
+}
+
+interface Occasion {
+  readonly settings: NotificationEntity;
+  readonly cluster: string;
+  readonly now: Date;
+  /** Those for whom something waits get no reminders on top of it. */
+  readonly waiting: readonly Recipient[];
+}
+
+/** People get one message for all that came together, SNMP receivers a trap for each. */
+export function noticesOf(news: readonly News[], { settings, cluster, now, waiting }: Occasion): Notice[] {
+  const behind = new Set(waiting.map(keyOf));
+  return recipientsOf(settings).flatMap(({ way, to, isFurther }): Notice[] => {
+    const own = news
+      .filter(({ kind, told }) => kind !== 'unheard' && (told.isEscalated || !isFurther))
+      .filter(({ kind }) => kind !== 'repeated' || !behind.has(keyOf({ way, to })));
+    if (way === 'snmp') {
+      return own.map((one) => {
+        const { id, code, severity, subject } = one.alarm;
+        const trap: Trap = {
+          kind: one.kind === 'cleared' ? 'cleared' : 'raised',
+          cluster,
+          id,
+          code,
+          severity,
+          subject,
+        };
+        return { id: newId(now), way, to, subject, text: lineOf(one, now).message, trap };
+      });
+    }
+    const { subject, mail, sms } = wordingOf(
+      cluster,
+      own.map((one) => lineOf(one, now)),
+    );
+    const text = way === 'mail' ? mail : sms;
+    return own.length === 0 || text === null ? [] : [{ id: newId(now), way, to, subject, text, trap: null }];
+  });
+}
+
+function lineOf({ kind, alarm }: News, now: Date): Parameters<typeof wordingOf>[1][number] {
+  const { raisedAt, clearedAt, message } = alarm;
+  if (kind === 'raised') return { type: 'alarm-raised', at: raisedAt, message };
+  const at = clearedAt ?? now;
+  const lasted = durationText(Math.max(0, at.getTime() - raisedAt.getTime()));
+  return kind === 'cleared'
+    ? { type: 'alarm-cleared', at, message: `Over after ${lasted}: ${message}` }
+    : { type: 'alarm-raised', at, message: `Not acknowledged for ${lasted}: ${message}` };
+}

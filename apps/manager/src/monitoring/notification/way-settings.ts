@@ -1,0 +1,52 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { SecretSeal } from '../../platform/secrets/secret-seal.js';
+import { urlFault } from '../webhooks/target.js';
+import type { Provider, Snmp } from './notification.entity.js';
+import { readReceiver } from './snmp.js';
+import type { AlarmProviderSpec, AlarmSnmpSpec } from './ways.dto.js';
+
+/** Net-SNMP's branch for local use; Directorate has no enterprise number. */
+const PLAYPEN = '1.3.6.1.4.1.8072.9999.9999';
+
+const refusal = (field: string, message: string): Error => invalidInput([{ pointer: `/spec/${field}`, message }]);
+
+/** Checks what people set of provider and SNMP, and seals the secrets. A stored secret never goes to a new host. */
+@Injectable()
+export class WaySettings {
+  constructor(
+    private readonly seal: SecretSeal,
+    @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+  ) {}
+
+  async provider(spec: AlarmProviderSpec | null, former: Provider | null): Promise<Provider | null> {
+    if (spec === null) return null;
+    const { url, body = null, headers = [], secret } = spec;
+    const fault = urlFault(url, this.config.webhookNetworks);
+    if (fault !== null) throw refusal('provider/url', fault);
+    const { origin } = new URL(url);
+    if (origin.includes('{')) throw refusal('provider/url', 'must not have a placeholder in its host');
+    const request = [url, body, ...headers].join('\n');
+    const missing = ['{to}', '{text}'].filter((place) => !request.includes(place));
+    if (missing.length > 0) throw refusal('provider/body', `must have ${missing.join(' and ')}, unless the URL has`);
+    const kept = former !== null && new URL(former.url).origin === origin ? former.sealedSecret : null;
+    const sealedSecret = secret === undefined ? kept : await this.seal.seal(secret);
+    if (sealedSecret === null && request.includes('{secret}')) {
+      throw refusal('provider/secret', `is missing: none is stored for ${origin}`);
+    }
+    return { url, body, headers, sealedSecret };
+  }
+
+  async snmp(spec: AlarmSnmpSpec | null, former: Snmp | null): Promise<Snmp | null> {
+    if (spec === null) return null;
+    const { receivers, community, inform = false, oid = PLAYPEN } = spec;
+    const wrong = receivers.findIndex((one) => readReceiver(one) === null);
+    if (wrong >= 0) throw refusal(`snmp/receivers/${wrong}`, 'must be a name or an address, with or without :port');
+    if (community !== undefined) return { receivers, inform, oid, sealedCommunity: await this.seal.seal(community) };
+    if (former === null || receivers.some((one) => !former.receivers.includes(one))) {
+      throw refusal('snmp/community', 'is missing: it is needed whenever a receiver is added');
+    }
+    return { ...former, receivers, inform, oid };
+  }
+}
