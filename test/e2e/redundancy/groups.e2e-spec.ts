@@ -71,7 +71,7 @@ async function office(): Promise<string> {
 
 beforeAll(async () => {
   stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  manager = await TestManager.start(stores, { DIRECTORATE_MANAGER_ADDRESSES: '10.77.0.1,10.77.0.2' });
   admin = await manager.logIn();
   database = await TestDatabase.connect(stores.postgres.url);
   for (const number of [1, 2]) await addNode(number);
@@ -133,6 +133,7 @@ describe('a redundancy group', () => {
     ['is a virtual IP', second({ addresses: ['10.77.0.80'] })],
     ['is the quorum IP', second({ addresses: ['10.77.0.1'] })],
     ['address of the node node-4', second({ addresses: ['10.77.0.14'] })],
+    ['address of the manager', second({ addresses: ['10.77.0.2'] })],
     ['alias of mail', second({ addresses: ['fd77::0:50/64'] })],
     ['alias of fax', second({ addresses: ['10.77.0.54', '10.77.0.54/24'] })],
     ['broadcast', second({ addresses: ['10.77.0.255'] })],

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChangesModule } from '../../changes/changes.module.js';
 import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
+import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
@@ -20,6 +21,7 @@ import { RedundancyGroups } from './groups.service.js';
   imports: [
     DatabaseModule,
     ChangesModule,
+    ClusterModule,
     MachineStatesModule,
     ObservationsModule,
     RoleSourcesModule,

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../changes/change.js';
+import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -38,6 +39,7 @@ export class RedundancyGroups {
   constructor(
     private readonly transactor: Transactor,
     private readonly cluster: ClusterViewReader,
+    private readonly manager: ManagerAddresses,
     private readonly voters: Voters,
     private readonly clock: Clock,
   ) {}
@@ -123,7 +125,10 @@ export class RedundancyGroups {
     const context = await this.cluster.context(tx);
     const others = (await this.all(tx)).filter((group) => group.id !== id);
     const spec = completeSpec(written, present, context.machines, () => newId(this.clock.now()));
-    const faults = specFaults(spec, { ...context, others });
+    // The manager's machine may be a node that carries an alias.
+    const aliases = new Set(present.identities.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+    const managerAddresses = this.manager.list().filter(({ address }) => !aliases.has(address));
+    const faults = specFaults(spec, { ...context, managerAddresses, others });
     if (faults.length > 0) throw invalidInput(faults);
     return spec;
   }

@@ -5,6 +5,7 @@ import { type Group, type GroupSpec, type Identity, nodesOf, substitutesOf } fro
 import { networkOf, withPrefix } from './networks.js';
 
 export interface Surroundings extends SectionContext {
+  readonly managerAddresses: readonly NetworkAddress[];
   readonly others: readonly Group[];
 }
 
@@ -72,8 +73,9 @@ function useOf(alias: NetworkAddress, group: GroupSpec, around: Surroundings): R
     };
   const all = [...around.others.flatMap(({ spec }) => spec.identities), ...group.identities];
   const owner = all.find(({ addresses }) => addresses.some(isSame));
-  if (owner === undefined || owner.addresses.find(isSame) === alias) return null;
-  return { message: `is an alias of ${owner.name} already` };
+  if (owner !== undefined && owner.addresses.find(isSame) !== alias)
+    return { message: `is an alias of ${owner.name} already` };
+  return around.managerAddresses.some(isSame) ? { message: 'is an address of the manager' } : null;
 }
 
 function networkRefusal(
