@@ -3,6 +3,8 @@ import type { ReactElement, ReactNode } from 'react';
 
 export interface Column<Row> {
   readonly heading: string;
+  /** It has sentences, which must not squeeze the names beside it. */
+  readonly isProse?: boolean;
   readonly cell: (row: Row) => ReactNode;
 }
 
@@ -19,8 +21,8 @@ export function ColumnTable<Row>({ label, columns, rows, keyOf }: ColumnTablePro
     <Table aria-label={label} variant="compact">
       <Thead>
         <Tr>
-          {columns.map(({ heading }) => (
-            <Th key={heading} modifier="nowrap">
+          {columns.map(({ heading, isProse }) => (
+            <Th key={heading} {...(isProse === true ? { width: 40 } : {})}>
               {heading}
             </Th>
           ))}

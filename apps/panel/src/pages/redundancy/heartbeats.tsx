@@ -31,7 +31,7 @@ function peerColumns(peers: readonly Peer[]): Column<Peer>[] {
             </div>
           )),
     })),
-    { heading: t.meaning, cell: ({ meaning }) => meaning },
+    { heading: t.meaning, isProse: true, cell: ({ meaning }) => meaning },
   ];
 }
 

@@ -4,7 +4,6 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
-import { capital } from '../../ui/advice.js';
 import { Fact } from '../../ui/fact.js';
 import { StateIcon } from '../../ui/state-label.js';
 import { Ago, exactly } from '../../ui/time.js';
@@ -72,7 +71,7 @@ export function RoleCard({ role }: { role: Role }): ReactElement {
       <CardBody>
         <ul className="soft above">
           {notesOn(role).map((note) => (
-            <li key={note}>{capital(note)}</li>
+            <li key={note}>{note}</li>
           ))}
         </ul>
         <RoleFacts role={role} />

@@ -22,7 +22,7 @@ const COLUMNS: readonly Column<Schemas['ConsequenceView']>[] = [
     ),
   },
   { heading: t.outcome, cell: ({ outcome }) => <Label color={COLOURS[outcome]}>{t.outcomes[outcome]}</Label> },
-  { heading: t.why, cell: ({ reason }) => reason },
+  { heading: t.why, isProse: true, cell: ({ reason }) => reason },
 ];
 
 function Consequences({ nodeId }: { nodeId: string }): ReactElement {
