@@ -4,7 +4,7 @@ import { TestManager } from '../e2e/harness/manager.js';
 import { queueTls } from '../e2e/harness/queue-tls.js';
 import { Stores } from '../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../e2e/redundancy/keeping-node.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from './browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from './browser.js';
 import { expectFit } from './looks.js';
 
 const AVAILABLE = 'Every role would be taken over';
@@ -155,5 +155,29 @@ describe('redundancy in the panel', () => {
     await dialog().getByRole('textbox').fill('office');
     await submit('Remove');
     await page.getByText('No redundancy group yet').waitFor();
+  });
+
+  it('examines two nodes for a manager pair, orders it, changes it and calls it off', async () => {
+    const fit = { obstacles: [], manager: null, postgres: '15', freeBytes: 1e12 };
+    regular.results.set('manager-pair.examine', fit);
+    standby.results.set('manager-pair.examine', { ...fit, postgres: '17' });
+    await open('Manager pair');
+    await press('Set up a pair');
+    await dialog().getByLabel('Primary').selectOption({ label: 'node-1' });
+    await dialog().getByLabel('Secondary').selectOption({ label: 'node-2' });
+    await dialog().getByLabel('Quorum IP').fill('10.77.0.5');
+    await press('Preflight');
+    await dialog().getByText('Both need the same PostgreSQL').waitFor();
+    await takePicture(page, 'manager-pair-dialog');
+    standby.results.set('manager-pair.examine', fit);
+    await submit('Save');
+    await press('Edit');
+    await dialog().getByLabel('Fallback').selectOption('automatic');
+    await submit('Save');
+    await page.getByText('Automatic', { exact: true }).waitFor();
+    await expectFit(page, 'manager-pair');
+    await press('Remove');
+    await submit('Remove');
+    await page.getByText('The manager runs alone').waitFor();
   });
 });

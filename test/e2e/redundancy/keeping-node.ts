@@ -61,6 +61,8 @@ export class KeepingNode {
   heartbeats: ObservedArbiter['heartbeats'] = [];
   /** Addresses that other machines of its segment have, with their MACs. */
   readonly strangers = new Map<string, string>();
+  /** What it answers to other commands, by their type. */
+  readonly results = new Map<string, object>();
   state: MachineState | null = null;
   readonly keeper: RoleKeeper;
   private carried: readonly RoleAddress[] = [];
@@ -98,7 +100,8 @@ export class KeepingNode {
       if (type === 'machine-state.apply') node.state = (payload as { state: MachineState }).state;
       const asked = type === 'addresses.ask' ? (payload as { addresses: string[] }).addresses : undefined;
       const answers = asked?.map((one) => ({ address: one, device: 'eth0', holder: node.strangers.get(one) ?? null }));
-      await machine.answer(node.redis, commandId, answers === undefined ? {} : { result: { answers } });
+      const result = answers === undefined ? node.results.get(type) : { answers };
+      await machine.answer(node.redis, commandId, result === undefined ? {} : { result });
     });
     return node;
   }

@@ -19,6 +19,11 @@ export const redundancyGroupsQuery = queryOptions({
   queryFn: () => answerOf(api.GET('/api/v1/redundancy-groups', ALL)),
   refetchInterval: 5_000,
 });
+export const managerPairQuery = queryOptions({
+  queryKey: ['redundancy', 'manager-pair'],
+  queryFn: () => answerOf(api.GET('/api/v1/manager-pair')),
+  refetchInterval: LOOK_MS,
+});
 export const whatIfQuery = (nodeId: string) =>
   queryOptions({
     queryKey: ['redundancy', 'what-if', nodeId],

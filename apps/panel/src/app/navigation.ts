@@ -36,6 +36,7 @@ export const NAVIGATION: readonly Group[] = [
     entries: [
       { to: '/redundancy/takeover', text: texts.redundancy.title },
       { to: '/redundancy/groups', text: texts.redundancyGroups.nav },
+      { to: '/redundancy/manager-pair', text: texts.managerPair.title },
       { to: '/redundancy/heartbeats', text: texts.heartbeats.title },
       { to: '/redundancy/switches', text: texts.switches.title },
     ],

@@ -125,6 +125,10 @@ const sms = [
 
 const redundancy = [
   page(
+    '/redundancy/manager-pair',
+    lazyRouteComponent(() => import('../pages/redundancy/manager-pair.js'), 'ManagerPairPage'),
+  ),
+  page(
     '/redundancy/takeover',
     lazyRouteComponent(() => import('../pages/redundancy/takeover.js'), 'TakeoverPage'),
   ),

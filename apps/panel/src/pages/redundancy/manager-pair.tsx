@@ -1,0 +1,112 @@
+import { DescriptionList } from '@patternfly/react-core';
+import { CloneIcon } from '@patternfly/react-icons';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { managerPairQuery } from '../../api/redundancy.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { ActionButton } from '../../ui/action-button.js';
+import { ColumnTable, type Column } from '../../ui/column-table.js';
+import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
+import { Fact } from '../../ui/fact.js';
+import { Loaded, Nothing, Page } from '../../ui/page.js';
+import { StateLabel } from '../../ui/state-label.js';
+import { PairDialog } from './pair-dialog.js';
+
+type Pair = Schemas['ManagerPairView'];
+const t = texts.managerPair;
+const SHOWN = {
+  standalone: 'unknown',
+  starting: 'applying',
+  protected: 'up',
+  unprotected: 'degraded',
+  ending: 'applying',
+} as const;
+
+const COLUMNS: readonly Column<Schemas['ManagerPairMember']>[] = [
+  { heading: t.node, cell: ({ name }) => <strong>{name}</strong> },
+  {
+    heading: t.now,
+    cell: ({ state, trouble }) => (
+      <>
+        {t.memberStates[state]} <span className="soft">{trouble}</span>
+      </>
+    ),
+  },
+  { heading: t.kept, cell: ({ keptCopies }) => <span className="wrap">{keptCopies.join(', ') || '–'}</span> },
+];
+
+function PairFacts({ spec, status }: { spec: Schemas['ManagerPairSpec']; status: Pair['status'] }): ReactElement {
+  const { fallback, fallbacks } = texts.redundancyGroups;
+  return (
+    <div className="stack">
+      <p>
+        <StateLabel state={SHOWN[status.state]} /> {t.states[status.state]}
+      </p>
+      <DescriptionList isCompact isAutoFit>
+        <Fact term={t.primary}>{status.members[0]?.name}</Fact>
+        <Fact term={t.quorumIp}>{spec.quorumIp}</Fact>
+        <Fact term={fallback}>{fallbacks[spec.fallback ?? 'manual']}</Fact>
+      </DescriptionList>
+      <ColumnTable label={t.title} columns={COLUMNS} rows={status.members} keyOf={({ nodeId }) => nodeId} />
+      <p>
+        <Link to="/redundancy/takeover">{t.toRole}</Link>
+      </p>
+    </div>
+  );
+}
+
+/** Redundancy → Manager pair. */
+export function ManagerPairPage(): ReactElement {
+  const pair = useQuery(managerPairQuery);
+  const [asked, ask] = useState<{ what: 'setUp' | 'edit' | 'remove'; present: Pair } | null>(null);
+  const follow = useFollow();
+  const close = (): void => ask(null);
+  const button = (what: 'setUp' | 'edit' | 'remove', present: Pair): ReactElement => (
+    <ActionButton
+      key={what}
+      scope="cluster:write"
+      variant={what === 'setUp' ? 'primary' : 'secondary'}
+      isDanger={what === 'remove'}
+      onClick={() => ask({ what, present })}
+    >
+      {t[what]}
+    </ActionButton>
+  );
+  const { data } = pair;
+  return (
+    <Page title={t.title} about={t.about} actions={data?.spec && [button('edit', data), button('remove', data)]}>
+      <Loaded query={pair}>
+        {(present) =>
+          present.spec === null ? (
+            <Nothing title={t.states.standalone} icon={CloneIcon}>
+              <p>{t.needs}</p>
+              <div className="empty-action">{button('setUp', present)}</div>
+            </Nothing>
+          ) : (
+            <PairFacts spec={present.spec} status={present.status} />
+          )
+        }
+      </Loaded>
+      {asked !== null && asked.what !== 'remove' && <PairDialog present={asked.present} onClose={close} />}
+      {asked?.what === 'remove' && (
+        <ConfirmDialog
+          isDanger
+          title={t.removeTitle}
+          about={t.removeWhy}
+          submit={t.remove}
+          send={() =>
+            answerOf(
+              api.DELETE('/api/v1/manager-pair', { params: { header: { 'If-Match': `"${asked.present.revision}"` } } }),
+            )
+          }
+          onDone={({ operation }) => follow(operation)}
+          onClose={close}
+        />
+      )}
+    </Page>
+  );
+}

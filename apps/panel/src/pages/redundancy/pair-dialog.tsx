@@ -1,0 +1,100 @@
+import { Alert, Button } from '@patternfly/react-core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { nodesQuery } from '../../api/machines.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { ProblemCard } from '../../ui/problem-card.js';
+
+type Spec = Required<Schemas['ManagerPairSpec']>;
+const t = texts.managerPair;
+const { choose, fallback, fallbacks, preflight, save, stable } = texts.redundancyGroups;
+const FALLBACKS = (['manual', 'automatic'] as const).map((one) => [one, fallbacks[one]] as const);
+const NEW_PAIR: Spec = { primaryNodeId: '', secondaryNodeId: '', quorumIp: '', fallback: 'manual', stableSeconds: 300 };
+
+/** Sets the pair up on both nodes at once, or changes it. */
+export function PairDialog({
+  present,
+  onClose,
+}: {
+  present: Schemas['ManagerPairView'];
+  onClose: () => void;
+}): ReactElement {
+  const isNew = present.spec === null;
+  const [draft, setDraft] = useState({ ...NEW_PAIR, ...present.spec });
+  const [seconds, setSeconds] = useState(String(draft.stableSeconds));
+  const all = useQuery(nodesQuery).data?.items ?? [];
+  const nodes = isNew
+    ? [['', choose] as const, ...all.map(({ id, name }) => [id, name] as const)]
+    : present.status.members.map(({ nodeId, name }) => [nodeId, name] as const);
+  const follow = useFollow();
+  const spec = {
+    ...draft,
+    quorumIp: draft.quorumIp.trim(),
+    stableSeconds: seconds === '' ? draft.stableSeconds : Number(seconds),
+  };
+  const header = { 'If-Match': `"${present.revision}"` };
+  const send = (dryRun: boolean) =>
+    answerOf(api.PUT('/api/v1/manager-pair', { params: { header, query: { dryRun } }, body: { spec } }));
+  const trial = useMutation({ mutationFn: () => send(true) });
+  const field = <Name extends keyof Spec>(name: Name) => ({
+    value: draft[name],
+    pointer: `/spec/${name}`,
+    onChange: (value: string) => {
+      setDraft({ ...draft, [name]: value });
+      trial.reset();
+    },
+  });
+  const isFit = ![spec.primaryNodeId, spec.secondaryNodeId, spec.quorumIp].includes('');
+  return (
+    <FormDialog
+      title={isNew ? t.setUp : t.title}
+      about={isNew ? t.setUpWhy : undefined}
+      submit={save}
+      isFit={isFit}
+      send={() => send(false)}
+      extra={
+        isNew && (
+          <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
+            {preflight}
+          </Button>
+        )
+      }
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    >
+      <div className="fields">
+        <Choice
+          label={t.primary}
+          help={isNew ? t.primaryHelp : t.swapHelp}
+          options={nodes}
+          {...field('primaryNodeId')}
+        />
+        <Choice label={t.secondary} options={nodes} {...field('secondaryNodeId')} />
+        {isNew && <TextField label={t.quorumIp} help={t.quorumIpHelp} isRequired {...field('quorumIp')} />}
+        <Choice label={fallback} options={FALLBACKS} {...field('fallback')} />
+        {draft.fallback === 'automatic' && (
+          <TextField
+            label={stable}
+            type="number"
+            min={0}
+            value={seconds}
+            onChange={setSeconds}
+            pointer="/spec/stableSeconds"
+          />
+        )}
+      </div>
+      {trial.error !== null && <ProblemCard error={trial.error} />}
+      {trial.isSuccess && (
+        <Alert isInline isLiveRegion component="h2" variant="success" title={t.fit}>
+          {trial.data.hint}
+        </Alert>
+      )}
+    </FormDialog>
+  );
+}
