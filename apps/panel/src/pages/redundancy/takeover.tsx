@@ -33,7 +33,7 @@ function Availability({ status }: Pick<Schemas['RedundancyView'], 'status'>): Re
 
 function Terms({ spec, status }: Pick<Schemas['RedundancyView'], 'spec' | 'status'>): ReactElement {
   return (
-    <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: '12rem' }}>
+    <DescriptionList isCompact isAutoFit>
       <Fact term={t.tolerance}>{t.seconds(spec.outageToleranceSeconds)}</Fact>
       <Fact term={t.takeover}>{t.takes(status.takeover.usualSeconds, status.takeover.worstSeconds)}</Fact>
       <Fact term={t.drill}>
