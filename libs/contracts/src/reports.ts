@@ -195,6 +195,8 @@ export const machineReport = z.object({
   tunnelModules: z.array(line(20)).max(10).optional(),
   /** Whether its kernel has IPVS or can load it, also on machines that direct nothing. Absent: an agent before this field. */
   hasIpvs: z.boolean().optional(),
+  /** Whether it has the program that voters run. Absent: not known. */
+  hasEtcd: z.boolean().optional(),
   /** Sections of the machine document that its agent knows. Only to managers that read messages of version 2; absent: none. */
   sections: z.array(line(40)).max(64).optional(),
   /** Stores that it keeps, and stores and sites that it uses. Only to managers that read messages of version 2; absent: none. */

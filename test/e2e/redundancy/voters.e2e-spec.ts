@@ -21,7 +21,7 @@ let manager: TestManager;
 let transactor: Transactor;
 let roles: RoleDefinition[] = [];
 const machines: HandMachine[] = [];
-const reporters: (() => Promise<void>)[] = [];
+const reporters: ((hasEtcd?: boolean) => Promise<void>)[] = [];
 const told = new Map<string, ArbiterSection | undefined>();
 let timer: NodeJS.Timeout | undefined;
 
@@ -40,12 +40,12 @@ async function join(name: string): Promise<void> {
     await machine.answer(redis, commandId);
   });
   const addresses = own.map((one, index) => ({ ...one, device: `eth${index}`, mac: null, managed: false }));
-  reporters.push(() => {
+  reporters.push((hasEtcd = true) => {
     const id = told.get(name)?.id;
     const arbiter = { id, hasQuorum: true, voter: 'follower' as const, trouble: null, heartbeats: [] };
     return machine.report(
       redis,
-      machine.machineReport({ ...AGENT, addresses, ...(id === undefined ? {} : { arbiter }) }),
+      machine.machineReport({ ...AGENT, addresses, hasEtcd, ...(id === undefined ? {} : { arbiter }) }),
     );
   });
 }
@@ -84,6 +84,14 @@ describe('voters', () => {
     await expect(check()).rejects.toThrow('need three voters, and the cluster has 2');
     for (const name of ['c', 'd']) await join(name);
     await check();
+  });
+
+  it('must have etcd', async () => {
+    const obstacle = () => manager.app.get(Voters).obstacle(transactor.reader);
+    for (const report of reporters.slice(2)) await report(false);
+    await expect.poll(obstacle).toContain('etcd is missing on c, d: apt install etcd-server');
+    await reporters[2]?.(true);
+    await expect.poll(obstacle).toBeNull();
   });
 
   it('are chosen when the first role is published, not by a preview', async () => {

@@ -17,6 +17,7 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { PresentModules } from '../machine/present-modules.js';
 import { ownAddresses, uptimeSeconds, type MachineFacts } from '../machine/machine-facts.js';
 import type { NetworkPart } from '../network/network.part.js';
+import { hasEtcd } from '../redundancy/arbiter/etcd-server.js';
 import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { ServiceSupervisor } from '../services/service-supervisor.js';
 import type { SitesPart } from '../sites/sites.part.js';
@@ -172,7 +173,7 @@ export class Reporter {
       ...(resources === null ? {} : { resources }),
       ...(tunnelModules === null ? {} : { tunnelModules: [...tunnelModules] }),
       ...(ipvsModule === null ? {} : { hasIpvs: ipvsModule.length > 0 }),
-      ...(isKnown ? { sections: [...KNOWN_SECTIONS], ...this.options.storage.report() } : {}),
+      ...(isKnown ? { sections: [...KNOWN_SECTIONS], hasEtcd: hasEtcd(), ...this.options.storage.report() } : {}),
       ...(document?.sections?.sites === undefined ? {} : this.options.sites.report()),
       ...(shared === undefined ? {} : { failover: shared }),
       ...redundancy.report(),

@@ -80,6 +80,7 @@ export class ArbiterSections {
         ({ id, sections = [], addresses }) =>
           (presentIds.includes(id) || sections.includes('arbiter')) && addresses.length > 0,
       )
+      .filter(({ id }) => presentIds.includes(id) || this.observations.of(id)?.report.hasEtcd !== false)
       .map((machine) => {
         const seen = this.observations.of(machine.id);
         const isHeard = isFresh(seen, this.clock.now());

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { access, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import type { ServiceDefinition } from '../../services/service-catalogue.js';
@@ -16,6 +17,7 @@ export interface EtcdServerOptions extends Pick<
 }
 
 const PROGRAM = '/usr/bin/etcd';
+export const hasEtcd = (): boolean => existsSync(PROGRAM);
 const NAME = 'etcd';
 const [ID, CA, DATA, DISCARDED] = ['arbiter-id', 'ca.pem', 'data', 'discarded'];
 /** Certificate and key in one file, which etcd reads for each connection: a renewal is one step, and needs no restart. */
@@ -46,7 +48,7 @@ export class EtcdServer {
 
   async prepare({ id, tls }: ArbiterSection): Promise<void> {
     const { folder } = this.options;
-    if (!(await exists(PROGRAM))) throw new Error('this machine is a voter, and has no etcd: apt install etcd-server');
+    if (!hasEtcd()) throw new Error('this machine is a voter, and has no etcd: apt install etcd-server');
     if (this.arbiterId !== id) await this.remove();
     const files = { [ID]: id, [CA]: tls.caPem, [OWN]: `${tls.certificatePem}\n${tls.keyPem}` };
     this.arbiterId = id;
