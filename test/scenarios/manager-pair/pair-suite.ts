@@ -121,6 +121,8 @@ const managerRemoval: Scenario<PairCluster> = {
       ),
     );
     expectEqual((await standby.api.call('GET', '/manager-pair')).status, 503, 'the other manager');
+    const { body } = await active.api.change('DELETE', `/nodes/${cluster.roles.nodeId(active.member)}`);
+    expectEqual(JSON.stringify(body).includes('the manager loses its database'), true, 'a refusal to remove its node');
   },
 };
 

@@ -62,13 +62,17 @@ async function rolesAndVote(tx: EntityManager, id: string): Promise<string[]> {
     `SELECT document->'sections' AS sections FROM machine_state WHERE machine_id = $1 ORDER BY revision DESC LIMIT 1`,
     [id],
   );
-  const { writerRoles, arbiter } = row?.sections ?? {};
+  const { writerRoles, arbiter, managerPair } = row?.sections ?? {};
   const roles = (writerRoles?.roles ?? []).flatMap(({ name, candidates }) => {
     const rank = candidates.find(({ machineId }) => machineId === id)?.rank;
     return rank === undefined ? [] : `the role ${name} loses ${rank === 'regular' ? 'its regular node' : 'a standby'}`;
   });
   const isVoter = arbiter?.voters.some(({ machineId }) => machineId === id) === true;
-  return [...roles, ...(isVoter ? ['writer roles lack a voter until another node has taken its place'] : [])];
+  return [
+    ...roles,
+    ...(isVoter ? ['writer roles lack a voter until another node has taken its place'] : []),
+    ...(managerPair?.partner === null ? ['the manager loses its database and the quorum IP'] : []),
+  ];
 }
 
 export function storesKeptBy(tx: EntityManager, machineId: string): Promise<{ name: string; sites: number }[]> {
