@@ -52,14 +52,12 @@ export class EtcdLeaseStore implements LeaseStore {
     // No text has the byte 0xff.
     const end = Buffer.concat([Buffer.from(prefix), Buffer.of(0xff)]).toString('base64');
     const answer = await this.paths().ask((post) => post('kv/range', { key: base64(prefix || '\0'), range_end: end }));
-    return range
-      .parse(answer)
-      .kvs.map(({ key, value, create_revision: createRevision, lease }) => ({
-        key,
-        value,
-        createRevision,
-        leaseId: lease ?? null,
-      }));
+    return range.parse(answer).kvs.map(({ key, value, create_revision: createRevision, lease }) => ({
+      key,
+      value,
+      createRevision,
+      leaseId: lease ?? null,
+    }));
   }
 
   async commit(conditions: readonly Condition[], writes: readonly Write[]): Promise<number | null> {
