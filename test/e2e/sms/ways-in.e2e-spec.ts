@@ -5,12 +5,13 @@ import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { createTransport } from 'nodemailer';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { SMS_CHECK_SYSTEM_ID, type SmsAccount } from '#libs/contracts';
+import { probe } from '#libs/checks';
+import { healthCheckSpec, SMS_CHECK_SYSTEM_ID, type SmsAccount } from '#libs/contracts';
+import { createProbeTools, SpawnRunner } from '#libs/host';
 import { Session, STATUS } from '#libs/smpp';
 import { TEMPLATES } from '../../../apps/manager/src/load-balancing/services/templates/service-templates.js';
 import { BalanceCounter, type Count } from '../../../apps/manager/src/sms/status/balance-counter.js';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
-import { probePort } from '../../../libs/checks/src/testing/little-servers.js';
 import { freePort } from '../harness/queue-tls.js';
 import { newCertificate } from './harness/certificate.js';
 import { ask } from './harness/sms-api.js';
@@ -28,12 +29,18 @@ const receipts: string[] = [];
 const number = (address: string) => ({ ton: 1, npi: 1, address });
 const health = async ({ ports }: Gateway): Promise<number> => (await ask(ports.http, 'GET', '/health')).status;
 const post = ({ ports }: Gateway, text: string) => ask(ports.http, 'POST', '/messages', { to: `+${PHONE}`, text });
-const isUp = async (): Promise<boolean> => (await probePort(one.ports.smpp, CHECK)).ok;
 const serving = () => vi.waitFor(async () => expect(await Promise.all([one, two].map(health))).toEqual([200, 200]));
 const submit = async (session: Session, text: string): Promise<number> =>
   (await session.request('submit_sm', { destination: number(PHONE), shortMessage: Buffer.from(text) })).status;
 const changeAccount = (change: Partial<SmsAccount>): Promise<void> =>
   cluster.configure({ accounts: cluster.section.accounts.map((account) => ({ ...account, ...change })) });
+
+async function isUp(): Promise<boolean> {
+  const address = '127.0.0.1';
+  const target = { address, port: one.ports.smpp, mark: null, sourceAddress: null, virtualAddress: address };
+  const check = healthCheckSpec.parse({ ...CHECK, timeoutMs: 20_000 });
+  return (await probe(check, target, createProbeTools(new SpawnRunner()))).ok;
+}
 
 async function statesOf(text: string): Promise<string[]> {
   const { rows } = await cluster.pool.query<{ state: string }>('SELECT state FROM sms.message WHERE body = $1', [text]);

@@ -20,10 +20,11 @@ describe('the secrets of a trial', () => {
 
   it('are those of an SMS gateway, too', () => {
     const sms = {
+      settings: { certificate: { key: sealed } },
       accounts: [{ passwordHash: sealed, callback: { url: 'https://shop.example/', secret: sealed } }],
       links: [
         { transport: { kind: 'smpp', password: sealed } },
-        { transport: { kind: 'http', secret: sealed } },
+        { transport: { kind: 'http', secret: sealed, receiptKey: sealed } },
         { transport: { kind: 'modem', devices: [{ path: '/dev/ttyUSB0', pin: sealed }] } },
       ],
       keywords: [{ action: { kind: 'post', secret: sealed } }, { action: { kind: 'answer', text: 'sealed:letter' } }],
@@ -31,7 +32,7 @@ describe('the secrets of a trial', () => {
     const payload = { state: { director: null, sections: { sms } } };
     expect([...sealedInPayload('machine-state.apply', payload)]).toEqual([sealed]);
     const opened = JSON.stringify(openedPayload('machine-state.apply', payload, new Map([[sealed, 'hush']])));
-    expect(opened.match(/hush/g)).toHaveLength(6);
+    expect(opened.match(/hush/g)).toHaveLength(8);
     expect(opened).toContain('sealed:letter');
     expect(JSON.stringify(shownPayload('machine-state.apply', payload))).not.toContain(sealed);
   });
