@@ -28,7 +28,7 @@ export function MoveDialog({ what, role, onClose }: RoleDialogProps & { what: 'h
   const follow = useFollow();
   const send = (dryRun: boolean) =>
     answerOf(
-      api.POST(`/api/v1/writer-roles/{id}/${what}`, {
+      api.POST(what === 'drill' ? '/api/v1/writer-roles/{id}/drill' : '/api/v1/writer-roles/{id}/handover', {
         params: { path: { id: role.id }, query: { dryRun } },
         body: nodeId === undefined ? {} : { nodeId },
       }),
