@@ -149,7 +149,11 @@ describe('the ways out', () => {
     await vi.waitFor(async () => expect(await stored(await send('new'))).toMatchObject(way), LONG);
     for (const id of ids) {
       await until(id, 'sent');
-      expect(await stored(id)).toMatchObject(way);
+      // The gateway that found its new way may not be the one that saw it fail.
+      const { routeId, why: story } = await stored(id);
+      expect(routeId).toBe(way.routeId);
+      expect(story).toMatch(/route second, link spare: .*; not web: /);
+      expect(story).toMatch(/402.*no credit/);
     }
     status = 200;
   });

@@ -10,6 +10,8 @@ export interface RoutedMessage {
   readonly class: SmsClass;
   /** A link that has just failed it: taken only when there is no other. */
   readonly avoidLinkId?: string | null;
+  /** How often it was tried. Absent: never. */
+  readonly attempts?: number;
 }
 
 /** How a link is now, wherever it is held. */
@@ -35,6 +37,9 @@ export interface RouteChoice {
   /** A link of a route that fits was passed over. */
   readonly isDetour: boolean;
 }
+
+/** After so many a message leaves its route: else it could be the trial of a resting link each time that it is due. */
+const ATTEMPTS_ON_A_ROUTE = 3;
 
 type Part = Pick<SmsSection, 'routes' | 'links'>;
 
@@ -64,15 +69,19 @@ export class SmsRouter {
 
   choose(message: RoutedMessage, states: ReadonlyMap<string, LinkState>): RouteChoice {
     let waiting: SmsRoute | null = null;
+    let lastResort: RouteChoice | null = null;
     for (const route of this.candidates(message.to)) {
       if (misfit(route, message) !== null) continue;
       const usable = this.usable(route, states);
       const linkId = this.link(route, usable, message, states);
-      if (linkId !== null)
-        return { route, linkId, isDetour: waiting !== null || this.passesOver(route, usable, linkId) };
+      if (linkId !== null) {
+        const choice = { route, linkId, isDetour: waiting !== null || this.passesOver(route, usable, linkId) };
+        if (linkId !== message.avoidLinkId || (message.attempts ?? 0) < ATTEMPTS_ON_A_ROUTE) return choice;
+        lastResort ??= choice;
+      }
       waiting ??= route;
     }
-    return { route: waiting, linkId: null, isDetour: waiting !== null };
+    return lastResort ?? { route: waiting, linkId: null, isDetour: waiting !== null };
   }
 
   /** A choice that was just made, in one line for the record of its message. */

@@ -67,6 +67,14 @@ describe(SmsRouter.name, () => {
     expect(router.choose({ ...message, avoidLinkId: expected }, states).linkId).not.toBe(expected);
   });
 
+  it('takes the next route for a message that its only link fails again and again, if that route works', () => {
+    const routes = [route('first', 1), route('second', 2, { links: [{ linkId: 'b', weight: 1 }] })];
+    const router = new SmsRouter({ links: [link('a'), link('b')], routes });
+    const way = (attempts: number, well: string[]) =>
+      router.choose({ ...message, avoidLinkId: 'a', attempts }, new Map(well.map((id) => [id, working()]))).linkId;
+    expect([way(2, ['a', 'b']), way(3, ['a', 'b']), way(3, ['a'])]).toEqual(['a', 'b', 'a']);
+  });
+
   it('finds by prefixes what a look at each route finds', () => {
     const prefix = constantFrom('4', '44', '447', '4477', '49', '1');
     const routes = array(
