@@ -283,12 +283,15 @@ describe('a site', () => {
       await dialog.getByText(/(1\.0 GiB|0 bytes) of the 14 GiB that are free/).waitFor();
       await dialog.getByRole('button', { name: 'Move', exact: true }).click();
     };
+    const arrivedOn = (store: string) =>
+      eventually(`the site to be on ${store}`, PATIENCE_MS, async () => {
+        const { items } = (await admin.get('/sites')).body as { items: { spec: object; status: { move: unknown } }[] };
+        return items[0]?.status.move === null && JSON.stringify(items[0].spec).includes(`"store":"${store}"`);
+      });
     await act('fast', 'Move its sites…');
+    await arrivedOn('main');
     await act('fast', 'Bring its sites back…');
-    await eventually('the site to be back', PATIENCE_MS, async () => {
-      const { items } = (await admin.get('/sites')).body as { items: { spec: object; status: { move: unknown } }[] };
-      return items[0]?.status.move === null && JSON.stringify(items[0].spec).includes('"store":"fast"');
-    });
+    await arrivedOn('fast');
     await page.goto('/panel/sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
   });

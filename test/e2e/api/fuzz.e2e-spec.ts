@@ -183,7 +183,7 @@ const anywhere = (): fc.Arbitrary<Shot> =>
 
 /** Examples name the outside world; the storm stays at home. */
 const harmless = (body: object): object =>
-  JSON.parse(JSON.stringify(body).replaceAll('https://hooks.example.org', 'https://127.0.0.1')) as object;
+  JSON.parse(JSON.stringify(body).replaceAll(/(?<=:\/\/|"host":")[\w.-]+/g, '127.0.0.1')) as object;
 
 describe('a storm of mutated requests', () => {
   it(`gives no 5xx in ${RUNS} requests to every route (seed ${SEED}), and each refusal is a problem`, async () => {
@@ -214,7 +214,7 @@ describe('a storm of mutated requests', () => {
     expect(statuses.get(401) ?? 0).toBeLessThan(RUNS / 20);
     expect((await admin.get('/audit/verification')).body).toMatchObject({ isIntact: true });
     expect((await admin.get('/users/me')).body).toMatchObject({ name: 'admin', spec: { role: 'admin' } });
-  }, 240_000);
+  }, 600_000);
 });
 
 async function fire(

@@ -114,7 +114,8 @@ describe('a gateway between clients and a provider by SMPP', () => {
     const cut = await send('cut off');
     await expect.poll(() => stateOf(cut)).toBe('sent');
     // Its class wants it sent again; that it was in doubt stays written down.
-    expect(await steps(cut)).toEqual(['sending', 'uncertain', 'queued', 'sending', 'sent']);
+    // It is queued once more, for its link, when its turn comes before that has a bind again.
+    expect((await steps(cut)).join(' ')).toMatch(/^sending uncertain queued (queued )?sending sent$/);
   });
 
   it('answers keywords, and sends nothing to a phone that wants no more', async () => {
@@ -170,6 +171,9 @@ describe('a gateway between clients and a provider by SMPP', () => {
     expect(statuses.map(({ command_status: status }) => status)).toContain(0x58);
     expect((await other.submit({ ...message, source_addr: 'Other' })).command_status).toBe(0x0a);
     for (const one of [other, third, wrong]) one.close();
+    await cluster.configure({
+      accounts: cluster.section.accounts.map((one) => ({ ...one, mostBinds: 9, messagesPerSecond: null })),
+    });
   });
 
   it('ends its binds when its node goes into maintenance, and comes back', async () => {
@@ -183,9 +187,6 @@ describe('a gateway between clients and a provider by SMPP', () => {
   });
 
   it('tells clients to try again while nothing can be stored, and goes on by itself', async () => {
-    await cluster.configure({
-      accounts: cluster.section.accounts.map((one) => ({ ...one, mostBinds: 9, messagesPerSecond: null })),
-    });
     await cluster.closeJournal();
     const health = async (): Promise<number> => (await ask(gateway.ports.http, 'GET', '/health')).status;
     await expect.poll(health).toBe(503);
