@@ -1,10 +1,11 @@
-import { readFile, statfs } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { statfs } from 'node:fs/promises';
 import { availableParallelism, totalmem } from 'node:os';
 import type { MachineResources } from '#libs/contracts';
 
 /** What the machine has. `folder` is on a disk of its own: one of a store could keep the agent waiting. */
 export async function readResources(folder: string, proc = '/proc'): Promise<MachineResources> {
-  const memory = await readFile(`${proc}/meminfo`, 'utf8');
+  const memory = readFileSync(`${proc}/meminfo`, 'utf8');
   const available = /^MemAvailable:\s+(\d+) kB$/m.exec(memory)?.[1];
   const disk = await statfs(folder);
   return {

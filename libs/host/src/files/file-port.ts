@@ -1,5 +1,7 @@
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { atOnce } from './at-once.js';
 import { syncFolder, writeWhole } from './whole-file.js';
 
 /** Files that must be whole or not there. */
@@ -14,7 +16,7 @@ export interface FilePort {
 export class LinuxFiles implements FilePort {
   async read(path: string): Promise<string | null> {
     try {
-      return await readFile(path, 'utf8');
+      return await atOnce(() => readFileSync(path, 'utf8'));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
       throw error;

@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { readdir, readFile, readlink } from 'node:fs/promises';
+import { atOnce } from '../files/at-once.js';
 import { openLog } from './process-log.js';
 
 /** A process that outlives us, told from a later one with the same number by its start time. */
@@ -113,7 +115,7 @@ interface ProcessStat {
 
 /** Reads /proc/PID/stat (proc_pid_stat(5)); the program's name may hold blanks and parentheses. */
 async function statOf(pid: number): Promise<ProcessStat | null> {
-  const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => null);
+  const text = await atOnce(() => readFileSync(`/proc/${pid}/stat`, 'utf8')).catch(() => null);
   if (text === null) return null;
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return { state: fields[0] ?? 'X', session: Number(fields[3]), startTime: fields[19] ?? '' };

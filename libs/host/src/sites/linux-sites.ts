@@ -5,6 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
 import { mountAt } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
+import { atOnce } from '../files/at-once.js';
 import { wrapCommand } from '../processes/run-as.js';
 import { makeOutsideFolder } from '../storage/outside-folder.js';
 import { readMounts } from '../storage/linux-mounts.js';
@@ -99,7 +100,7 @@ export class LinuxSites implements SitePort {
   }
 
   async programs(): Promise<WebPrograms> {
-    const newest = (await readdir('/usr/sbin').catch(() => []))
+    const newest = (await atOnce(() => readdirSync('/usr/sbin')).catch(() => []))
       .filter((name) => /^php-fpm\d+\.\d+$/.test(name))
       .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
       .at(-1);
@@ -227,6 +228,3 @@ function targetOf(link: string): string | null {
     return null;
   }
 }
-
-/** For small reads of the machine's own disk: the way through the thread pool costs more than they do. */
-const atOnce = <T>(read: () => T): Promise<T> => Promise.resolve().then(read);

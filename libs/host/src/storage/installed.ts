@@ -1,22 +1,17 @@
-import { constants } from 'node:fs';
-import { access } from 'node:fs/promises';
+import { statSync } from 'node:fs';
 import { FIXED_PATH } from '../command/command-runner.js';
+import { atOnce } from '../files/at-once.js';
 
 /** Packages of the programs that are in no folder of the fixed PATH. */
-export async function missingPackagesOf(programs: Readonly<Record<string, string>>): Promise<string[]> {
-  const missing = await Promise.all(
-    Object.entries(programs).map(async ([program, name]) => ((await isInstalled(program)) ? [] : [name])),
-  );
-  return [...new Set(missing.flat())];
+export function missingPackagesOf(programs: Readonly<Record<string, string>>): Promise<string[]> {
+  return atOnce(() => [
+    ...new Set(Object.entries(programs).flatMap(([program, name]) => (isInstalled(program) ? [] : [name]))),
+  ]);
 }
 
-async function isInstalled(program: string): Promise<boolean> {
-  for (const folder of FIXED_PATH.split(':')) {
-    const isThere = await access(`${folder}/${program}`, constants.X_OK).then(
-      () => true,
-      () => false,
-    );
-    if (isThere) return true;
-  }
-  return false;
+function isInstalled(program: string): boolean {
+  return FIXED_PATH.split(':').some((folder) => {
+    const mode = statSync(`${folder}/${program}`, { throwIfNoEntry: false })?.mode ?? 0;
+    return (mode & 0o111) !== 0;
+  });
 }

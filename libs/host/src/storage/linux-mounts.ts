@@ -1,4 +1,5 @@
-import { mkdir, readFile, realpath } from 'node:fs/promises';
+import { readFileSync, realpathSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { posix } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -16,6 +17,7 @@ import {
   type MountStep,
 } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
+import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from './installed.js';
 import type { MountAnswer, MountPort, Room } from './storage-ports.js';
 
@@ -29,9 +31,9 @@ const UNMOUNT_MS = 10_000;
 const GRACE_MS = 500;
 
 export async function readMounts(): Promise<Mount[]> {
-  const mounts = parseMounts(await readFile('/proc/self/mountinfo', 'utf8'));
+  const mounts = parseMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
   const folders = [USE_ROOT, EXPORT_ROOT].map(async (folder) => {
-    return [await realpath(folder).catch(() => folder), folder] as const;
+    return [await atOnce(() => realpathSync.native(folder)).catch(() => folder), folder] as const;
   });
   return asWeName(mounts, new Map(await Promise.all(folders)));
 }
