@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RESPONDER_PORT } from '../../../test/scenarios/support/agent.js';
 import { ScenarioCluster } from '../../../test/scenarios/support/cluster.js';
@@ -37,8 +36,8 @@ class AgentTime {
     private readonly file: string,
   ) {}
 
-  static async of(cluster: ScenarioCluster, member: ScenarioMember, dir: string): Promise<AgentTime> {
-    const argv = ['sh', '-c', FIND, 'find', join(dir, member.name, 'agent')];
+  static async of(cluster: ScenarioCluster, member: ScenarioMember): Promise<AgentTime> {
+    const argv = ['sh', '-c', FIND, 'find', cluster.agent(member).folder];
     const { stdout } = await cluster.lab.machine(member.name).exec(argv, { timeoutMs: 60_000 });
     const [file] = stdout.split('\n');
     if (file === undefined || file === '') throw new Error(`${member.name} runs no agent`);
@@ -92,10 +91,7 @@ async function measure({ projectDir, stateDir, say }: BenchPlace): Promise<numbe
   try {
     await makeServices(cluster);
     await sleep(REST_MS);
-    const dir = join(stateDir, 'lab', 'machines');
-    const agents = await Promise.all(
-      [DIRECTOR, NODE_C, ...TRANSLATED].map((member) => AgentTime.of(cluster, member, dir)),
-    );
+    const agents = await Promise.all([DIRECTOR, NODE_C, ...TRANSLATED].map((member) => AgentTime.of(cluster, member)));
     const read = (): Promise<number[]> => Promise.all(agents.map((agent) => agent.seconds()));
     const rounds: Shares[] = [];
     for (let before = await read(), round = 1; round <= ROUNDS; round += 1) {

@@ -29,6 +29,11 @@ export class ScenarioAgent {
     private readonly place: AgentPlace,
   ) {}
 
+  /** Its state. In the guest each call to a shared folder is several messages to the host: no disk is that slow. */
+  get folder(): string {
+    return this.machine.isOnHost ? join(this.place.dir, 'agent') : `/run/agent-${this.member.name}`;
+  }
+
   /** A line for each start of the responder: the command that asked for it, or nothing. */
   get startLog(): string {
     return join(this.place.dir, 'responder-starts.log');
@@ -102,7 +107,7 @@ export class ScenarioAgent {
 
   get environment(): Record<string, string> {
     return {
-      DIRECTORATE_AGENT_DIR: join(this.place.dir, 'agent'),
+      DIRECTORATE_AGENT_DIR: this.folder,
       // The folder that guest and host share knows no sockets.
       ...(this.machine.isOnHost ? {} : { DIRECTORATE_AGENT_SOCKET: `/run/directorate-${this.member.name}.sock` }),
       DIRECTORATE_AGENT_ROLES: this.member.roles.join(','),
