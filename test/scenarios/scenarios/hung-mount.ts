@@ -1,12 +1,25 @@
+import { HEALTH_PATH } from '#libs/sites';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { KEEPER, NODE_A, NODE_B } from '../support/machines.js';
-import { expect, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import { KEEPER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
+import { eventually, expect, sleep, type Measure, type Scenario } from '../support/scenario.js';
 import { SharedStorage, stateOn } from '../support/shared-storage.js';
 
-const SILENCE = 'table inet scenario { chain silent { type filter hook input priority -10; tcp dport 2049 drop; }; }';
+const SILENCE = `table inet scenario { chain silent { type filter hook input priority -10;
+  ip saddr ${NODE_A.ipv4} tcp dport 2049 drop; ip6 saddr ${NODE_A.ipv6} tcp dport 2049 drop; }; }`;
+const ADDRESS = virtualIp('ipv4', 79);
+const FETCHES = 20;
 const NOTICE_MS = 10_000;
-const SILENCE_MS = 20_000;
+const SILENCE_MS = 30_000;
 const LIMIT_MS = 60_000;
+
+/** The site is the only service whose servers keep the client's port, which ipvsadm writes as 0. */
+const isInRotation = (table: string): boolean => new RegExp(`-r ${NODE_A.ipv4}:0 -g -w [1-9]`).test(table);
+
+/** A node whose store hangs would answer 503. */
+async function areAllServed({ client }: ScenarioCluster): Promise<boolean> {
+  const argv = ['curl', '-sf', '--fail-early', '-m', '5', '-H', 'Connection: close'];
+  return (await client.exec([...argv, `http://${ADDRESS}${HEALTH_PATH}?[1-${FETCHES}]`])).exitCode === 0;
+}
 
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const storage = await SharedStorage.ofKeeper(cluster);
@@ -17,6 +30,13 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     const { exitCode, stderr } = await keeper.exec(['nft', ...argv]);
     expect(exitCode === 0, `nft ${argv.join(' ')}: ${stderr}`);
   };
+
+  const { api } = cluster;
+  await api.finish(await api.call('POST', '/addresses', { spec: { address: ADDRESS } }));
+  const spec = { domains: ['hung.example'], store: storage.name, php: false, virtualIp: ADDRESS };
+  const made = await api.call<{ object: { id: string } }>('POST', '/sites', { name: 'hung', spec });
+  await eventually('the site to be served', LIMIT_MS, () => areAllServed(cluster));
+  await cluster.untilTable('the node to get visitors', LIMIT_MS, isInRotation);
 
   const cutAt = Date.now();
   await nft(SILENCE);
@@ -36,7 +56,10 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const answer = await node.exec(agent.argv('status', '--json'), { env: agent.environment, timeoutMs: LIMIT_MS });
   expect(answer.exitCode === 0 && answer.stdout.includes('"pid":'), `the agent does not answer: ${answer.stderr}`);
   measure(`meanwhile the agent answers, in ${Math.round(performance.now() - startedAt)} ms`);
-  await sleep(SILENCE_MS);
+  await cluster.untilTable('the node to get no visitors', LIMIT_MS, (table) => !isInRotation(table));
+  expect(await areAllServed(cluster), 'a visitor was sent to the node whose store hangs');
+  measure(`the node is out of the director's table: ${FETCHES} of ${FETCHES} visitors are served by the other one`);
+  await sleep(Math.max(0, cutAt + SILENCE_MS - Date.now()));
 
   const backAt = Date.now();
   await nft('delete', 'table', 'inet', 'scenario');
@@ -45,10 +68,13 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   });
   const healedMs = Date.parse(back.mounts.find(({ name }) => name === NODE_A.name)?.since ?? '') - backAt;
   measure(`the server is back: the mount works ${healedMs} ms later, without a restart of anything`);
+  await cluster.untilTable('the node to get visitors again', LIMIT_MS, isInRotation);
+  await api.change('DELETE', `/sites/${made.body.object.id}`);
 }
 
 export const hungMount: Scenario = {
   name: 'hung-mount',
-  about: 'the server of a store falls silent: nodes notice, say why, and go on when it is back',
+  about:
+    'the server of a store falls silent for a node: it notices, says why, gets no visitors, and goes on afterwards',
   run,
 };
