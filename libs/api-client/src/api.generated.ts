@@ -5465,6 +5465,7 @@ export interface components {
             state: components["schemas"]["SiteState"];
             description: string;
             php: boolean;
+            keepsFilesOpen: boolean;
         };
         /** @enum {string} */
         SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
@@ -5622,6 +5623,11 @@ export interface components {
              */
             php?: boolean;
             /**
+             * @description Web servers keep its files open, which is faster. For sites whose files are replaced by renaming, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
+            /**
              * @description Null: HTTP only.
              * @default null
              */
@@ -5705,6 +5711,11 @@ export interface components {
              * @default true
              */
             php?: boolean;
+            /**
+             * @description Web servers keep its files open, which is faster. For sites whose files are replaced by renaming, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
             /**
              * @description Null: HTTP only.
              * @default null

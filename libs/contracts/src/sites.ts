@@ -23,6 +23,8 @@ export const servedSite = z.object({
   state: z.enum(['active', 'suspended', 'paused']),
   /** Runs PHP files. */
   php: z.boolean(),
+  /** nginx keeps the files that are asked for again and again open. */
+  keepsFilesOpen: z.boolean().optional(),
   tls: z
     .object({ certificatePem: z.string().max(65_536), keyPem: z.string().max(16_384), redirect: z.boolean() })
     .nullable(),

@@ -56,6 +56,10 @@ export function renderNginx(sites: readonly WebSite[], places: WebPlaces): Nginx
       site.certificate === null ? [] : [`  ${domainWord(domain)} ${word(site.certificate)};`],
     ),
     '}',
+    'map "$request_method $directorate_user" $directorate_open {',
+    '  default 0;',
+    ...sites.flatMap(({ user, keepsFilesOpen }) => (keepsFilesOpen === true ? [`  "GET ${word(user)}" 1;`] : [])),
+    '}',
     ...server(places),
     '}',
     '',
@@ -222,6 +226,20 @@ ${listen.join('\n')}
     expires $directorate_expires;
     log_not_found off;
     error_page 403 404 405 = @directorate_other;
+    error_page 418 = @directorate_open;
+    # The index of a folder comes here a second time.
+    recursive_error_pages on;
+    if ($directorate_open) {
+      return 418;
+    }
+  }
+  # To open a file costs more on NFS than to send it.
+  location @directorate_open {
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    open_file_cache max=2000 inactive=20s;
+    open_file_cache_valid 1s;
+    try_files $uri $uri/ $directorate_front;
   }
   location @directorate_other {
     default_type application/octet-stream;

@@ -13,6 +13,8 @@ export interface WebSite {
   readonly certificate: string | null;
   /** Visitors over plain HTTP are sent to HTTPS. */
   readonly redirect: boolean;
+  /** Files that are asked for again and again stay open. */
+  readonly keepsFilesOpen?: boolean;
 }
 
 /** A pool of PHP processes that runs as the site's user. */

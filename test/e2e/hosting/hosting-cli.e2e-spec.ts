@@ -67,6 +67,11 @@ describe('directorate stores and sites', () => {
       expect(await done('-o', 'json', 'sites', 'show', text)).toContain('"name": "bucher"');
   });
 
+  it('keep the files of a site open', async () => {
+    await done('sites', 'update', 'Shop.example', '--keep-files-open');
+    expect(await done('export', '--kinds', 'site')).toContain('keepsFilesOpen: true');
+  });
+
   it('are documents that apply has nothing to do for', async () => {
     const file = join(stores.dir, 'hosting.yaml');
     const documents = await done('export', '--kinds', 'store,site');

@@ -1,6 +1,19 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { chmod, chown, lchown, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import {
+  chmod,
+  chown,
+  lchown,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  readlink,
+  rename,
+  rm,
+  symlink,
+  writeFile,
+} from 'node:fs/promises';
 import { request as askSecurely } from 'node:https';
 import { request as ask, type IncomingHttpHeaders } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
@@ -154,6 +167,17 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     await chmod(home, 0o710);
   };
 
+  /** Files of the stores that any process has open. */
+  const openFiles = async (): Promise<string[]> => {
+    const found = new Set<string>();
+    for (const pid of await readdir('/proc')) {
+      for (const fd of await readdir(`/proc/${pid}/fd`).catch(() => [])) {
+        found.add(await readlink(`/proc/${pid}/fd/${fd}`).catch(() => ''));
+      }
+    }
+    return [...found].filter((path) => path.startsWith(join(root, 'stores')));
+  };
+
   beforeAll(async () => {
     root = await mkdtemp(join(tmpdir(), 'directorate-sites-'));
     await chmod(root, 0o755);
@@ -207,6 +231,26 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     expect((await get('shop.example', '/.env')).status).toBe(404);
     expect((await get('shop.example', '/stolen.txt')).body).not.toContain('plain');
     expect((await get('plain.example', '/old.php', true)).status).toBe(404);
+  });
+
+  it('keeps the files of a site open only where that is wanted, with the same answers', async () => {
+    const fast = site('fast', 58_005, { keepsFilesOpen: true });
+    await fill('s1', fast, { 'index.html': 'first', 'next.html': 'the second' });
+    const html = join(root, 'stores/s1/fast/html');
+    await serve({ ...shop, keepsFilesOpen: true }, plain, blog, fast);
+    await expect.poll(async () => (await get('fast.example')).body).toBe('first');
+    expect((await get('plain.example', '/', true)).body).toBe('plain');
+    await expect.poll(openFiles).toEqual([join(html, 'index.html')]);
+
+    await rename(join(html, 'next.html'), join(html, 'index.html'));
+    await expect.poll(async () => (await get('fast.example')).body).toBe('the second');
+    expect((await get('fast.example', '/nothing')).status).toBe(404);
+    expect((await get('shop.example', '/pretty/path')).body).toContain('58001');
+    expect((await get('shop.example', '/stolen.txt')).body).not.toContain('plain');
+
+    await serve(shop, plain, blog, { ...fast, state: 'paused' });
+    await expect.poll(openFiles).toEqual([]);
+    await serve(shop, plain, blog);
   });
 
   it('shows each visitor the certificate of the site, and redirects to it', async () => {

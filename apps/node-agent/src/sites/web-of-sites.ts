@@ -39,6 +39,8 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       ...{ user: site.user, domains, mode: modeOf(site, circumstances) },
       certificate: hasCertificate ? site.id : null,
       redirect: site.tls?.redirect ?? false,
+      // A site that moves is paused first: so nginx lets go of the files on its former store.
+      ...(site.keepsFilesOpen === true && site.state === 'active' ? { keepsFilesOpen: true } : {}),
     });
     // Neither a store in trouble nor a pause changes a pool: that would end the requests of all others.
     const runsPhp = site.php && site.state !== 'suspended' && !circumstances.faults.has(site.id);

@@ -38,6 +38,7 @@ interface SiteOptions extends ControlledOptions {
   readonly files?: number;
   readonly address?: string;
   readonly php?: boolean;
+  readonly keepFilesOpen?: boolean;
   readonly certificate?: string;
   readonly key?: string;
   readonly redirect?: boolean;
@@ -151,6 +152,8 @@ const asSite = (command: Command): Command =>
     .option('--address <address>', 'the virtual IP where visitors reach it')
     .option('--php', 'run PHP files')
     .option('--no-php', 'run no PHP files')
+    .option('--keep-files-open', 'serve files faster; only if they are replaced by renaming, as rsync does')
+    .option('--no-keep-files-open', 'open each file anew for each request')
     .option('--certificate <file>', 'its certificate with those that lead to the root (PEM)')
     .option('--key <file>', 'the key of the certificate (PEM)')
     .option('--redirect', 'send whoever comes by HTTP to HTTPS')
@@ -166,6 +169,7 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
     ...(files === undefined ? {} : { quotaFiles: files }),
     ...(address === undefined ? {} : { virtualIp: address }),
     ...(php === undefined ? {} : { php }),
+    ...(options.keepFilesOpen === undefined ? {} : { keepsFilesOpen: options.keepFilesOpen }),
     ...(description === undefined ? {} : { description }),
     ...(certificate === undefined
       ? {}

@@ -190,6 +190,7 @@ const servedSites = ({ sites, stores, moving = NO_MOVES }: HostingView): ServedS
       {
         ...{ id, user: name, uid, store: names.get(storeId) ?? '', domains: servedNames(domains), state, php },
         ...(outside.has(storeId) ? { isOutside: true } : {}),
+        ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
         tls: isSecure ? { certificatePem: certificate, keyPem: certificateKey, redirect: site.redirectsToHttps } : null,
       },
     ];

@@ -56,6 +56,7 @@ export class SiteRows {
           ...{ name: names[index] ?? '', tags: tags ?? [], description: spec.description ?? '', domains: own },
           ...{ uid: uids[index] ?? 0, storeId: stores[index] ?? '', virtualIp: virtualIps[index] ?? '' },
           ...{ quotaBytes: spec.quotaBytes ?? 0, quotaFiles: spec.quotaFiles ?? 0, php: spec.php ?? true },
+          keepsFilesOpen: spec.keepsFilesOpen ?? false,
           ...{ ...certified, state: spec.state ?? 'active', archivedAt: null },
         }),
       );

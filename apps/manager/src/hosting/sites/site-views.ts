@@ -59,6 +59,7 @@ export class SiteViews {
         ...{ id, name, tags, revision, createdAt, updatedAt, uid, title: titleOf(site) },
         spec: {
           ...{ domains, description, store: store?.name ?? '', quotaBytes, quotaFiles, virtualIp, php, state },
+          keepsFilesOpen: site.keepsFilesOpen,
           certificate: certificate === null ? null : { chain: certificate, key: null, redirect: site.redirectsToHttps },
         },
         status: {

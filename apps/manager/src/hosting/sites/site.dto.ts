@@ -97,6 +97,12 @@ export class SiteSettings {
   @IsBoolean()
   php?: boolean;
 
+  /** Web servers keep its files open, which is faster. For sites whose files are replaced by renaming, as rsync does. */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  keepsFilesOpen?: boolean;
+
   /** Null: HTTP only. */
   @ApiPropertyOptional({ type: SiteCertificateSpec, nullable: true, default: null })
   @Nullable()
@@ -213,6 +219,8 @@ export class SiteSpecView {
   virtualIp!: string;
 
   php!: boolean;
+
+  keepsFilesOpen!: boolean;
 
   @ApiProperty({ type: SiteCertificateView, nullable: true })
   certificate!: SiteCertificateView | null;

@@ -34,6 +34,9 @@ export class SiteEntity extends TaggedEntity {
   @Column('boolean')
   php!: boolean;
 
+  @Column('boolean', { default: false })
+  keepsFilesOpen!: boolean;
+
   /** PEM: its own one first, then those that lead to the root. */
   @Column('text', { nullable: true })
   certificate!: string | null;

@@ -51,6 +51,7 @@ function audited(site: SiteEntity): object {
   const { name, tags, description, uid, domains, storeId, quotaBytes, quotaFiles, virtualIp, php, state } = site;
   return {
     ...{ name, tags, description, uid, domains: [...domains], storeId, quotaBytes, quotaFiles, virtualIp, php, state },
+    keepsFilesOpen: site.keepsFilesOpen,
     certificate: site.certificate,
     certificateKey: mark(site.certificateKey),
     redirectsToHttps: site.redirectsToHttps,
@@ -274,6 +275,7 @@ export class SitesService {
     site.quotaBytes = spec.quotaBytes ?? site.quotaBytes;
     site.quotaFiles = spec.quotaFiles ?? site.quotaFiles;
     site.php = spec.php ?? site.php;
+    site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;
     site.state = spec.state ?? site.state;
   }
 

@@ -54,6 +54,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
     site === null || site.spec.quotaBytes === 0 ? '' : String(site.spec.quotaBytes / GIB),
   );
   const [php, setPhp] = useState(site?.spec.php ?? true);
+  const [keepsFilesOpen, setKeepsFilesOpen] = useState(site?.spec.keepsFilesOpen ?? false);
   const [store, setStore] = useState('');
   const [virtualIp, setVirtualIp] = useState(site?.spec.virtualIp ?? '');
   // A grant of one site does not reach what all of them share.
@@ -63,7 +64,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const queries = useQueryClient();
   const { follow } = useToasts();
   const common = {
-    ...{ domains: listOf(domains), php },
+    ...{ domains: listOf(domains), php, keepsFilesOpen },
     ...(mayShare ? { quotaBytes: Math.round(Number(quota.trim().replace(',', '.')) * GIB) } : {}),
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
@@ -108,6 +109,13 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
         />
       )}
       <Checkbox id="site-php" label={t.phpOn} isChecked={php} onChange={(_event, checked) => setPhp(checked)} />
+      <Checkbox
+        id="site-open-files"
+        label={t.keepsFilesOpen}
+        description={t.keepsFilesOpenHelp}
+        isChecked={keepsFilesOpen}
+        onChange={(_event, checked) => setKeepsFilesOpen(checked)}
+      />
       {site === null && stores.length > 1 && (
         <Choice
           label={t.store}

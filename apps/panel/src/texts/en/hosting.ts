@@ -91,6 +91,9 @@ export const hosting = {
     store: 'Store',
     php: 'PHP',
     phpOn: 'PHP files are run',
+    keepsFilesOpen: 'Keep files open',
+    keepsFilesOpenHelp:
+      'Faster for a busy site. Only if files are replaced by renaming, as rsync does, and the site does not update itself.',
     phpOff: 'Files are given out as they are',
     certificate: 'Certificate',
     noCertificate: 'None: HTTP only',
