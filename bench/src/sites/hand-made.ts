@@ -2,28 +2,24 @@ import { renderNginx } from '#libs/sites';
 import type { LabMachine } from '../../../lab/src/types.js';
 
 const FOLDER = '/etc/by-hand';
+const FILE = `${FOLDER}/nginx.conf`;
 const PORT = 8090;
-const DISK_PORT = 8091;
+const PLACES = {
+  ...{ state: `${FOLDER}/state`, run: `${FOLDER}/run`, www: `${FOLDER}/www` },
+  ...{ http: [String(PORT)], https: [String(PORT + 1)] },
+};
 const FIRST_UID = 61_000;
 const LIMIT_MS = 120_000;
 
-const CONFIGURATION = `
-user www-data;
-pid ${FOLDER}/nginx.pid;
-error_log ${FOLDER}/error.log;
-events {}
-http {
-  access_log off;
-  include /etc/nginx/mime.types;
-  include ${FOLDER}/sites/*.conf;
-}`;
+/** A folder on each node's own disk, served as `disk.anew.example`, and with files that stay open as `disk.open.example`. */
+export const DISK_FOLDER = `${PLACES.www}/anew/html`;
 
 async function sh(machine: LabMachine, script: string): Promise<void> {
   const { exitCode, stdout, stderr } = await machine.exec(['sh', '-ec', script], { timeoutMs: LIMIT_MS });
   if (exitCode !== 0) throw new Error(`${machine.name}: ${stdout}${stderr}`);
 }
 
-/** Sites as an admin makes them by a script, machine after machine: the same steps that our agents do. */
+/** Sites as an admin makes them by a script, machine after machine: the steps of our agents, for an nginx that is configured as theirs. */
 export class HandMadeSites {
   readonly port = PORT;
 
@@ -34,10 +30,25 @@ export class HandMadeSites {
     private readonly places: { readonly kept: string; readonly mounted: string },
   ) {}
 
-  /** A web server that runs already is told of each site; that is no part of what is measured. */
+  /** A web server that runs already is told of each site; its start is no part of what is measured. */
   async prepare(): Promise<void> {
-    const write = `mkdir -p ${FOLDER}/sites; cat > ${FOLDER}/nginx.conf <<'END'\n${CONFIGURATION}\nEND`;
-    for (const node of this.nodes) await sh(node, `${write}\nnginx -c ${FOLDER}/nginx.conf`);
+    const sites = ['anew', 'open'].map((user) => ({
+      ...({ mode: 'static', certificate: null, redirect: false } as const),
+      ...{ user, domains: [`disk.${user}.example`], keepsFilesOpen: user === 'open' },
+    }));
+    const text = renderNginx(sites, PLACES)
+      .text.replace('daemon off;', '')
+      .replace('hostnames;', `hostnames; include ${FOLDER}/names;`);
+    for (const node of this.nodes) {
+      await sh(
+        node,
+        `mkdir -p ${DISK_FOLDER} ${PLACES.state}/log ${PLACES.run}
+         ln -s anew ${PLACES.www}/open
+         touch ${FOLDER}/names
+         cat > ${FILE} <<'END'\n${text}\nEND
+         nginx -c ${FILE}`,
+      );
+    }
   }
 
   async make(number: number, domain: string): Promise<void> {
@@ -50,34 +61,15 @@ export class HandMadeSites {
        setquota -P ${uid} 2048 2048 1000 1000 ${this.places.kept}
        echo hello > ${folder}/html/index.html`,
     );
-    const server = `server { listen ${PORT}; server_name ${domain}; root ${this.places.mounted}/${user}/html; }`;
     for (const node of this.nodes) {
       await sh(
         node,
-        `useradd --uid ${uid} --no-create-home --home-dir ${this.places.mounted}/${user} ${user}
-         echo '${server}' > ${FOLDER}/sites/${user}.conf
-         nginx -t -q -c ${FOLDER}/nginx.conf
-         nginx -c ${FOLDER}/nginx.conf -s reload`,
+        `useradd --uid ${uid} --no-create-home --home-dir ${PLACES.www}/${user} ${user}
+         ln -s ${this.places.mounted}/${user} ${PLACES.www}/${user}
+         echo '${domain} "${user} static stay";' >> ${FOLDER}/names
+         nginx -t -q -c ${FILE}
+         nginx -c ${FILE} -s reload`,
       );
     }
-  }
-
-  /** A folder on the machine's own disk, filled by a script and served as our web servers serve sites: only the store differs. */
-  async serveFolder(node: LabMachine, domain: string, fill: (folder: string) => string): Promise<number> {
-    const user = 'disk';
-    const places = { state: `${FOLDER}/state`, run: `${FOLDER}/run`, www: `${FOLDER}/www` };
-    const { text } = renderNginx([{ user, domains: [domain], mode: 'static', certificate: null, redirect: false }], {
-      ...places,
-      ...{ http: [String(DISK_PORT)], https: [] },
-    });
-    const html = `${places.www}/${user}/html`;
-    await sh(
-      node,
-      `mkdir -p ${html} ${places.state}/log ${places.run}
-       ${fill(html)}
-       cat > ${FOLDER}/disk.conf <<'END'\n${text}\nEND
-       [ -e ${places.state}/nginx.pid ] || setsid nginx -c ${FOLDER}/disk.conf > /dev/null 2>&1 < /dev/null &`,
-    );
-    return DISK_PORT;
   }
 }

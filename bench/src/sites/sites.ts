@@ -3,14 +3,16 @@ import { ScenarioCluster } from '../../../test/scenarios/support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, type ScenarioMember, virtualIp } from '../../../test/scenarios/support/machines.js';
 import { sleep } from '../../../test/scenarios/support/scenario.js';
 import { asUser, SharedStorage } from '../../../test/scenarios/support/shared-storage.js';
-import { median, ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
-import { HandMadeSites } from './hand-made.js';
+import { type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import { DISK_FOLDER, HandMadeSites } from './hand-made.js';
 
 /** What one side does after its site is live shall not count against the other. */
 const REST_MS = 3000;
 const LIMIT_SECONDS = 300;
+/** Single rounds differ by a factor of two where five agents share an emulated machine. */
+const ROUNDS = 9;
 const PAGES = 500;
-const TURNS = 5;
+const TURNS = 9;
 const FILES = 50;
 const HTTP = 80;
 /** The third that the guest's kernel lets mount a store. */
@@ -45,17 +47,20 @@ class SiteTrial {
   }
 
   /** Seconds until each node answers with the page of a new site. */
-  async live(name: string): Promise<number> {
+  async live(name: string, keepsFilesOpen = false): Promise<number> {
     const domain = `${name}.example`;
     return this.timed(domain, HTTP, async () => {
-      const spec = { domains: [domain], store: this.storage.name, php: false, virtualIp: ADDRESS };
+      const spec = { domains: [domain], store: this.storage.name, php: false, keepsFilesOpen, virtualIp: ADDRESS };
       const { status, body } = await this.cluster.api.call<MadeSite>('POST', '/sites', { name, spec });
       if (status !== 202) throw new Error(`make ${name}: ${status} ${JSON.stringify(body)}`);
       this.uids.set(name, body.object.uid);
       // Where the script writes its page, too.
       const html = `${keptAt(this.storage.name)}/${name}/html`;
-      const write = `until [ -d ${html} ]; do sleep 0.1; done; echo hello > ${html}/index.html`;
-      await this.cluster.lab.machine(KEEPER.name).exec(['sh', '-c', write], { timeoutMs: LIMIT_SECONDS * 1000 });
+      // Waits without sleep(1): ten programs a second would take a third of an emulated processor.
+      const write = `coproc { read; }; until [ -d ${html} ]; do read -t 0.1 -u $COPROC; done; echo hello > ${html}/index.html`;
+      await this.cluster.lab
+        .machine(KEEPER.name)
+        .exec(['bash', '--norc', '-c', write], { timeoutMs: LIMIT_SECONDS * 1000 });
     });
   }
 
@@ -65,21 +70,20 @@ class SiteTrial {
   }
 
   /** Milliseconds for a page that was read before, from the store and from the node's own disk. */
-  async pages(name: string): Promise<{ readonly store: number; readonly disk: number }> {
+  async pages(name: 'anew' | 'open'): Promise<Pick<Comparison, 'ours' | 'peer'>> {
     const node = this.cluster.lab.machine(NODE_A.name);
-    const fill = (folder: string): string =>
-      `for i in $(seq ${FILES}); do head -c 8000 /dev/zero | tr '\\0' x > ${folder}/$i.html; done`;
+    const fill = (folder: string): string => `for i in $(seq ${FILES}); do printf %8000s x > ${folder}/$i.html; done`;
     const uid = this.uids.get(name) ?? 0;
     const [code, text] = await asUser(node, uid, fill(`${usedAt(this.storage.name)}/${name}/html`));
     if (code !== 0) throw new Error(`pages of ${name}: ${text}`);
-    const port = await this.byHand.serveFolder(node, 'disk.example', fill);
+    await asUser(node, 0, fill(DISK_FOLDER));
     const [store, disk]: [number[], number[]] = [[], []];
     // In short turns, so that a busy moment of the machine hits both; the first one reads the files.
     for (let turn = 0; turn <= TURNS; turn += 1) {
       store.push(await this.fetchAll(`${name}.example`, HTTP));
-      disk.push(await this.fetchAll('disk.example', port));
+      disk.push(await this.fetchAll(`disk.${name}.example`, this.byHand.port));
     }
-    return { store: median(store.slice(1)), disk: median(disk.slice(1)) };
+    return { ours: store.slice(1), peer: disk.slice(1) };
   }
 
   private async fetchAll(domain: string, port: number): Promise<number> {
@@ -119,25 +123,20 @@ async function measure({ projectDir, stateDir, say }: BenchPlace): Promise<reado
   try {
     const trial = await SiteTrial.prepare(cluster);
     // The first site starts the web servers.
-    await trial.live('first');
-    const [ours, byHand]: [number[], number[]] = [[], []];
-    const [store, disk]: [number[], number[]] = [[], []];
+    await trial.live('anew');
+    await trial.live('open', true);
+    const [ours, peer]: [number[], number[]] = [[], []];
     for (let round = 1; round <= ROUNDS; round += 1) {
-      ours.push(await trial.live(`live-${round}`));
-      byHand.push(await trial.liveByHand(round));
-      const pages = await trial.pages(`live-${round}`);
-      store.push(pages.store);
-      disk.push(pages.disk);
-      const last = (values: readonly number[], unit: string): string => `${(values.at(-1) ?? 0).toFixed(2)} ${unit}`;
-      say(
-        `round ${round}: live after ${last(ours, 's')}, by hand ${last(byHand, 's')}; a page ${last(store, 'ms')}, of the disk ${last(disk, 'ms')}`,
-      );
+      const [live, byHand] = [await trial.live(`live-${round}`), await trial.liveByHand(round)];
+      ours.push(live);
+      peer.push(byHand);
+      say(`round ${round}: live after ${live.toFixed(2)} s, by hand ${byHand.toFixed(2)} s`);
     }
-    const people = { peer: byHand, peerName: 'the same steps in a shell script', maxRatio: 1.2 };
-    const own = { peer: disk, peerName: "files on the node's own disk", maxRatio: 1.25 };
+    const own = { unit: 'ms', peerName: "the same nginx on the node's own disk", maxRatio: 1.25 } as const;
     return [
-      { name: 'site-live', unit: 's', ours, ...people },
-      { name: 'site-pages', unit: 'ms', ours: store, ...own },
+      { name: 'site-live', unit: 's', ours, peer, peerName: 'the same steps in a shell script', maxRatio: 1.2 },
+      { name: 'site-pages', ...(await trial.pages('anew')), ...own },
+      { name: 'site-pages-open', ...(await trial.pages('open')), ...own },
     ];
   } finally {
     await cluster.down();
