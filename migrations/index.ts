@@ -40,6 +40,7 @@ import { WriterRoles1798164157000 } from './1798164157000-writer-roles.js';
 import { RedundancyGroups1798164221000 } from './1798164221000-redundancy-groups.js';
 import { ManagerPair1798164289000 } from './1798164289000-manager-pair.js';
 import { AlarmWays1798165277000 } from './1798165277000-alarm-ways.js';
+import { SmsClaims1798177577000 } from './1798177577000-sms-claims.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -86,5 +87,6 @@ export const MIGRATIONS = [
   RedundancyGroups1798164221000,
   ManagerPair1798164289000,
   AlarmWays1798165277000,
+  SmsClaims1798177577000,
   OpenFiles1798178192000,
 ];

@@ -19,6 +19,7 @@ import { SmppDoor } from './smpp/smpp-door.js';
 import { GATEWAY_VERSION } from './version.js';
 
 const BEAT_MS = 1000;
+const LOST_CLAIMS_MAX = 1000;
 /** Of all that is under way, before it is left to others. */
 const DRAIN_MS = 15_000;
 /** For so long a gateway in maintenance takes the requests of open connections, and of directors that learn of it later. */
@@ -184,7 +185,11 @@ export class Gateway {
     const { journal, links, allowances, dispatcher, notices } = this;
     const { wishes, releases } = links.wishes();
     const { keepDays } = this.configuration.now.section.settings;
-    const answer = await journal.ask('beat', { status: this.status(), keepDays, wishes, releases });
+    const lostClaims = [...journal.lostClaims].slice(0, LOST_CLAIMS_MAX);
+    const answer = await journal.ask('beat', { status: this.status(), keepDays, wishes, releases, lostClaims });
+    for (const call of lostClaims) journal.lostClaims.delete(call);
+    // An answer that took longer than the lease gives no right to bind.
+    if (!journal.hasLease) return;
     links.follow(answer, releases);
     allowances.learn(answer.accepted, answer.binds, answer.demand);
     if (typeof answer.keepBinds === 'number') this.door.keepBinds(answer.keepBinds);

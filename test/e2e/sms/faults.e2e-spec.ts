@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Logger } from '@nestjs/common';
+import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { GatewayProcess } from './harness/gateway-process.js';
@@ -21,6 +22,21 @@ const post = ({ ports }: Door, text: string) => ask(ports.http, 'POST', '/messag
 const serving = ({ ports }: Door) =>
   vi.waitFor(async () => expect((await ask(ports.http, 'GET', '/health')).status).toBe(200));
 const sent = (stem: string): string[] => provider.sent.map(({ text }) => text).filter((text) => text.startsWith(stem));
+
+/** PostgreSQL commits the next such statement that finds something, and its answer does not arrive. */
+function loseAnswerOf(name: string): () => boolean {
+  const pool: { query(statement: pg.QueryConfig, values?: unknown[]): Promise<pg.QueryResult> } = cluster.pool;
+  const query = pool.query.bind(pool);
+  let isLost = false;
+  const spy = vi.spyOn(pool, 'query').mockImplementation(async (statement, values) => {
+    const result = await query(statement, values);
+    if (isLost || statement.name?.startsWith(name) !== true || result.rowCount === 0) return result;
+    isLost = true;
+    throw new Error('Connection terminated unexpectedly');
+  });
+  onTestFinished(() => spy.mockRestore());
+  return () => isLost;
+}
 
 beforeAll(async () => {
   Logger.overrideLogger(['fatal']);
@@ -50,6 +66,24 @@ describe('what was accepted reaches the provider', () => {
     provider.answers = () => killed.then(() => provider.newId());
     expect((await posted).filter(({ status }) => status !== 202)).toEqual([]);
     await expect.poll(() => sent('killed').toSorted()).toEqual(texts.toSorted());
+  });
+
+  it('once, when the answer is lost that gave it to a gateway', async () => {
+    const isLost = loseAnswerOf('sms-claim');
+    const messages = Array.from({ length: 20 }, (_, place) => ({ to: '+447700900123', text: `claimed ${place}` }));
+    await ask(owner.ports.http, 'POST', '/messages', { messages });
+    await expect.poll(() => sent('claimed').toSorted()).toEqual(messages.map(({ text }) => text).toSorted());
+    expect(isLost()).toBe(true);
+  });
+
+  it('once, when the answer is lost that it was stored, and its client repeats it with the same key', async () => {
+    await expect.poll(async () => Object.keys(await cluster.states())).toEqual(['sent']);
+    loseAnswerOf('sms-accept');
+    const message = { to: '+447700900123', text: 'stored' };
+    const send = async () => (await ask(owner.ports.http, 'POST', '/messages', message, { 'idempotency-key': 'a' })).status;
+    expect(await send()).toBe(503);
+    await expect.poll(send).toBe(202);
+    await expect.poll(() => sent('stored')).toEqual(['stored']);
   });
 
   it.each([DAY_MS, -DAY_MS])('once, when the clock of gateway and journal jumps by %i ms', async (byMs) => {

@@ -16,7 +16,7 @@ export type NewMessage = Omit<AcceptedMessage, 'routeId' | 'linkId' | 'state'>;
 export type Exception = JournalAnswer<'accept'>['exceptions'][number];
 
 export interface DispatcherOptions {
-  readonly journal: Pick<JournalClient, 'ask' | 'fault'>;
+  readonly journal: Pick<JournalClient, 'ask' | 'fault' | 'epoch'>;
   readonly links: LinkSet;
   readonly now: () => { readonly section: SmsSection; readonly router: SmsRouter };
   readonly complaints: Complaints;
@@ -135,11 +135,19 @@ export class Dispatcher {
         return told;
       },
       (error: unknown) => {
-        if (isTaken) link.leave();
+        if (isTaken) this.disown(link, stored);
         throw error;
       },
     );
     return this.patiently(stored, storing);
+  }
+
+  /** A commit whose answer was an error may have happened, and nobody would send what it has stored. */
+  private disown(link: GatewayLink, { id, key }: AcceptedMessage): void {
+    link.leave();
+    const { epoch } = this.options.journal;
+    const state = key === null ? 'cancelled' : 'queued';
+    if (epoch !== null) void this.step({ id, epoch, state, linkId: null, reason: 'its client was told to try again' });
   }
 
   private queueOf(link: GatewayLink): CatchingUp {
@@ -183,6 +191,8 @@ export class Dispatcher {
 
   /** Whoever was told to try again does so: what is stored later all the same is not sent, if that can still be helped. */
   private abandon(message: AcceptedMessage, storing: Promise<unknown>): void {
+    // The next attempt with its key is answered with this very message.
+    if (message.key !== null) return;
     const { accountId, id } = message;
     this.abandoned.add(id);
     const takeBack = async (): Promise<void> => {

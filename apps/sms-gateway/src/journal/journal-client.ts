@@ -42,6 +42,8 @@ export interface JournalClientOptions {
 }
 
 const CONNECT_MS = 1000;
+/** A machine that has died closes no connection, and the kernel would try it for a quarter of an hour. */
+const SILENT_MS = 5000;
 const LOOK_MS = 100;
 /** Of the lease, for what it takes to end a connection. */
 const SAFE_PART = 0.8;
@@ -51,16 +53,19 @@ const SAFE_PART = 0.8;
  * the last question that was answered: once others may take the gateway's links, they have been let go of.
  */
 export class JournalClient {
+  /** Claims without an answer, by their calls: the journal may count messages as this gateway's that it never got. */
+  readonly lostClaims = new Set<number>();
+  epoch: number | null = null;
+  hasLease = false;
   private readonly calls = new Map<number, Call>();
   private socket: TLSSocket | null = null;
   /** Also while nobody has greeted on it yet. */
   private connection: TLSSocket | null = null;
   private isStopping = false;
   private lastCall = 0;
-  private epoch: number | null = null;
-  private leaseMs = Number.POSITIVE_INFINITY;
+  private leaseMs = SILENT_MS;
+  private quietSinceMs = 0;
   private heardMs = 0;
-  private hasLease = false;
   private timer: NodeJS.Timeout | undefined;
   private running: Promise<void> = Promise.resolve();
   private trouble = 'there was no connection yet';
@@ -148,6 +153,7 @@ export class JournalClient {
     return new Promise((resolve, reject) => {
       const socket = connect({ host, port, ca, cert, key, servername: managerServerName(clusterId) });
       this.connection = socket;
+      this.quietSinceMs = performance.now();
       const timer = setTimeout(() => socket.destroy(new Error(`no answer in ${CONNECT_MS} ms`)), CONNECT_MS);
       socket.setNoDelay(true);
       socket.once('secureConnect', () => {
@@ -166,13 +172,14 @@ export class JournalClient {
   private async greet(socket: TLSSocket): Promise<void> {
     const reader = new FrameReader();
     socket.on('data', (chunk: Buffer) => {
+      this.quietSinceMs = performance.now();
       try {
         reader.push(chunk, (message) => this.hear(message, socket));
       } catch (error) {
         socket.destroy(error instanceof Error ? error : undefined);
       }
     });
-    socket.once('close', () => this.forgetGreetings());
+    socket.once('close', () => this.forgetUnrepeatable());
     const { epoch, leaseMs } = await this.begin('open', { epoch: this.epoch }, socket);
     if (this.epoch !== null && epoch !== this.epoch) this.options.onLoss();
     this.epoch = epoch;
@@ -185,11 +192,13 @@ export class JournalClient {
     }
   }
 
-  private forgetGreetings(): void {
+  private forgetUnrepeatable(): void {
     for (const [number, { verb, reject }] of this.calls) {
-      if (verb !== 'open') continue;
+      if (verb === 'claim') this.lostClaims.add(number);
+      else if (verb !== 'open') continue;
       this.calls.delete(number);
-      reject(new Error('the manager closed the connection'));
+      const reason = 'the manager closed the connection';
+      reject(verb === 'open' ? new Error(reason) : new JournalAway(reason));
     }
   }
 
@@ -209,20 +218,23 @@ export class JournalClient {
       return;
     }
     this.calls.delete(reply.call);
-    this.heardMs = Math.max(this.heardMs, call.sentMs);
-    this.hasLease = true;
+    // The journal does not count a greeting that it has refused as a sign of life.
+    if (call.verb !== 'open' || !('fault' in reply)) this.heardMs = Math.max(this.heardMs, call.sentMs);
+    this.hasLease ||= performance.now() - this.heardMs < this.leaseMs * SAFE_PART;
     if (!('fault' in reply)) {
       this.refusal = null;
       call.resolve(reply.answer);
       return;
     }
     if (reply.fault.code === 'unavailable') {
+      if (call.verb === 'claim') this.lostClaims.add(reply.call);
       this.refusal = reply.fault.message;
       call.reject(new JournalAway(reply.fault.message));
     } else call.reject(new Error(`the journal refuses ${call.verb}: ${reply.fault.message}`));
   }
 
   private look(): void {
+    if (performance.now() - this.quietSinceMs > Math.max(SILENT_MS, this.leaseMs)) this.connection?.destroy();
     const silentMs = performance.now() - this.heardMs;
     if (!this.hasLease || silentMs < this.leaseMs * SAFE_PART) return;
     this.hasLease = false;

@@ -18,6 +18,7 @@ export class GatewayLink implements LinkState {
   /** What its holder told, while that is another gateway; null: nobody holds it. */
   elsewhere: { readonly trouble: string | null; readonly outstanding: number } | null = null;
   private transport: Transport | null = null;
+  private closing: Transport | null = null;
   private used = 0;
   private readonly breaker = new Breaker();
   private readonly rate: Rate;
@@ -101,11 +102,14 @@ export class GatewayLink implements LinkState {
     const { transport } = this;
     this.transport = null;
     this.elsewhere = null;
-    await transport?.close();
+    if (transport === null) return;
+    this.closing = transport;
+    await transport.close().finally(() => (this.closing = null));
   }
 
   /** At once, whatever is under way. */
   drop(): void {
+    this.closing?.destroy();
     this.transport?.destroy();
     this.transport = null;
     this.elsewhere = null;

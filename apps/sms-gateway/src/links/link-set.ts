@@ -19,6 +19,8 @@ export class LinkSet {
   /** Let go of, and not told yet. */
   private readonly released = new Set<string>();
   private readonly leaving = new Map<string, Promise<void>>();
+  /** They still have binds, whether they are in the configuration or not. */
+  private readonly parting = new Set<GatewayLink>();
   private places: ReadonlyMap<string, number> = new Map();
   /** An admin wants them here, whether they work or not. */
   private pinned: ReadonlySet<string> = new Set();
@@ -87,8 +89,8 @@ export class LinkSet {
         if (link.isHeld) link.drop();
         const other = others.get(link.id);
         link.elsewhere = other === undefined ? null : { trouble: other.trouble, outstanding: other.outstanding };
-      } else if (yields.includes(link.id)) {
-        if (link.isHeld) this.letGo(link, true);
+      } else if (yields.includes(link.id) || !this.places.has(link.id)) {
+        if (!this.leaving.has(link.id)) this.letGo(link, true);
       } else if (!link.isHeld && !this.isStopping && !this.released.has(link.id) && !this.leaving.has(link.id)) {
         link.hold(this.options.open(link.config));
       }
@@ -97,7 +99,8 @@ export class LinkSet {
 
   /** Others may have them now. */
   dropLeased(): void {
-    for (const link of this.all.values()) if (!link.isShared && link.isHeld) link.drop();
+    const held = [...this.all.values()].filter(({ isHeld }) => isHeld);
+    for (const link of [...held, ...this.parting]) if (!link.isShared) link.drop();
   }
 
   observed(now: Date): ObservedSmsLink[] {
@@ -120,7 +123,9 @@ export class LinkSet {
 
   /** No new connection is begun before the former one has ended. */
   private letGo(link: GatewayLink, isForOthers: boolean): void {
+    this.parting.add(link);
     const leaving = Promise.all([this.leaving.get(link.id), link.handOver().catch(() => undefined)]).then(() => {
+      this.parting.delete(link);
       if (!link.isShared && isForOthers) this.released.add(link.id);
       if (this.leaving.get(link.id) === leaving) this.leaving.delete(link.id);
     });

@@ -150,6 +150,23 @@ describe(LinkSet.name, () => {
     expect([...places, after(599), after(1)]).toEqual(expected);
   });
 
+  it('releases a link that it had dropped when the journal wants it back', async () => {
+    const set = new LinkSet({ machineId: () => 'n1', open: () => new FakeTransport() });
+    set.configure({ links: [link()], gateways });
+    set.follow(told({ leases: [lease], yields: ['a'] }), []);
+    await expect.poll(() => set.wishes().releases, { timeout: 5000 }).toEqual(['a']);
+  });
+
+  it('cuts a bind that still says goodbye when its lease ends', () => {
+    const transport = new FakeTransport();
+    const set = new LinkSet({ machineId: () => 'n1', open: () => transport });
+    set.configure({ links: [link()], gateways });
+    set.follow(told({ leases: [lease] }), []);
+    set.configure({ links: [link({ messagesPerDay: 5 })], gateways });
+    set.dropLeased();
+    expect(transport.ends).toEqual(['closed', 'destroyed']);
+  });
+
   it('gives its links away while its node is drained', async () => {
     const transport = new FakeTransport();
     const set = new LinkSet({ machineId: () => 'n1', open: () => transport });

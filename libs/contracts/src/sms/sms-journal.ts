@@ -183,6 +183,8 @@ export const journalRequest = z.discriminatedUnion('verb', [
     /** `place`: 0 is the best one for the link. */
     wishes: z.array(z.object({ linkId: id, place: z.int().min(0) })).max(1000),
     releases: z.array(id).max(1000),
+    /** Calls of claims whose answer never came: what they took is queued again. */
+    lostClaims: z.array(call).max(1000).optional(),
   }),
   /** The last one: what it holds is for others. */
   z.object({ verb: z.literal('close'), call }),

@@ -17,7 +17,7 @@ const TAKE = `WITH taken AS (
       SELECT id FROM sms.message WHERE ${FREE} AND link_id = wanted.link_id AND class >= wanted.least
       ORDER BY class DESC, id LIMIT wanted.most FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN})
-  UPDATE sms.message SET state = 'sending', epoch = $2, attempts = attempts + 1,
+  UPDATE sms.message SET state = 'sending', epoch = $2, claim = $6, attempts = attempts + 1,
     history = history || ROW('sending', now(), $1, link_id, NULL)::sms.transition
   FROM taken WHERE message.id = taken.id
   RETURNING ${COLUMNS}, NULL AS "avoidLinkId"`;
@@ -33,7 +33,7 @@ const TAKE_UNROUTED = `WITH due AS (
       ORDER BY class DESC, id LIMIT $3 FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN}),
   taken AS (SELECT id FROM due UNION ALL SELECT id FROM stuck)
-  UPDATE sms.message SET epoch = $2 FROM taken WHERE message.id = taken.id
+  UPDATE sms.message SET epoch = $2, claim = $5 FROM taken WHERE message.id = taken.id
   RETURNING ${COLUMNS}, coalesce(message.link_id, history[cardinality(history)].link_id) AS "avoidLinkId"`;
 
 type Row = Omit<ClaimedMessage, 'part' | 'validForMs' | 'epoch'> & { part: string | null; validForMs: string };
@@ -41,17 +41,30 @@ type Row = Omit<ClaimedMessage, 'part' | 'validForMs' | 'epoch'> & { part: strin
 /** Gives a gateway messages from the queue; what others are taking at the same time is passed over. */
 export async function claimMessages(pool: pg.Pool, writer: Writer, claim: Claim): Promise<ClaimedMessage[]> {
   const { machineId, epoch } = writer;
-  const { links, unrouted, troubled } = claim;
+  const { links, unrouted, troubled, call } = claim;
   const taken: Row[] = [];
   if (links.length > 0) {
     const wanted = [links.map(({ linkId }) => linkId), links.map(({ least }) => least), links.map(({ most }) => most)];
-    const { rows } = await pool.query<Row>({ name: 'sms-claim', text: TAKE, values: [machineId, epoch, ...wanted] });
+    const { rows } = await pool.query<Row>({
+      name: 'sms-claim',
+      text: TAKE,
+      values: [machineId, epoch, ...wanted, call],
+    });
     taken.push(...rows);
   }
   if (unrouted > 0) {
-    const values = [machineId, epoch, unrouted, troubled];
+    const values = [machineId, epoch, unrouted, troubled, call];
     const { rows } = await pool.query<Row>({ name: 'sms-claim-unrouted', text: TAKE_UNROUTED, values });
     taken.push(...rows);
   }
   return taken.map((row) => ({ ...row, part: partOf(row.part), validForMs: Number(row.validForMs), epoch }));
+}
+
+const RETURN = `UPDATE sms.message SET state = 'queued', epoch = NULL, attempts = attempts - (state = 'sending')::int,
+    history = history || ROW('queued', now(), $1, link_id, 'its gateway never got it')::sms.transition
+  WHERE epoch = $2 AND claim = ANY($3::bigint[]) AND state IN ('sending', 'queued')`;
+
+/** Undoes claims whose answer did not reach their gateway. */
+export async function returnClaimed(pool: pg.Pool, writer: Writer, calls: readonly number[]): Promise<void> {
+  await pool.query(RETURN, [writer.machineId, writer.epoch, calls]);
 }

@@ -90,7 +90,8 @@ export class JournalConnection {
 
   private async ask(request: JournalRequest): Promise<unknown> {
     const { session } = this;
-    if (session === null) throw new EpochClosed();
+    // A connection that its gateway has given up may still bring what was on its way.
+    if (session?.tell !== this.tell) throw new EpochClosed();
     session.heardMs = performance.now();
     for (let left = TRIES - 1; ; left -= 1) {
       try {

@@ -2,7 +2,7 @@ import type pg from 'pg';
 import type { JournalAnswer, JournalRequest, JournalVerb } from '#libs/contracts';
 import { acceptMessages, EpochClosed } from './accept-messages.js';
 import { advanceMessages } from './advance-messages.js';
-import { claimMessages } from './claim-messages.js';
+import { claimMessages, returnClaimed } from './claim-messages.js';
 import {
   closeEpoch,
   keepStatus,
@@ -156,6 +156,11 @@ export class JournalDesk {
     const { pool, nowMs } = this.options;
     const { sessions, leases } = this;
     sessions.take(session, request, nowMs());
+    const { lostClaims = [] } = request;
+    if (lostClaims.length > 0) {
+      await Promise.allSettled(session.running);
+      await returnClaimed(pool, session, lostClaims);
+    }
     const keepBinds = await keepStatus(pool, session, request.status, request.keepDays);
     await leases.release(session, request.releases);
     const isRightful = (linkId: string): boolean =>
