@@ -41,6 +41,7 @@ import { RedundancyGroups1798164221000 } from './1798164221000-redundancy-groups
 import { ManagerPair1798164289000 } from './1798164289000-manager-pair.js';
 import { AlarmWays1798165277000 } from './1798165277000-alarm-ways.js';
 import { SmsClaims1798177577000 } from './1798177577000-sms-claims.js';
+import { SmsTally1798177578000 } from './1798177578000-sms-tally.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -88,5 +89,6 @@ export const MIGRATIONS = [
   ManagerPair1798164289000,
   AlarmWays1798165277000,
   SmsClaims1798177577000,
+  SmsTally1798177578000,
   OpenFiles1798178192000,
 ];

@@ -6,7 +6,7 @@ import { acceptMessages, EpochClosed, type Writer } from '../../../apps/manager/
 import { advanceMessages } from '../../../apps/manager/src/sms/journal/advance-messages.js';
 import { claimMessages } from '../../../apps/manager/src/sms/journal/claim-messages.js';
 import { closeEpoch, openEpoch } from '../../../apps/manager/src/sms/journal/gateway-epochs.js';
-import { journalPool } from '../../../apps/manager/src/sms/journal/journal-pool.js';
+import { journalPool, together } from '../../../apps/manager/src/sms/journal/journal-pool.js';
 import { settleNotices, takeNotices } from '../../../apps/manager/src/sms/journal/notices.js';
 import { keepReceived } from '../../../apps/manager/src/sms/journal/received-messages.js';
 import { takeReceipts } from '../../../apps/manager/src/sms/journal/take-receipts.js';
@@ -16,6 +16,7 @@ import {
   findMessage,
   removeOld,
 } from '../../../apps/manager/src/sms/journal/told-messages.js';
+import { type Count, extendTally, readBalance } from '../../../apps/manager/src/sms/status/balance.js';
 import { Stores } from '../harness/stores.js';
 
 const [ACCOUNT, LINK, OTHER] = [ulid(), ulid(), ulid()];
@@ -214,5 +215,54 @@ describe('the journal of messages', () => {
     await removeOld(pool, ulid(Date.now() + DAY_MS));
     expect(await stateOf(late.id)).toBeUndefined();
     await expectBalance();
+  });
+});
+
+describe('the balance', () => {
+  const queryBy = (client: pg.PoolClient) => async (sql: string) => (await client.query<Count>(sql)).rows;
+  const extend = () => together(pool, (client) => extendTally(queryBy(client)));
+  const ROWS_READ = `SELECT (seq_tup_read + idx_tup_fetch)::int AS count FROM pg_stat_xact_user_tables WHERE relname = 'message'`;
+
+  /** Compares it with a count of everything, and answers how many messages it has read. */
+  const expectExact = (balanced = true): Promise<number> =>
+    together(pool, async (client) => {
+      const { rows: states } = await client.query('SELECT state, messages::int FROM sms.balance');
+      await client.query('SET LOCAL enable_seqscan = on');
+      const rowsRead = async () => (await client.query<{ count: number }>(ROWS_READ)).rows[0]?.count ?? NaN;
+      const before = await rowsRead();
+      expect(await readBalance(queryBy(client))).toMatchObject({ states, balanced });
+      return (await rowsRead()) - before;
+    });
+
+  it('follows each change to an old message without reading old messages', async () => {
+    const old = Array.from({ length: 2000 }, () => message());
+    await acceptMessages(pool, one, old);
+    await pool.query(`UPDATE sms.message SET accepted_at = now() - interval '1 hour'; ANALYZE sms.message`);
+    await acceptMessages(pool, one, [message()]);
+    const end = (from: number, state: 'sent' | 'failed') =>
+      advanceMessages(pool, one, old.slice(from, from + 100).map(({ id }) => step(id, state)));
+    await end(0, 'sent');
+    expect(await expectExact()).toBeGreaterThan(old.length);
+    for (const change of [
+      extend,
+      () => end(100, 'failed'),
+      () => Promise.all([extend(), end(200, 'sent'), extend()]),
+      () => removeOld(pool, ulid()),
+      extend,
+    ]) {
+      await change();
+      expect(await expectExact()).toBeLessThan(10);
+    }
+  });
+
+  it('counts anew after a gateway with a slow clock, and notices a message that has vanished', async () => {
+    const early = message({ id: ulid(Date.now() - DAY_MS) });
+    await acceptMessages(pool, one, [early]);
+    await expectExact();
+    await extend();
+    await advanceMessages(pool, one, [step(early.id, 'failed')]);
+    await expectExact();
+    await pool.query('DELETE FROM sms.message WHERE id = $1', [early.id]);
+    await expectExact(false);
   });
 });

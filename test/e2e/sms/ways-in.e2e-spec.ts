@@ -10,7 +10,6 @@ import { healthCheckSpec, SMS_CHECK_SYSTEM_ID, type SmsAccount } from '#libs/con
 import { createProbeTools, SpawnRunner } from '#libs/host';
 import { Session, STATUS } from '#libs/smpp';
 import { TEMPLATES } from '../../../apps/manager/src/load-balancing/services/templates/service-templates.js';
-import { BalanceCounter, type Count } from '../../../apps/manager/src/sms/status/balance-counter.js';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { freePort } from '../harness/queue-tls.js';
 import { newCertificate } from './harness/certificate.js';
@@ -199,26 +198,5 @@ describe('gateways behind a virtual IP', () => {
     // After a pause of a second, each would take all twenty by a limit of its own.
     const most = async (): Promise<number> => Math.max(...(await Promise.all([one, two].map(takenBy))));
     await expect.poll(most, { interval: 1000 }).toBeLessThanOrEqual(11);
-  });
-});
-
-describe('the balance', () => {
-  it('counts old messages again when their count is old, or the sum is wrong', async () => {
-    const age = (text: string) =>
-      cluster.pool.query(`UPDATE sms.message SET id = '00' || substr(id, 3) WHERE body = $1`, [text]);
-    let nowMs = 0;
-    const query = async (sql: string, values: string[]) => (await cluster.pool.query<Count>(sql, values)).rows;
-    const counter = new BalanceCounter(query, () => nowMs);
-    const failed = async () => (await counter.read()).states.find(({ state }) => state === 'failed')?.messages;
-    await age('tomorrow');
-    expect(await failed()).toBe(0);
-    await cluster.pool.query(`UPDATE sms.message SET state = 'failed' WHERE body IN ('tomorrow', 'back')`);
-    expect(await failed()).toBe(1);
-    nowMs += 1000;
-    expect(await failed()).toBe(3);
-    await age('back');
-    expect((await counter.read()).balanced).toBe(true);
-    await cluster.pool.query(`DELETE FROM sms.message WHERE body = 'many'`);
-    expect((await counter.read()).balanced).toBe(false);
   });
 });

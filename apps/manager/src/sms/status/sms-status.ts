@@ -6,7 +6,7 @@ import { preparedRows, readEntities } from '../../platform/database/prepared.js'
 import { Transactor } from '../../platform/database/transactor.js';
 import { SmsLinkEntity } from '../configuration/links/link.entity.js';
 import { isGateway } from '../configuration/documents/sms-section.js';
-import { BalanceCounter, type Count } from './balance-counter.js';
+import { readBalance } from './balance.js';
 import { type SeenLink, statusOfLink } from './link-status.js';
 import type { SmsBalanceView, SmsGatewayView, SmsLinkStatusView, SmsQueueView, SmsStatusView } from './status.dto.js';
 
@@ -40,8 +40,6 @@ const QUEUE = `SELECT count(*) FILTER (WHERE due_at <= now())::int AS messages, 
 /** How SMS dispatch is now, by what its gateways say in the journal. */
 @Injectable()
 export class SmsStatus {
-  private readonly counter = new BalanceCounter((sql, values) => this.transactor.reader.query<Count[]>(sql, values));
-
   constructor(
     private readonly transactor: Transactor,
     private readonly machines: MachineRepository,
@@ -59,7 +57,7 @@ export class SmsStatus {
   }
 
   balance(): Promise<SmsBalanceView> {
-    return this.counter.read();
+    return readBalance((sql) => this.transactor.reader.query(sql));
   }
 
   private async gateways(): Promise<HeardGateway[]> {

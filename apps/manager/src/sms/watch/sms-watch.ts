@@ -5,8 +5,9 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { Alarm, NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
+import { extendTally } from '../status/balance.js';
 import { SmsStatus } from '../status/sms-status.js';
-import type { SmsLinkStatusView } from '../status/status.dto.js';
+import type { SmsLinkStatusView, SmsStatusView } from '../status/status.dto.js';
 import { gatewaysDown, linkDown, messagesInDoubt, queueOld } from './sms-alarms.js';
 
 const INTERVAL_MS = 10_000;
@@ -33,7 +34,8 @@ export class SmsWatch extends BackgroundLoop {
   }
 
   async work(): Promise<void> {
-    const wanted = await this.wanted();
+    const status = await this.status.read();
+    const wanted = await this.wanted(status);
     for (const code of CODES) {
       const raised = await this.alarms.raised(code);
       const own = wanted.filter((alarm) => alarm.code === code);
@@ -43,14 +45,14 @@ export class SmsWatch extends BackgroundLoop {
         await this.transactor.run((tx) => this.alarms.clear(tx, code, id));
       }
     }
+    if (status.gateways.length > 0) await this.transactor.run((tx) => extendTally((sql) => tx.query(sql)));
   }
 
   private tell(alarm: NewAlarm, known: Alarm | undefined): Promise<void> {
     return tellAlarm({ alarms: this.alarms, transactor: this.transactor }, alarm, known);
   }
 
-  private async wanted(): Promise<NewAlarm[]> {
-    const { gateways, links, queue } = await this.status.read();
+  private async wanted({ gateways, links, queue }: SmsStatusView): Promise<NewAlarm[]> {
     // Where nobody dispatches SMS there is nothing to tell.
     if (gateways.length === 0) return [];
     const [undecided] = await preparedRows<{ count: number }>(this.transactor.reader, UNDECIDED);
