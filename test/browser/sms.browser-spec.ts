@@ -2,8 +2,10 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { SmsWatch } from '../../apps/manager/src/sms/watch/sms-watch.js';
 import { SmallCluster } from '../e2e/harness/small-cluster.js';
 import { bringTo, connectedLink, hearGateway } from '../e2e/sms-admin/journal-by-hand.js';
+import { newCertificate } from '../e2e/sms/harness/certificate.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from './browser.js';
 import { expectFit } from './looks.js';
 
@@ -106,6 +108,30 @@ describe('SMS dispatch', () => {
     await expect
       .poll(async () => (await cluster.admin.get(`/sms/links/${await idOf('links', 'provider')}`)).body as object)
       .toMatchObject({ spec: { heldBy: FIRST } });
+  });
+
+  it('takes a certificate, warns of its end, and removes it', async () => {
+    const { certificate } = await newCertificate();
+    const alarms = async (): Promise<string> => {
+      await cluster.manager.app.get(SmsWatch, { strict: false }).work();
+      return (await cluster.admin.get('/alarms')).text;
+    };
+    const open = () => page.getByRole('main').getByRole('button', { name: 'Settings' }).click();
+    await open();
+    await field('Certificates (PEM)').fill(certificate.chain);
+    await field('Private key').fill((await newCertificate()).certificate.key);
+    await dialog().getByRole('button', { name: 'Save' }).click();
+    await dialog().getByText('does not belong to the certificate').first().waitFor();
+    await expectFit(page, 'sms-settings');
+    await field('Private key').fill(certificate.key);
+    await save();
+    expect(await alarms()).toContain('The certificate of the SMS gateways ends in 9 days');
+    await page.reload();
+    await open();
+    expect(await field('Private key').inputValue()).toBe('');
+    await field('Certificates (PEM)').fill('');
+    await save();
+    expect(await alarms()).not.toContain('sms-certificate');
   });
 
   it('sends a message, and lets an admin decide when it is in doubt', async () => {

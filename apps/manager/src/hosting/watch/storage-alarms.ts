@@ -83,23 +83,31 @@ const DAY_MS = 24 * 3600 * 1000;
 /** Most certificates live for three months and are renewed in the last one. */
 const CERTIFICATE_DAYS = { warning: 14, error: 3 } as const;
 
+/** What an alarm says of the certificate of `whose`; null: its end is far. */
+export function endOfCertificate(
+  whose: string,
+  expiresAt: Date,
+  now: Date,
+): Pick<NewAlarm, 'severity' | 'message'> | null {
+  const days = Math.floor((expiresAt.getTime() - now.getTime()) / DAY_MS);
+  if (days >= CERTIFICATE_DAYS.warning) return null;
+  const when = days < 0 ? 'ended' : days === 0 ? 'ends today,' : `ends in ${days} ${days === 1 ? 'day' : 'days'},`;
+  return {
+    severity: days < CERTIFICATE_DAYS.error ? 'error' : 'warning',
+    message: `The certificate of ${whose} ${when} on ${expiresAt.toISOString().slice(0, 10)}.`,
+  };
+}
+
 /** Tells before browsers warn the visitors of a site. */
 export function certificateEnding(
   { id, domains }: Pick<Site, 'id' | 'domains'>,
   expiresAt: Date,
   now: Date,
 ): NewAlarm | null {
-  const days = Math.floor((expiresAt.getTime() - now.getTime()) / DAY_MS);
-  if (days >= CERTIFICATE_DAYS.warning) return null;
   const name = shownDomain(domains[0] ?? '');
-  const when = days < 0 ? 'ended' : days === 0 ? 'ends today,' : `ends in ${days} ${days === 1 ? 'day' : 'days'},`;
-  return {
-    code: 'site-certificate',
-    severity: days < CERTIFICATE_DAYS.error ? 'error' : 'warning',
-    subject: { type: 'site', id, name },
-    message: `The certificate of the site ${name} ${when} on ${expiresAt.toISOString().slice(0, 10)}.`,
-    hint: 'Renew it, and upload the new one: visitors are not interrupted.',
-  };
+  const end = endOfCertificate(`the site ${name}`, expiresAt, now);
+  const hint = 'Renew it, and upload the new one: visitors are not interrupted.';
+  return end && { code: 'site-certificate', ...end, subject: { type: 'site', id, name }, hint };
 }
 
 /** One is made each night; two may fail before somebody has to look. */

@@ -20,6 +20,7 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'site-quota',
+  'sms-certificate',
   'sms-doubt',
   'sms-gateways',
   'sms-link',

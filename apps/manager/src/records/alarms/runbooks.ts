@@ -170,6 +170,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Or give it more: "directorate sites update SITE --quota 20G". See first that its store has room.',
     ],
   },
+  'sms-certificate': {
+    meaning: 'The certificate that the SMS gateways show to their clients ends soon, or has ended.',
+    effect: 'After its end, programs that use HTTPS, STARTTLS or SMPP with TLS refuse to send.',
+    steps: [
+      'Get a new certificate for the name that clients use.',
+      'Give it to the gateways: "directorate sms settings update --certificate FILE --key FILE". Open connections stay.',
+    ],
+  },
   'sms-doubt': {
     meaning: 'A gateway or its connection ended while messages were on the wire. Perhaps the provider has them.',
     effect: 'Whoever waits for one of these messages may not have got it. None is sent again by itself.',

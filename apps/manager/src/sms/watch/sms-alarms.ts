@@ -1,3 +1,6 @@
+import type { SmsSettings } from '#libs/contracts';
+import { statusOfCertificate } from '../../hosting/sites/certificate.js';
+import { endOfCertificate } from '../../hosting/watch/storage-alarms.js';
 import { durationText } from '../../platform/common/duration.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { SMS_SETTINGS_ID } from '../configuration/settings/settings.entity.js';
@@ -42,6 +45,13 @@ export function queueOld({ messages, oldestSeconds }: SmsQueueView): NewAlarm | 
     message: `${messages} SMS wait, the oldest for ${durationText(oldestSeconds * 1000)}.`,
     hint: 'See which link is slow or down: directorate sms status',
   };
+}
+
+/** Tells before clients with TLS refuse the gateways. */
+export function certificateEnding({ certificate = null }: SmsSettings, now: Date): NewAlarm | null {
+  const end = certificate && endOfCertificate('the SMS gateways', statusOfCertificate(certificate.chain).expiresAt, now);
+  const hint = 'Renew it, then: directorate sms settings update --certificate fullchain.pem --key privkey.pem';
+  return end && { code: 'sms-certificate', ...end, subject: DISPATCH, hint };
 }
 
 /** Tells of messages about which somebody has to decide. */

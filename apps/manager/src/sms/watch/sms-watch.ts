@@ -1,19 +1,21 @@
 import { Injectable } from '@nestjs/common';
 import { tellAlarm } from '../../hosting/watch/tell-alarm.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { Clock } from '../../platform/config/clock.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { Alarm, NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
+import { readSmsSettings } from '../configuration/settings/read-settings.js';
 import { extendTally } from '../status/balance.js';
 import { SmsStatus } from '../status/sms-status.js';
 import type { SmsLinkStatusView, SmsStatusView } from '../status/status.dto.js';
-import { gatewaysDown, linkDown, messagesInDoubt, queueOld } from './sms-alarms.js';
+import { certificateEnding, gatewaysDown, linkDown, messagesInDoubt, queueOld } from './sms-alarms.js';
 
 const INTERVAL_MS = 10_000;
 /** Gateways come back to a manager that has just begun within seconds: that is not news. */
 const SETTLING_MS = 20_000;
-const CODES = ['sms-gateways', 'sms-link', 'sms-queue', 'sms-doubt'] as const;
+const CODES = ['sms-gateways', 'sms-link', 'sms-queue', 'sms-doubt', 'sms-certificate'] as const;
 
 /** Those that wait for an admin, and those for which no receipt came within an hour. */
 const UNDECIDED = `SELECT count(*)::int AS count FROM sms.message WHERE doubted_in IS NOT NULL AND state = 'uncertain'
@@ -29,6 +31,7 @@ export class SmsWatch extends BackgroundLoop {
     private readonly status: SmsStatus,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    private readonly clock: Clock,
   ) {
     super(INTERVAL_MS, SETTLING_MS);
   }
@@ -60,6 +63,7 @@ export class SmsWatch extends BackgroundLoop {
     const alarms = [
       gatewaysDown({ gateways }),
       queueOld(queue),
+      certificateEnding(await readSmsSettings(this.transactor.reader), this.clock.now()),
       messagesInDoubt(undecided?.count ?? 0),
       // Without a gateway no link works, and that has an alarm of its own.
       ...(isServed ? this.ofLinks(links) : []),

@@ -1,12 +1,12 @@
-import { Checkbox, TextArea } from '@patternfly/react-core';
+import { Checkbox } from '@patternfly/react-core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
-import { Field } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { PemField } from '../../ui/dialogs/pem-field.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { ImportDialog } from './import-dialog.js';
 import { SiteDialog } from './site-dialog.js';
@@ -32,32 +32,6 @@ function useDone(): (answer: { readonly operation: Schemas['OperationView'] | nu
 }
 
 const paramsOf = ({ id, revision }: Site) => ({ path: { id }, header: { 'If-Match': `"${revision}"` } });
-
-interface PemFieldProps {
-  readonly label: string;
-  readonly help: string;
-  readonly pointer: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-function PemField({ label, help, pointer, value, onChange }: PemFieldProps): ReactElement {
-  return (
-    <Field label={label} help={help} pointer={pointer}>
-      {({ id, describedBy, isFaulty }) => (
-        <TextArea
-          id={id}
-          rows={6}
-          value={value}
-          aria-describedby={describedBy}
-          validated={isFaulty ? 'error' : 'default'}
-          onChange={(_event, next) => onChange(next)}
-          spellCheck={false}
-        />
-      )}
-    </Field>
-  );
-}
 
 function CertificateDialog({ site, onClose }: { site: Site; onClose: () => void }): ReactElement {
   const { certificate } = site.spec;

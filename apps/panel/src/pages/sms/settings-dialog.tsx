@@ -8,6 +8,7 @@ import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Choice } from '../../ui/dialogs/choices.js';
+import { PemField } from '../../ui/dialogs/pem-field.js';
 
 type Settings = Schemas['SmsSettingsView'];
 const t = texts.smsSettings;
@@ -20,10 +21,13 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
   const [validity, setValidity] = useState(String(spec.validityMinutes));
   const [keep, setKeep] = useState(String(spec.keepDays));
   const [doubt, setDoubt] = useState(spec.doubt);
+  const [chain, setChain] = useState(spec.certificate?.chain ?? '');
+  const [key, setKey] = useState('');
   const follow = useFollow();
   const wanted = {
     country: country.trim() === '' ? null : country.trim().toUpperCase(),
     ...{ validityMinutes: Number(validity), keepDays: Number(keep), doubt },
+    certificate: chain.trim() === '' ? null : { chain, key: key.trim() === '' ? null : key },
   };
   return (
     <FormDialog
@@ -67,6 +71,22 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
           onChange={(rule) => setDoubt({ ...doubt, [urgency]: rule })}
         />
       ))}
+      <PemField
+        label={texts.sites.chain}
+        help={t.chainHelp}
+        pointer="/spec/certificate/chain"
+        value={chain}
+        onChange={setChain}
+      />
+      {chain.trim() !== '' && (
+        <PemField
+          label={texts.sites.key}
+          help={texts.sites.keyHelp}
+          pointer="/spec/certificate/key"
+          value={key}
+          onChange={setKey}
+        />
+      )}
     </FormDialog>
   );
 }

@@ -82,6 +82,7 @@ export const sms = {
     validity: 'Try for so many minutes',
     validityHelp: 'When a message does not say it itself.',
     keep: 'Keep texts and numbers for so many days',
+    chainHelp: 'Shown to clients of HTTPS, STARTTLS and SMPP with TLS. Empty: HTTP and e-mail have no TLS.',
     doubt: (urgency: string) => `${urgency} messages that were perhaps sent`,
     rules: {
       resend: 'Send them again: twice is better than never',
