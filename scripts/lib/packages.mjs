@@ -74,6 +74,7 @@ export const E2E = [
   DIRECTORY,
   { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
   KANNEL,
+  { package: 'kannel-extras', anyOf: ['/usr/lib/kannel/test/drive_smpp'] },
   { package: 'tshark', anyOf: ['/usr/bin/tshark'] },
   { package: 'snmptrapd', anyOf: ['/usr/sbin/snmptrapd'] },
 ];

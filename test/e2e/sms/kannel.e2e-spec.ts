@@ -1,12 +1,14 @@
 import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, createServer as createListener } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SmsLink } from '#libs/contracts';
 import { COMMANDS } from '#libs/smpp';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
+import { freePort } from '../harness/queue-tls.js';
 import { Capture, dissect } from './harness/capture.js';
 import { Kannel } from '../../scenarios/support/kannel.js';
 import { Provider } from './harness/provider.js';
@@ -14,6 +16,8 @@ import { ask } from './harness/sms-api.js';
 import { linkTo, PASSWORD, SmsCluster } from './harness/sms-cluster.js';
 
 const PHONE = '447700900123';
+/** Kannel's SMPP server insists on a connection to this port of its machine. */
+const BEARERBOX_PORT = 13_001;
 const endings: (() => unknown)[] = [];
 let provider: Provider;
 
@@ -22,12 +26,14 @@ function kept<Part extends { stop(): unknown }>(part: Part): Part {
   return part;
 }
 
-async function gatewayTo(transport: SmsLink['transport']): Promise<{ cluster: SmsCluster; gateway: Gateway }> {
-  const cluster = kept(await SmsCluster.start({ links: [linkTo(transport)] }));
-  const gateway = kept(new Gateway(await cluster.join('one')));
+async function gatewayTo(
+  transport: SmsLink['transport'],
+  http = 0,
+): Promise<{ cluster: SmsCluster; gateway: Gateway }> {
+  const cluster = kept(await SmsCluster.start({ links: [linkTo(transport, { name: 'out' })] }));
+  const gateway = kept(new Gateway(await cluster.join('one', { http })));
   await gateway.start(false);
   await expect.poll(async () => (await ask(gateway.ports.http, 'GET', '/health')).status).toBe(200);
-  await expect.poll(() => provider.binds).toBe(1);
   return { cluster, gateway };
 }
 
@@ -93,19 +99,44 @@ describe("Debian's Kannel", () => {
     expect(read.filter(({ command }) => command === COMMANDS.submit_sm)).toHaveLength(12);
   });
 
-  // Debian does not have opensmppbox, Kannel's server of SMPP.
-  it('as a provider takes texts by HTTP, whatever signs they have', async () => {
+  it('as a provider by SMPP takes texts by a transmitter, and gives replies to a receiver', async () => {
+    const bearerbox = createListener((socket) => socket.on('error', () => undefined).resume());
+    await once(bearerbox.listen(BEARERBOX_PORT, '127.0.0.1'), 'listening');
+    endings.unshift(() => bearerbox.close());
+    const port = await freePort();
+    const server = spawn('/usr/lib/kannel/test/drive_smpp', ['-v', '0', '-p', String(port), '-m', '3']);
+    await once(server, 'spawn');
+    endings.unshift(() => server.kill('SIGKILL'));
+    let log = '';
+    server.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()));
+    const { cluster, gateway } = await gatewayTo(provider.transport(10, { port, mode: 'transmitter-and-receiver' }));
+    await ask(gateway.ports.http, 'POST', '/messages', { to: `+${PHONE}`, from: 'Shop', text: 'Hello Kannel' });
+    await expect.poll(() => log).toContain('short_message = <Hello Kannel>');
+    await expect.poll(() => cluster.states()).toEqual({ sent: 1 });
+    const replies = async () => (await cluster.pool.query<object>('SELECT body FROM sms.received ORDER BY 1')).rows;
+    await expect.poll(replies).toEqual([{ body: '1' }, { body: '2' }, { body: '3' }]);
+  });
+
+  it('as a provider takes texts by HTTP, whatever signs they have, and tells their receipts', async () => {
     const kannel = kept(await Kannel.start(provider.port));
-    const url = `${kannel.url}&charset=UTF-8&coding=2&from={from}&to={to}&text={text}`;
-    const { cluster, gateway } = await gatewayTo({
-      kind: 'http',
-      method: 'GET',
-      url,
-      headers: [],
-      body: '',
-      idPointer: null,
-      window: 5,
-    });
+    await expect.poll(() => provider.binds).toBe(1);
+    const port = await freePort();
+    const back = `${encodeURIComponent(`http://127.0.0.1:${port}/receipts/out/a-key?state=%d&id=`)}{id}`;
+    const url = `${kannel.url}&charset=UTF-8&coding=2&from={from}&to={to}&text={text}&dlr-mask=3&dlr-url=${back}`;
+    const { cluster, gateway } = await gatewayTo(
+      {
+        kind: 'http',
+        method: 'GET',
+        url,
+        headers: [],
+        body: '',
+        idPointer: null,
+        window: 5,
+        receipts: { idField: 'id', stateField: 'state', delivered: ['1'], failed: ['2'], expired: [] },
+        receiptKey: 'a-key',
+      },
+      port,
+    );
     const lists = [['1+1=2 & 100%?', 'Привет 😀', 'NULL', ' {a,b} '], ['"quoted" \\ and\nmore']];
     for (const list of lists) {
       const messages = list.map((text) => ({ to: `+${PHONE}`, from: 'Shop', text }));
@@ -116,5 +147,7 @@ describe("Debian's Kannel", () => {
     await expect.poll(() => cluster.states()).toEqual({ sent: all.length });
     const { rows } = await cluster.pool.query<{ body: string }>('SELECT body FROM sms.message');
     expect(rows.map(({ body }) => body).sort()).toEqual(all);
+    for (const sent of provider.sent) provider.receipt(sent, sent.text === 'NULL' ? 'UNDELIV' : 'DELIVRD');
+    await expect.poll(() => cluster.states()).toEqual({ delivered: all.length - 1, failed: 1 });
   });
 });

@@ -202,4 +202,18 @@ describe('a gateway between clients and a provider by SMPP', () => {
     await expect.poll(() => stateOf(id)).toBe('sent');
     expect(provider.binds).toBe(1);
   });
+
+  it('spreads messages over the binds of a link', async () => {
+    const links = cluster.section.links.map((link) => ({ ...link, transport: provider.transport(2, { binds: 3 }) }));
+    await cluster.configure({ links });
+    await expect.poll(() => provider.binds).toBe(3);
+    const used = new Set<unknown>();
+    provider.answers = async (_message, _pdu, session) => {
+      used.add(session);
+      await vi.waitFor(() => expect(used.size).toBe(3));
+      return provider.newId();
+    };
+    await Promise.all(Array.from({ length: 5 }, () => send('spread')));
+    await expect.poll(() => provider.sent).toHaveLength(5);
+  });
 });

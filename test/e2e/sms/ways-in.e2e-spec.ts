@@ -63,7 +63,7 @@ beforeAll(async () => {
   Logger.overrideLogger(['error', 'fatal']);
   cluster = await SmsCluster.start({ links: [linkTo({ kind: 'loopback', delayMs: 0 })] });
   httpsPort = await freePort();
-  [one, two] = [new Gateway(await cluster.join('one', httpsPort)), new Gateway(await cluster.join('two'))];
+  [one, two] = [new Gateway(await cluster.join('one', { https: httpsPort })), new Gateway(await cluster.join('two'))];
   for (const gateway of [one, two]) await gateway.start(false);
   await serving();
 });

@@ -91,7 +91,7 @@ export class SmsCluster {
   }
 
   /** The file of a gateway by this name; its machine is a member from now on. */
-  async join(name: string, https = 0): Promise<string> {
+  async join(name: string, { http = 0, https = 0 } = {}): Promise<string> {
     const machineId = ulid();
     const { keyPem, csrPem } = await createKeyAndCsr({ machineId });
     const certificatePem = await signCsr({
@@ -101,7 +101,7 @@ export class SmsCluster {
     this.machines.set(name, machineId);
     this.files.set(name, {
       ...{ machineId, clusterId: this.clusterId, caPem: this.ca.caPem, certificatePem, keyPem },
-      ports: { http: 0, https, smpp: 0, smppTls: 0 },
+      ports: { http, https, smpp: 0, smppTls: 0 },
     });
     await this.configure({});
     return this.fileOf(name);
