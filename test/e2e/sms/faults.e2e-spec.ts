@@ -6,6 +6,7 @@ import { Logger } from '@nestjs/common';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
+import { newCertificate } from './harness/certificate.js';
 import { GatewayProcess } from './harness/gateway-process.js';
 import { Provider } from './harness/provider.js';
 import { ask } from './harness/sms-api.js';
@@ -80,7 +81,8 @@ describe('what was accepted reaches the provider', () => {
     await expect.poll(async () => Object.keys(await cluster.states())).toEqual(['sent']);
     loseAnswerOf('sms-accept');
     const message = { to: '+447700900123', text: 'stored' };
-    const send = async () => (await ask(owner.ports.http, 'POST', '/messages', message, { 'idempotency-key': 'a' })).status;
+    const send = async () =>
+      (await ask(owner.ports.http, 'POST', '/messages', message, { 'idempotency-key': 'a' })).status;
     expect(await send()).toBe(503);
     await expect.poll(send).toBe(202);
     await expect.poll(() => sent('stored')).toEqual(['stored']);
@@ -127,5 +129,32 @@ describe('what was accepted reaches the provider', () => {
     await rm(join(disk, 'filler'));
     await vi.waitFor(async () => expect((await post(owner, 'full no more')).status).toBe(202));
     await expect.poll(() => new Set(sent('full'))).toEqual(new Set([...accepted, 'full no more']));
+  });
+});
+
+describe('a provider with TLS', () => {
+  it('gets a bind only from a gateway that trusts its certificate', async () => {
+    const { certificate, trust } = await newCertificate('localhost');
+    const secure = await new Provider().start({ cert: certificate.chain, key: certificate.key });
+    onTestFinished(() => secure.stop());
+    const transport = secure.transport(10, { host: 'localhost', tls: true });
+    const giveTo = (name: string) =>
+      cluster.configure({
+        links: cluster.section.links.map((link) => ({ ...link, transport, nodeIds: [cluster.machineId(name)] })),
+      });
+    await giveTo('owner');
+    const told = async () => JSON.stringify((await cluster.pool.query('SELECT status FROM sms.gateway')).rows);
+    await expect.poll(told).toContain('unable to verify');
+    expect(secure.mostBinds).toBe(0);
+
+    const authority = join(cluster.stores.dir, 'provider-ca.pem');
+    await writeFile(authority, trust.ca);
+    vi.stubEnv('NODE_EXTRA_CA_CERTS', authority);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const trusting = await GatewayProcess.start(await cluster.join('trusting'));
+    onTestFinished(() => trusting.end('SIGKILL'));
+    await giveTo('trusting');
+    await post(owner, 'secret');
+    await expect.poll(() => secure.sent.map(({ text }) => text)).toContain('secret');
   });
 });

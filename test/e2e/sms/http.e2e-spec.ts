@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Webhook } from 'standardwebhooks';
+import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { ask } from './harness/sms-api.js';
@@ -16,6 +17,7 @@ let gateway: Gateway;
 beforeAll(async () => {
   Logger.overrideLogger(['error', 'fatal']);
   cluster = await SmsCluster.start({ links: [loopback] });
+  await cluster.configure({ blockLists: [{ id: ulid(), name: 'complaints', entries: ['4477009009*'] }] });
   gateway = new Gateway(await cluster.join('one'));
   await gateway.start(false);
   await vi.waitFor(async () => expect((await ask(gateway.ports.http, 'GET', '/health')).status).toBe(200));
@@ -79,7 +81,19 @@ describe('the HTTP API of a gateway', () => {
     expect((await call('GET', path)).body['state']).toBe('cancelled');
   });
 
+  it('sends a message when its time has come, and not before', async () => {
+    const sendAt = new Date(Date.now() + 1500);
+    const { body } = await call('POST', '/messages', { to: '+447700900123', text: 'soon', sendAt });
+    const read = async () => (await call('GET', `/messages/${String(body['id'])}`)).body;
+    await expect.poll(read).toMatchObject({ state: 'delivered' });
+    const sent = ((await read())['history'] as { state: string; at: string }[]).find(({ state }) => state === 'sent');
+    expect(Date.parse(sent?.at ?? '')).toBeGreaterThanOrEqual(sendAt.getTime());
+  });
+
   it.each([
+    ['POST', '/messages', { to: '+447700900123', text: '' }, 400, '/text'],
+    ['POST', '/messages', { to: '+447700900123', text: 'a\0b' }, 400, '/text'],
+    ['POST', '/messages', { to: '0044 (7700) 900 999', text: 'x' }, 403, '/to'],
     ['POST', '/messages', { to: '+447700900123' }, 400, '/text'],
     ['POST', '/messages', { to: '+447700900123', text: 'x', colour: 1 }, 400, '/colour'],
     ['POST', '/messages', { to: '+447700900123', text: 'x', from: 'much too long a name' }, 400, '/from'],

@@ -183,6 +183,12 @@ describe('the journal of messages', () => {
     await expectBalance();
   });
 
+  it('outlives a connection that ends within a transaction', async () => {
+    const work = together(pool, (client) => client.query('SELECT pg_terminate_backend(pg_backend_pid())'));
+    await expect(work).rejects.toThrow('terminating connection');
+    await expectBalance();
+  });
+
   it('asks the class of a message what to do when an answer is lost', async () => {
     const [waits, resends] = [message(), message({ doubt: 'resend' })];
     await acceptMessages(pool, one, [waits, resends]);
@@ -240,7 +246,11 @@ describe('the balance', () => {
     await pool.query(`UPDATE sms.message SET accepted_at = now() - interval '1 hour'; ANALYZE sms.message`);
     await acceptMessages(pool, one, [message()]);
     const end = (from: number, state: 'sent' | 'failed') =>
-      advanceMessages(pool, one, old.slice(from, from + 100).map(({ id }) => step(id, state)));
+      advanceMessages(
+        pool,
+        one,
+        old.slice(from, from + 100).map(({ id }) => step(id, state)),
+      );
     await end(0, 'sent');
     expect(await expectExact()).toBeGreaterThan(old.length);
     for (const change of [

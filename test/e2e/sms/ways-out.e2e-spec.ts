@@ -80,6 +80,7 @@ beforeAll(async () => {
     ...{ links: [http, smpp], routes: [route('first', 1, http), route('second', 2, smpp)] },
     settings: { ...cluster.section.settings, mail },
     keywords: [
+      { id: ulid(), name: 'order', order: 0, word: 'order', numbers: [], action: { kind: 'post', url, secret: KEY } },
       {
         id: ulid(),
         name: 'help',
@@ -139,6 +140,11 @@ describe('the ways out', () => {
   it('mail what a phone writes through a server with its own certificate', async () => {
     expect(await provider.phone('447700900123', 'help me')).toBe(0);
     await expect.poll(() => mails.join(), LONG).toContain('help me');
+  });
+
+  it('post what a phone writes to the URL of its keyword', async () => {
+    expect(await provider.phone('447700900123', 'Order 7')).toBe(0);
+    await expect.poll(() => texts, LONG).toContain('Order 7');
   });
 
   it('lead to the next route when a link fails, and each message says why', async () => {

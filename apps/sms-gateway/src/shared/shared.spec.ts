@@ -1,6 +1,7 @@
 import { array, assert, asyncProperty, integer } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wholeCharacters } from '#libs/sms';
+import { waitMs } from './backoff.js';
 import { Batches } from './batches.js';
 import { newId } from './new-id.js';
 import { Rate } from './rate.js';
@@ -78,4 +79,13 @@ it('makes ids in their order', () => {
 
 it('replaces halves of characters', () => {
   expect(wholeCharacters('a\ud83db😀')).toBe('a\ufffdb😀');
+});
+
+describe(waitMs.name, () => {
+  it.each([
+    [0, [500, 1000, 2000, 30_000]],
+    [1, [250, 500, 1000, 15_000]],
+  ])('doubles up to its limit, shortened by the chance %d', (chance, waits) => {
+    expect([0, 1, 2, 5000].map((attempt) => waitMs(attempt, 500, 30_000, () => chance))).toEqual(waits);
+  });
 });

@@ -36,8 +36,9 @@ export class Provider {
     return (0xabc000 + this.count).toString(16);
   }
 
-  async start(): Promise<this> {
-    const server = smpp.createServer({}, (session) => this.take(session)).listen(this.port, '127.0.0.1');
+  /** With `papers` it speaks TLS. */
+  async start(papers: { cert?: string; key?: string } = {}): Promise<this> {
+    const server = smpp.createServer(papers, (session) => this.take(session)).listen(this.port, '127.0.0.1');
     await once(server, 'listening');
     this.port = (server.address() as AddressInfo).port;
     this.server = server;

@@ -19,6 +19,8 @@ export function journalPool(config: pg.PoolConfig): pg.Pool {
   const options = [...PLANS, ...LIMITS].map((setting) => `-c ${setting}`).join(' ');
   const pool = new pg.Pool({ max: CONNECTIONS, application_name: 'directorate-sms-journal', options, ...config });
   pool.on('error', () => undefined);
+  // The pool does not listen to a connection that it has lent out; its next statement fails instead.
+  pool.on('connect', (client) => client.on('error', () => undefined));
   return pool;
 }
 
