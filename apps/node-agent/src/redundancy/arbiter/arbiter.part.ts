@@ -2,13 +2,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { ArbiterSection, MachineState, ObservedArbiter } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { type VoterPath, VoterPaths } from '#libs/etcd';
 import type { MachinePart, PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { oneLine } from '../../shared/one-line.js';
 import type { EtcdServer } from './etcd-server.js';
 import { readMembers, Seat } from './seat.js';
-import { type VoterPath, VoterPaths } from './voter-paths.js';
 
 export interface ArbiterPartOptions {
   readonly server: EtcdServer;

@@ -8,6 +8,7 @@ import { connect } from 'node:tls';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from '#libs/contracts';
+import { VoterPaths } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
 import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
 import { systemClock } from '../../shared/clock.js';
@@ -15,7 +16,6 @@ import { Log } from '../../shared/log.js';
 import { StateFolder } from '../../shared/state-folder.js';
 import { type Arbiter, composeArbiter } from './compose-arbiter.js';
 import { readMembers } from './seat.js';
-import { VoterPaths } from './voter-paths.js';
 
 const ID = ulid();
 const NETWORK = `127.${randomInt(64, 128)}.${randomInt(256)}`;

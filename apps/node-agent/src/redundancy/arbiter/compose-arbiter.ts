@@ -1,4 +1,5 @@
 import type { ObservedArbiter } from '#libs/contracts';
+import { EtcdLeaseStore } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
 import type { LeaseStore } from '#libs/redundancy';
 import type { ServiceStatus } from '../../services/service-supervisor.js';
@@ -6,7 +7,6 @@ import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { StateFolder } from '../../shared/state-folder.js';
 import { ArbiterPart } from './arbiter.part.js';
-import { EtcdLeaseStore } from './etcd-lease-store.js';
 import { EtcdServer } from './etcd-server.js';
 
 export interface ArbiterContext {

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import type { ArbiterSection, Voter } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { confirmedTerm, EtcdLeaseStore, type VoterPaths } from '#libs/etcd';
 import type { Log } from '../../shared/log.js';
-import { EtcdLeaseStore } from './etcd-lease-store.js';
 import type { EtcdServer } from './etcd-server.js';
 import { type Member, peerOf, planSeat } from './seat-plan.js';
-import { confirmedTerm, type VoterPaths } from './voter-paths.js';
 
 const urls = z.array(z.string()).default([]);
 const memberList = z.object({

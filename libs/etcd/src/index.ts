@@ -1,0 +1,2 @@
+export * from './etcd-lease-store.js';
+export * from './voter-paths.js';
