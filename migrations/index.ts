@@ -42,6 +42,7 @@ import { ManagerPair1798164289000 } from './1798164289000-manager-pair.js';
 import { AlarmWays1798165277000 } from './1798165277000-alarm-ways.js';
 import { SmsClaims1798177577000 } from './1798177577000-sms-claims.js';
 import { SmsTally1798177578000 } from './1798177578000-sms-tally.js';
+import { SmsLinkTerms1798177969000 } from './1798177969000-sms-link-terms.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -90,5 +91,6 @@ export const MIGRATIONS = [
   AlarmWays1798165277000,
   SmsClaims1798177577000,
   SmsTally1798177578000,
+  SmsLinkTerms1798177969000,
   OpenFiles1798178192000,
 ];

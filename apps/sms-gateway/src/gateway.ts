@@ -186,11 +186,12 @@ export class Gateway {
     const { wishes, releases } = links.wishes();
     const { keepDays } = this.configuration.now.section.settings;
     const lostClaims = [...journal.lostClaims].slice(0, LOST_CLAIMS_MAX);
+    const askedMs = performance.now();
     const answer = await journal.ask('beat', { status: this.status(), keepDays, wishes, releases, lostClaims });
     for (const call of lostClaims) journal.lostClaims.delete(call);
     // An answer that took longer than the lease gives no right to bind.
     if (!journal.hasLease) return;
-    links.follow(answer, releases);
+    links.follow(answer, releases, performance.now() - askedMs);
     allowances.learn(answer.accepted, answer.binds, answer.demand);
     if (typeof answer.keepBinds === 'number') this.door.keepBinds(answer.keepBinds);
     this.oldestSeconds = answer.queued.reduce((most, { oldestSeconds }) => Math.max(most, oldestSeconds), 0);

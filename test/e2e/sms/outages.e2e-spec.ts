@@ -63,7 +63,7 @@ describe.concurrent('nothing that was accepted is lost', () => {
     provider.answers = () => gone.then(() => provider.newId());
     expect(new Set(await posted)).toEqual(new Set([202]));
     await gone;
-    for (const endMs = performance.now() + 60_000; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + 60_000; performance.now() < endMs;) {
       await sleep(2000);
       const { status, headers, body } = await post({ text: 'away' });
       expect([status, headers.get('retry-after'), body['hint']]).toEqual([503, '2', expect.stringContaining('again')]);

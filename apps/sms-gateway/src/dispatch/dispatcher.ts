@@ -258,7 +258,7 @@ export class Dispatcher {
     if (wanted.length === 0) return;
     const taken = new Map<GatewayLink, number>();
     try {
-      const asked = wanted.map(({ link, least, most }) => ({ linkId: link.id, least, most }));
+      const asked = wanted.map(({ link, least, most }) => ({ linkId: link.id, least, most, epoch: link.epoch }));
       const { messages } = await journal.ask('claim', { links: asked, unrouted: 0, troubled: [] });
       for (const message of messages) {
         const { epoch, attempts, id, linkId } = message;

@@ -17,6 +17,11 @@ export class GatewayLink implements LinkState {
   sentToday = 0;
   /** What its holder told, while that is another gateway; null: nobody holds it. */
   elsewhere: { readonly trouble: string | null; readonly outstanding: number } | null = null;
+  /** Of its term at the arbiter, where there is one. */
+  epoch: number | undefined;
+  /** Why this gateway may not bind, although it is its turn. */
+  withheld: string | null = null;
+  private termEnd: NodeJS.Timeout | undefined;
   private transport: Transport | null = null;
   private closing: Transport | null = null;
   private used = 0;
@@ -61,7 +66,7 @@ export class GatewayLink implements LinkState {
 
   get trouble(): string | null {
     if (this.transport === null) {
-      return this.elsewhere === null ? 'no gateway holds it now' : this.elsewhere.trouble;
+      return this.elsewhere === null ? (this.withheld ?? 'no gateway holds it now') : this.elsewhere.trouble;
     }
     return this.transport.trouble ?? this.breaker.trouble ?? this.exhaustion();
   }
@@ -95,6 +100,13 @@ export class GatewayLink implements LinkState {
   hold(transport: Transport): void {
     this.transport = transport;
     this.elsewhere = null;
+  }
+
+  /** Its binds end with the term, whatever the journal answers meanwhile. */
+  limitTo(term: { readonly epoch: number; readonly leftMs: number } | undefined): void {
+    clearTimeout(this.termEnd);
+    this.epoch = term?.epoch;
+    if (term !== undefined) this.termEnd = setTimeout(() => this.drop(), Math.max(0, term.leftMs)).unref();
   }
 
   /** Finishes what is under way; from now on it is another gateway's. */
@@ -148,6 +160,7 @@ export class GatewayLink implements LinkState {
   }
 
   private condition(): Pick<ObservedSmsLink, 'state' | 'detail'> {
+    if (this.withheld !== null) return { state: 'failed', detail: oneLine(this.withheld) };
     if (this.transport === null) {
       return {
         state: 'standby',

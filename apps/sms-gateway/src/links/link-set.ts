@@ -11,7 +11,7 @@ export interface LinkSetOptions {
   readonly open: (link: SmsLink) => Transport;
 }
 
-type Told = Pick<JournalAnswer<'beat'>, 'leases' | 'yields' | 'links' | 'sent' | 'queued'>;
+type Told = Pick<JournalAnswer<'beat'>, 'leases' | 'yields' | 'withheld' | 'links' | 'sent' | 'queued'>;
 
 /** All links of the configuration. Those with binds are held by one gateway at a time, as the journal says. */
 export class LinkSet {
@@ -59,7 +59,7 @@ export class LinkSet {
   }
 
   /** Links with binds that this gateway would hold, and those that it no longer does. */
-  wishes(): { wishes: { linkId: string; place: number }[]; releases: string[] } {
+  wishes(): { wishes: { linkId: string; place: number; isLocal?: boolean }[]; releases: string[] } {
     const wanted = [...this.all.values()].filter(({ id, isShared }) => !isShared && !this.released.has(id));
     return {
       wishes: this.isStopping
@@ -67,34 +67,44 @@ export class LinkSet {
         : wanted.flatMap((link) => {
             const place = this.places.get(link.id);
             const back = this.pinned.has(link.id) ? 0 : this.reluctance.placesFor(link);
-            return place === undefined ? [] : [{ linkId: link.id, place: place + back }];
+            const reach = link.config.transport.kind === 'modem' ? { isLocal: true } : {};
+            return place === undefined ? [] : [{ linkId: link.id, place: place + back, ...reach }];
           }),
       releases: [...this.released],
     };
   }
 
-  /** Takes what the journal gives and returns what is better held elsewhere. `told`: releases that it knows of. */
-  follow({ leases, yields, links, sent, queued }: Told, told: readonly string[]): void {
+  /** Takes what the journal gives and returns what is better held elsewhere. `told`: releases that it knows of; `ageMs`: of the question. */
+  follow({ leases, yields, withheld = [], links, sent, queued }: Told, told: readonly string[], ageMs = 0): void {
     for (const id of told) this.released.delete(id);
     const own = this.options.machineId();
-    const holders = new Map(leases.map(({ linkId, machineId }) => [linkId, machineId]));
+    const valid = leases.filter(({ machineId, term }) => machineId === own && (term?.forMs ?? Infinity) > ageMs);
+    const terms = new Map(
+      valid.map(({ linkId, term }) => [linkId, term && { epoch: term.epoch, leftMs: term.forMs - ageMs }]),
+    );
     const others = new Map(links.map((link) => [link.linkId, link]));
     for (const link of this.all.values()) {
       link.sentToday = sent.find(({ id }) => id === link.id)?.count ?? 0;
       link.queued = queued.find(({ linkId }) => linkId === link.id)?.count ?? 0;
       if (link.queued > 0) link.hasBacklog = true;
       if (link.isShared && link.isHeld) continue;
-      const isOurs = !link.isShared && holders.get(link.id) === own;
-      if (!isOurs) {
-        if (link.isHeld) link.drop();
-        const other = others.get(link.id);
-        link.elsewhere = other === undefined ? null : { trouble: other.trouble, outstanding: other.outstanding };
-      } else if (yields.includes(link.id) || !this.places.has(link.id)) {
-        if (!this.leaving.has(link.id)) this.letGo(link, true);
-      } else if (!link.isHeld && !this.isStopping && !this.released.has(link.id) && !this.leaving.has(link.id)) {
-        link.hold(this.options.open(link.config));
+      if (!link.isShared) {
+        link.withheld = withheld.find(({ linkId }) => linkId === link.id)?.reason ?? null;
+        link.limitTo(terms.get(link.id));
+        if (terms.has(link.id)) {
+          this.use(link, yields.includes(link.id));
+          continue;
+        }
+        link.drop();
       }
+      link.elsewhere = others.get(link.id) ?? null;
     }
+  }
+
+  private use(link: GatewayLink, isWantedBack: boolean): void {
+    if (this.leaving.has(link.id)) return;
+    if (isWantedBack || !this.places.has(link.id)) this.letGo(link, true);
+    else if (!link.isHeld && !this.isStopping && !this.released.has(link.id)) link.hold(this.options.open(link.config));
   }
 
   /** Others may have them now. */

@@ -150,6 +150,22 @@ describe(LinkSet.name, () => {
     expect([...places, after(599), after(1)]).toEqual(expected);
   });
 
+  it('is bound no longer than the term of the arbiter lasts, counted from its question', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const set = new LinkSet({ machineId: () => 'n1', open: () => new FakeTransport() });
+    set.configure({ links: [link()], gateways });
+    const answer = told({ leases: [{ ...lease, term: { epoch: 7, forMs: 5000 } }] });
+    const isHeldAfter = (ms: number): boolean | undefined => {
+      vi.advanceTimersByTime(ms);
+      return set.all.get('a')?.isHeld;
+    };
+    set.follow(answer, [], 5000);
+    expect(set.all.get('a')?.isHeld).toBe(false);
+    set.follow(answer, [], 2000);
+    expect([2999, 1].map(isHeldAfter)).toEqual([true, false]);
+  });
+
   it('releases a link that it had dropped when the journal wants it back', async () => {
     const set = new LinkSet({ machineId: () => 'n1', open: () => new FakeTransport() });
     set.configure({ links: [link()], gateways });

@@ -148,8 +148,12 @@ export const journalRequest = z.discriminatedUnion('verb', [
   z.object({
     verb: z.literal('claim'),
     call,
-    /** By link: how many there is room for, and the least urgent of them. */
-    links: z.array(z.object({ linkId: id, least: z.enum(SMS_CLASSES), most: z.int().min(1).max(BATCH) })).max(2000),
+    /** By link: how many there is room for, the least urgent of them, and the epoch of its term. */
+    links: z
+      .array(
+        z.object({ linkId: id, least: z.enum(SMS_CLASSES), most: z.int().min(1).max(BATCH), epoch: epoch.optional() }),
+      )
+      .max(2000),
     /** How many that have no link, or one of these that do not work. */
     unrouted: z.int().min(0).max(BATCH),
     troubled: z.array(id).max(1000),
@@ -180,8 +184,8 @@ export const journalRequest = z.discriminatedUnion('verb', [
     call,
     status: observedSmsGateway,
     keepDays: z.int().min(1),
-    /** `place`: 0 is the best one for the link. */
-    wishes: z.array(z.object({ linkId: id, place: z.int().min(0) })).max(1000),
+    /** `place`: 0 is the best one for the link. `isLocal`: it leads to devices of the node. */
+    wishes: z.array(z.object({ linkId: id, place: z.int().min(0), isLocal: z.boolean().optional() })).max(1000),
     releases: z.array(id).max(1000),
     /** Calls of claims whose answer never came: what they took is queued again. */
     lostClaims: z.array(call).max(1000).optional(),
@@ -224,7 +228,10 @@ export const journalAnswers = {
   'take-notices': z.object({ notices: z.array(smsNotice) }),
   'settle-notices': z.object({}),
   beat: z.object({
-    leases: z.array(z.object({ linkId: id, machineId: id })),
+    /** `term`: the arbiter has confirmed it, for so long from when the beat was sent. */
+    leases: z.array(z.object({ linkId: id, machineId: id, term: z.object({ epoch, forMs: milliseconds }).optional() })),
+    /** They would be this gateway's, but the arbiter does not confirm it. */
+    withheld: z.array(z.object({ linkId: id, reason: z.string() })).optional(),
     /** Held here, and better held elsewhere. */
     yields: z.array(id),
     /** As their holders tell. */

@@ -15,6 +15,7 @@ import {
 import { hashPassword } from '#libs/sms';
 import { journalPool } from '../../../../apps/manager/src/sms/journal/journal-pool.js';
 import { JournalServer } from '../../../../apps/manager/src/sms/journal/journal-server.js';
+import type { FindArbiter } from '../../../../apps/manager/src/sms/journal/link-terms.js';
 import { Stores } from '../../harness/stores.js';
 
 export const PASSWORD = 'secret';
@@ -39,6 +40,7 @@ export interface ClusterOptions {
 
 /** A journal on a real PostgreSQL, and what gateways have to know to use it. */
 export class SmsCluster {
+  arbiter: Awaited<ReturnType<FindArbiter>> = null;
   private readonly clusterId = ulid();
   private readonly machines = new Map<string, string>();
   private readonly files = new Map<string, Omit<SmsGatewayFile, 'section'>>();
@@ -74,6 +76,7 @@ export class SmsCluster {
   private newJournal(): JournalServer {
     return new JournalServer({
       ...{ pool: this.pool, port: this.port, host: '127.0.0.1', leaseMs: this.leaseMs },
+      arbiter: () => Promise.resolve(this.arbiter),
       papers: () => Promise.resolve(this.papers),
       mayJoin: (machineId) => Promise.resolve([...this.machines.values()].includes(machineId)),
     });

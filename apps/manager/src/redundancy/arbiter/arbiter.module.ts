@@ -6,7 +6,10 @@ import { ObservationsModule } from '../../fleet/observations/observations.module
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
+import { SmsJournalModule } from '../../sms/journal/sms-journal.module.js';
+import { SmsJournal } from '../../sms/journal/sms-journal.service.js';
 import { RoleSourcesModule } from '../sources/role-sources.module.js';
+import { ArbiterAccess } from './arbiter-access.js';
 import { ArbiterAuthority } from './arbiter-authority.js';
 import { ArbiterSections } from './arbiter-sections.js';
 import { ArbiterWatch } from './arbiter-watch.js';
@@ -21,12 +24,14 @@ import { Voters } from './voters.js';
     OperationsModule,
     RoleSourcesModule,
     SecretsModule,
+    SmsJournalModule,
   ],
-  providers: [ArbiterAuthority, ArbiterSections, ArbiterWatch, Voters],
+  providers: [ArbiterAccess, ArbiterAuthority, ArbiterSections, ArbiterWatch, Voters],
   exports: [Voters],
 })
 export class ArbiterModule {
-  constructor(view: ClusterViewReader, sections: ArbiterSections) {
+  constructor(view: ClusterViewReader, sections: ArbiterSections, journal: SmsJournal, access: ArbiterAccess) {
+    journal.leaseLinksAt(access.find);
     view.contributeSections((tx, context, isPublished) => sections.read(tx, context, isPublished));
   }
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type pg from 'pg';
 import type { JournalAnswer, JournalRequest, JournalVerb } from '#libs/contracts';
 import { acceptMessages, EpochClosed } from './accept-messages.js';
@@ -14,6 +15,7 @@ import {
 } from './gateway-epochs.js';
 import { type GatewaySession, GatewaySessions } from './gateway-sessions.js';
 import { Leases } from './leases.js';
+import type { LinkTerms } from './link-terms.js';
 import { settleNotices, takeNotices } from './notices.js';
 import { keepReceived } from './received-messages.js';
 import { takeReceipts } from './take-receipts.js';
@@ -22,6 +24,7 @@ import { cancelMessage, findMessage } from './told-messages.js';
 export interface DeskOptions {
   readonly pool: pg.Pool;
   readonly leaseMs: number;
+  readonly terms: LinkTerms;
   readonly nowMs: () => number;
   readonly onTakeover: (machineId: string, takeover: Takeover) => void;
 }
@@ -33,6 +36,8 @@ type Handler<Verb extends JournalVerb> = (
 ) => Promise<JournalAnswer<Verb>>;
 
 const NEEDS_EPOCH: ReadonlySet<JournalVerb> = new Set(['accept', 'claim', 'beat']);
+/** So long a beat waits for the arbiter to confirm a new lease; else the next one tells of it. */
+const CONFIRM_MS = 300;
 const COUNTS = `SELECT kind, subject AS id, sum(messages)::int AS count FROM sms.count
   WHERE day = (now() AT TIME ZONE 'UTC')::date AND kind IN ('accepted', 'sent') GROUP BY kind, subject`;
 
@@ -47,6 +52,8 @@ const QUEUED = `SELECT link.id AS "linkId", count(waiting.accepted_at)::int AS c
 export class JournalDesk {
   readonly sessions = new GatewaySessions();
   private readonly leases: Leases;
+  /** Links to modems: no provider counts their binds, and they shall carry the alarm that the arbiter is gone. */
+  private readonly local = new Set<string>();
 
   constructor(private readonly options: DeskOptions) {
     this.leases = new Leases(options.pool);
@@ -56,6 +63,7 @@ export class JournalDesk {
   async start(): Promise<void> {
     const { pool, nowMs, leaseMs } = this.options;
     await this.leases.load();
+    await this.options.terms.load();
     for (const open of await openEpochs(pool)) this.sessions.open(open, nowMs() + 2 * leaseMs, null);
   }
 
@@ -79,6 +87,11 @@ export class JournalDesk {
     if (request.verb === 'close') return answer;
     session.running.add(answer);
     return answer.finally(() => session.running.delete(answer));
+  }
+
+  /** Never rejects. */
+  keepTerms(): Promise<void> {
+    return this.options.terms.keep(this.leases.list().filter(({ linkId }) => !this.local.has(linkId)));
   }
 
   /** What a manager that ended had begun to store for gateways that are gone. */
@@ -117,7 +130,11 @@ export class JournalDesk {
     },
     claim: async (request, session) => {
       session.untold.delete('messages');
-      return { messages: await claimMessages(this.options.pool, session, request) };
+      const { pool, terms } = this.options;
+      const links = request.links.filter(
+        ({ linkId, epoch }) => epoch === undefined || terms.admits({ linkId, machineId: session.machineId }, epoch),
+      );
+      return { messages: await claimMessages(pool, session, { ...request, links }) };
     },
     advance: async ({ steps }, session) => {
       const { refused, hasNotices } = await advanceMessages(this.options.pool, session, steps);
@@ -162,15 +179,6 @@ export class JournalDesk {
       await returnClaimed(pool, session, lostClaims);
     }
     const keepBinds = await keepStatus(pool, session, request.status, request.keepDays);
-    await leases.release(session, request.releases);
-    const isRightful = (linkId: string): boolean =>
-      sessions.rightful(linkId, leases.holderOf(linkId), nowMs()) === session.machineId;
-    const wished = [...session.wishes.keys()];
-    await leases.grant(
-      session,
-      wished.filter((linkId) => leases.holderOf(linkId) === null && isRightful(linkId)),
-    );
-    const held = leases.list();
     const { rows } = await pool.query<{ kind: string; id: string; count: number }>({
       name: 'sms-counts',
       text: COUNTS,
@@ -182,15 +190,37 @@ export class JournalDesk {
     const counts = (kind: string): { id: string; count: number }[] =>
       rows.flatMap((row) => (row.kind === kind && row.id !== '' ? [{ id: row.id, count: row.count }] : []));
     return {
-      leases: held,
+      ...(await this.settleLeases(request, session)),
       keepBinds,
       demand: sessions.sumsBeside(session.machineId, 'demand'),
-      yields: held.flatMap(({ linkId, machineId }) =>
-        machineId === session.machineId && !isRightful(linkId) ? [linkId] : [],
-      ),
       links: sessions.linksBeside(session.machineId, (linkId) => leases.holderOf(linkId)),
       ...{ binds: sessions.sumsBeside(session.machineId, 'binds'), accepted: counts('accepted'), sent: counts('sent') },
       queued: queued.rows,
+    };
+  }
+
+  /** Takes links back and gives free ones. A lease that the arbiter does not confirm is left out, so its gateway does not bind. */
+  private async settleLeases(
+    { wishes, releases }: Request<'beat'>,
+    session: GatewaySession,
+  ): Promise<Pick<JournalAnswer<'beat'>, 'leases' | 'yields' | 'withheld'>> {
+    const { sessions, leases, local } = this;
+    const { terms, nowMs } = this.options;
+    for (const { linkId, isLocal = false } of wishes) local[isLocal ? 'add' : 'delete'](linkId);
+    await leases.release(session, releases);
+    const isRightful = (linkId: string): boolean =>
+      sessions.rightful(linkId, leases.holderOf(linkId), nowMs()) === session.machineId;
+    const free = [...session.wishes.keys()].filter((linkId) => leases.holderOf(linkId) === null && isRightful(linkId));
+    await leases.grant(session, free);
+    if (free.length > 0) await Promise.race([this.keepTerms(), sleep(CONFIRM_MS)]);
+    const held = leases
+      .list()
+      .map((lease) => ({ ...lease, ...(local.has(lease.linkId) ? {} : terms.verdictOn(lease)) }));
+    const own = held.filter(({ machineId }) => machineId === session.machineId);
+    return {
+      leases: held.filter(({ refusal }) => refusal === undefined),
+      yields: own.map(({ linkId }) => linkId).filter((linkId) => !isRightful(linkId)),
+      withheld: own.flatMap(({ linkId, refusal }) => (refusal === undefined ? [] : { linkId, reason: refusal })),
     };
   }
 

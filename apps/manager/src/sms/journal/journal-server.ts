@@ -6,6 +6,7 @@ import { messageOf } from '#libs/errors';
 import type { Takeover } from './gateway-epochs.js';
 import { JournalConnection } from './journal-connection.js';
 import { JournalDesk } from './journal-desk.js';
+import { type FindArbiter, LinkTerms } from './link-terms.js';
 import { expireMessages } from './told-messages.js';
 
 export interface JournalServerOptions {
@@ -18,12 +19,15 @@ export interface JournalServerOptions {
   readonly host?: string;
   /** After so long without a word of it a gateway's links and messages are for others. */
   readonly leaseMs?: number;
+  /** Absent: links are leased in PostgreSQL alone. */
+  readonly arbiter?: FindArbiter;
   readonly onComplaint?: (complaint: string) => void;
   readonly onTakeover?: (machineId: string, takeover: Takeover) => void;
 }
 
 const LEASE_MS = 3000;
 const LOOK_MS = 500;
+const TERMS_MS = 1000;
 const STRAY_MS = 30_000;
 const RENEW_MS = 60_000;
 
@@ -38,7 +42,9 @@ export class JournalServer {
   private looking: Promise<void> | null = null;
 
   constructor(private readonly options: JournalServerOptions) {
+    const { arbiter = () => Promise.resolve(null) } = options;
     this.desk = new JournalDesk({
+      terms: new LinkTerms(options.pool, arbiter, (complaint) => this.complain(complaint)),
       ...{ pool: options.pool, leaseMs: this.leaseMs, nowMs: () => performance.now() },
       onTakeover: (machineId, takeover) => options.onTakeover?.(machineId, takeover),
     });
@@ -64,6 +70,7 @@ export class JournalServer {
     this.lookedMs = performance.now();
     this.timers.push(
       setInterval(() => this.look(), LOOK_MS),
+      setInterval(() => void this.desk.keepTerms(), TERMS_MS),
       setInterval(() => void this.renew(server), RENEW_MS).unref(),
     );
   }

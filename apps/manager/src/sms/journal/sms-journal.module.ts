@@ -3,5 +3,5 @@ import { CertificatesModule } from '../../fleet/certificates/certificates.module
 import { SmsJournal } from './sms-journal.service.js';
 
 /** The journal of all messages that SMS gateways take. */
-@Module({ imports: [CertificatesModule], providers: [SmsJournal] })
+@Module({ imports: [CertificatesModule], providers: [SmsJournal], exports: [SmsJournal] })
 export class SmsJournalModule {}

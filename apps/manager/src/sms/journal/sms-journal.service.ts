@@ -9,6 +9,7 @@ import { databaseClient } from '../../platform/database/database-client.js';
 import { keptDays } from './gateway-epochs.js';
 import { journalPool } from './journal-pool.js';
 import { JournalServer } from './journal-server.js';
+import type { FindArbiter } from './link-terms.js';
 import { removeOld } from './told-messages.js';
 
 const LOOK_MS = 5000;
@@ -22,6 +23,7 @@ const IS_GATEWAY = `SELECT EXISTS (SELECT FROM machine WHERE id = $1 AND state =
 export class SmsJournal extends BackgroundLoop {
   private readonly pool: pg.Pool;
   private server: JournalServer | null = null;
+  private arbiter: FindArbiter = () => Promise.resolve(null);
   private removedMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -31,6 +33,11 @@ export class SmsJournal extends BackgroundLoop {
   ) {
     super(LOOK_MS, 0, 'SMS gateways');
     this.pool = journalPool({ Client: databaseClient(config.database) });
+  }
+
+  /** The module of the arbiter says how it is reached, when it is made. */
+  leaseLinksAt(arbiter: FindArbiter): void {
+    this.arbiter = arbiter;
   }
 
   override async onApplicationShutdown(): Promise<void> {
@@ -52,6 +59,7 @@ export class SmsJournal extends BackgroundLoop {
   private async open(): Promise<JournalServer> {
     const server = new JournalServer({
       ...{ pool: this.pool, papers: () => this.certificates.ofManager(), port: this.config.journalPort },
+      arbiter: this.arbiter,
       mayJoin: async (machineId) => {
         const { rows } = await this.pool.query<{ isGateway: boolean }>(IS_GATEWAY, [machineId]);
         return rows[0]?.isGateway === true;

@@ -49,7 +49,8 @@ export function queueOld({ messages, oldestSeconds }: SmsQueueView): NewAlarm | 
 
 /** Tells before clients with TLS refuse the gateways. */
 export function certificateEnding({ certificate = null }: SmsSettings, now: Date): NewAlarm | null {
-  const end = certificate && endOfCertificate('the SMS gateways', statusOfCertificate(certificate.chain).expiresAt, now);
+  const end =
+    certificate && endOfCertificate('the SMS gateways', statusOfCertificate(certificate.chain).expiresAt, now);
   const hint = 'Renew it, then: directorate sms settings update --certificate fullchain.pem --key privkey.pem';
   return end && { code: 'sms-certificate', ...end, subject: DISPATCH, hint };
 }

@@ -1,0 +1,53 @@
+import { Injectable } from '@nestjs/common';
+import { EtcdLeaseStore, VoterPaths } from '#libs/etcd';
+import { isDue } from '#libs/pki';
+import { Clock } from '../../platform/config/clock.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { SEALED } from '../../platform/secrets/seal-mark.js';
+import { SecretSeal } from '../../platform/secrets/secret-seal.js';
+import type { FindArbiter } from '../../sms/journal/link-terms.js';
+import { ArbiterAuthority } from './arbiter-authority.js';
+import { type ArbiterRecord, readArbiter } from './arbiter-record.js';
+
+interface Access {
+  readonly id: string;
+  readonly generation: number;
+  readonly certificatePem: string;
+  readonly store: EtcdLeaseStore;
+}
+
+/** With fewer, the death of any one voter would stop all links. */
+const LEAST_VOTERS = 3;
+
+/** The manager's own way to the arbiter. */
+@Injectable()
+export class ArbiterAccess {
+  private access: Access | null = null;
+
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly authority: ArbiterAuthority,
+    private readonly seal: SecretSeal,
+    private readonly clock: Clock,
+  ) {}
+
+  readonly find: FindArbiter = async () => {
+    const record = await readArbiter(this.transactor.reader);
+    if (record === null || record.voters.length < LEAST_VOTERS) return null;
+    const { access } = this;
+    const isSame = access?.id === record.id && access.generation === record.generation;
+    if (!isSame || isDue(access.certificatePem, this.clock.now())) this.access = await this.open(record);
+    return this.access;
+  };
+
+  private async open(record: ArbiterRecord): Promise<Access> {
+    const { id, generation, authority } = record;
+    // The manager need not be a node: its certificate is in the arbiter's own name.
+    const papers = await this.authority.papersOf(record, id, []);
+    const keyPem = papers === undefined ? null : await this.seal.open(papers.keyPem.slice(SEALED.length));
+    if (papers === undefined || keyPem === null) throw new Error('its authority was sealed with another secrets.key');
+    const { certificatePem } = papers;
+    const paths = new VoterPaths({ ...record, tls: { caPem: authority.caPem, certificatePem, keyPem } });
+    return { id, generation, certificatePem, store: new EtcdLeaseStore(() => paths) };
+  }
+}

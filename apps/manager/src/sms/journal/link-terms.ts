@@ -1,0 +1,133 @@
+import type pg from 'pg';
+import { messageOf } from '#libs/errors';
+import type { Entry, LeaseStore } from '#libs/redundancy';
+
+/** Null: the cluster has none. */
+export type FindArbiter = () => Promise<{ readonly id: string; readonly store: LeaseStore } | null>;
+
+interface Holding {
+  readonly linkId: string;
+  readonly machineId: string;
+}
+
+/** No `term` and no `refusal`: no arbiter has a say. */
+interface Verdict {
+  readonly term?: { readonly epoch: number; readonly forMs: number };
+  readonly refusal?: string;
+}
+
+const PREFIX = 'sms-links/';
+/** Longer than an election or a change of networks. Only another journal ever waits for its end. */
+const LEASE_SECONDS = 10;
+/** The rest is for clocks that run at different rates, and for a gateway to end its binds. */
+const TRUSTED_MS = 9000;
+
+const RECORD = `INSERT INTO sms.link_term AS known (link_id, arbiter_id, epoch) VALUES ($1, $2, $3)
+  ON CONFLICT (link_id) DO UPDATE SET arbiter_id = $2, epoch = $3 WHERE known.epoch < $3 OR known.arbiter_id <> $2`;
+
+/**
+ * Leases at the arbiter what the journal has given to gateways. A table cannot keep a second manager with a copy of it from giving
+ * the same link away; the arbiter can. Its lease comes on top of the journal's own, so nothing is open while it comes or goes.
+ */
+export class LinkTerms {
+  /** An arbiter has a say from its first answer on, for this journal and all that inherit its database. */
+  private arbiterId: string | null = null;
+  private lease: { readonly id: string; untilMs: number } | null = null;
+  private readonly terms = new Map<string, { readonly machineId: string; readonly epoch: number }>();
+  private readonly refusals = new Map<string, string>();
+  private silence: string | null = null;
+  private keeping: Promise<void> | null = null;
+
+  constructor(
+    private readonly pool: pg.Pool,
+    private readonly findArbiter: FindArbiter,
+    private readonly complain: (complaint: string) => void,
+  ) {}
+
+  async load(): Promise<void> {
+    const { rows } = await this.pool.query<{ id: string }>('SELECT arbiter_id AS id FROM sms.link_term LIMIT 1');
+    this.arbiterId = rows[0]?.id ?? null;
+  }
+
+  verdictOn({ linkId, machineId }: Holding): Verdict {
+    if (this.arbiterId === null) return {};
+    const term = this.terms.get(linkId);
+    const forMs = Math.floor((this.lease?.untilMs ?? 0) - performance.now());
+    if (term?.machineId === machineId && forMs > 0) return { term: { epoch: term.epoch, forMs } };
+    return { refusal: this.silence ?? this.refusals.get(linkId) ?? 'the arbiter has not confirmed it yet' };
+  }
+
+  /** Whether a gateway that names this epoch may have messages for the link. */
+  admits(holding: Holding, epoch: number): boolean {
+    return this.arbiterId === null || this.verdictOn(holding).term?.epoch === epoch;
+  }
+
+  /** Renews the lease, and brings exactly these links under it. Never rejects. */
+  keep(holdings: readonly Holding[]): Promise<void> {
+    if (holdings.length === 0 && this.terms.size === 0) return Promise.resolve();
+    this.keeping ??= this.settle(holdings)
+      .then(() => void (this.silence = null))
+      .catch((error: unknown) => {
+        this.silence = `the arbiter cannot be asked: ${messageOf(error)}`.replace(/\p{Cc}+/gu, ' ').slice(0, 300);
+        this.complain(this.silence);
+      })
+      .finally(() => (this.keeping = null));
+    return this.keeping;
+  }
+
+  private async settle(holdings: readonly Holding[]): Promise<void> {
+    const arbiter = await this.findArbiter();
+    if (this.arbiterId !== null && this.arbiterId !== arbiter?.id) await this.forget();
+    if (arbiter === null) return;
+    const { id, store } = arbiter;
+    const leaseId = await this.renew(store);
+    const open = holdings.filter(({ linkId, machineId }) => this.terms.get(linkId)?.machineId !== machineId);
+    const over = [...this.terms.keys()].filter((linkId) => holdings.every((one) => one.linkId !== linkId));
+    const entries = open.length + over.length === 0 ? [] : await store.read(PREFIX);
+    const write = (linkId: string, value: string | null): Promise<number | null> => {
+      this.terms.delete(linkId);
+      return writeOwn(store, entries, { key: PREFIX + linkId, value, leaseId });
+    };
+    for (const linkId of over) await write(linkId, null);
+    for (const holding of open) await this.record(id, holding, await write(holding.linkId, holding.machineId));
+    this.arbiterId = id;
+  }
+
+  private async record(arbiterId: string, { linkId, machineId }: Holding, epoch: number | null): Promise<void> {
+    if (epoch === null) {
+      this.refusals.set(linkId, 'another manager, or the one before a restart, still has its lease at the arbiter');
+    } else if ((await this.pool.query(RECORD, [linkId, arbiterId, epoch])).rowCount === 0) {
+      this.refusals.set(linkId, 'the arbiter gives an older epoch than the journal has seen: it has lost data');
+    } else {
+      this.refusals.delete(linkId);
+      this.terms.set(linkId, { machineId, epoch });
+    }
+  }
+
+  private async renew(store: LeaseStore): Promise<string> {
+    const untilMs = performance.now() + TRUSTED_MS;
+    if (this.lease !== null && (await store.renew(this.lease.id))) this.lease.untilMs = untilMs;
+    else {
+      this.terms.clear();
+      this.lease = { id: await store.grant(LEASE_SECONDS), untilMs };
+    }
+    return this.lease.id;
+  }
+
+  private async forget(): Promise<void> {
+    await this.pool.query('DELETE FROM sms.link_term');
+    [this.arbiterId, this.lease] = [null, null];
+    this.terms.clear();
+  }
+}
+
+/** The revision of the change, which is the new epoch; null: the key is under another lease. */
+async function writeOwn(
+  store: LeaseStore,
+  entries: readonly Entry[],
+  write: { readonly key: string; readonly value: string | null; readonly leaseId: string },
+): Promise<number | null> {
+  const present = entries.find(({ key }) => key === write.key);
+  if (present !== undefined && present.leaseId !== write.leaseId) return null;
+  return store.commit([{ key: write.key, createRevision: present?.createRevision ?? 0 }], [write]);
+}
