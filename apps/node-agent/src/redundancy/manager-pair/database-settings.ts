@@ -55,6 +55,8 @@ export function settingsText(duty: Duty, { dir, listenAddress, port }: DatabaseP
     wal_keep_size: '256MB',
     ...{ wal_sender_timeout: '5s', wal_receiver_timeout: '5s', wal_receiver_status_interval: '1s' },
     wal_retrieve_retry_interval: '1s',
+    // Else the nightly backup of a standby is cancelled when it takes more than 30 s.
+    hot_standby_feedback: 'on',
     synchronous_standby_names: awaitedBy(duty),
     primary_conninfo: duty.kind === 'standby' ? `${duty.source} application_name=${duty.name}` : '',
     'directorate.duty': duty.kind,
