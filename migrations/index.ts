@@ -44,6 +44,7 @@ import { SmsClaims1798177577000 } from './1798177577000-sms-claims.js';
 import { SmsTally1798177578000 } from './1798177578000-sms-tally.js';
 import { SmsLinkTerms1798177969000 } from './1798177969000-sms-link-terms.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
+import { FenceDevices1798180191000 } from './1798180191000-fence-devices.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -93,4 +94,5 @@ export const MIGRATIONS = [
   SmsTally1798177578000,
   SmsLinkTerms1798177969000,
   OpenFiles1798178192000,
+  FenceDevices1798180191000,
 ];

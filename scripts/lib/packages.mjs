@@ -68,6 +68,9 @@ const DIRECTORY = { package: 'slapd', anyOf: ['/usr/sbin/slapd'] };
 /** Another SMS gateway, to speak with and to be measured beside. */
 const KANNEL = { package: 'kannel', anyOf: ['/usr/sbin/bearerbox'] };
 
+/** What one of two voters switches the other off with. */
+const FENCE = { package: 'fence-agents', anyOf: ['/usr/sbin/fence_redfish'] };
+
 /** What the e2e specs need besides. */
 export const E2E = [
   ...BROWSER,
@@ -75,6 +78,7 @@ export const E2E = [
   { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
   KANNEL,
   { package: 'kannel-extras', anyOf: ['/usr/lib/kannel/test/drive_smpp'] },
+  FENCE,
   { package: 'tshark', anyOf: ['/usr/bin/tshark'] },
   { package: 'snmptrapd', anyOf: ['/usr/sbin/snmptrapd'] },
 ];
@@ -123,6 +127,7 @@ export const BENCH = [
   ...[KEEPALIVED, { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] }],
   ...[...BROWSER, ...STORAGE, ...SITES],
   KANNEL,
+  ETCD,
   { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
@@ -134,6 +139,7 @@ export const LAB = [
   ...SITES,
   KEEPALIVED,
   ETCD,
+  FENCE,
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
   ...BROWSER,
 ];

@@ -8,6 +8,7 @@ import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFai
 import { expectFit } from './looks.js';
 
 const AVAILABLE = 'Every role would be taken over';
+const arbiter = new PatientArbiter();
 let stores: Stores;
 let manager: TestManager;
 let regular: KeepingNode;
@@ -31,10 +32,8 @@ beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
   manager = await TestManager.start(stores);
   const admin = await manager.logIn();
-  const arbiter = new PatientArbiter();
   regular = await KeepingNode.join(manager, stores, arbiter, 1);
   standby = await KeepingNode.join(manager, stores, arbiter, 2);
-  witness = await KeepingNode.join(manager, stores, arbiter, 3);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
   browser = await openBrowser();
   const context = await browser.newContext({
@@ -95,6 +94,45 @@ describe('redundancy in the panel', () => {
     await submit('Save');
     await page.getByText('Preloaded').waitFor();
     await expectFit(page, 'redundancy-groups');
+  });
+
+  it('says what two machines cannot do, and takes a fence device whose password only the other voter gets', async () => {
+    regular.voting = { partnership: { hasCastingVote: true, fenceTrouble: 'It has no fence device.' } };
+    await open('Takeover');
+    await page.getByText('If node-1 dies, all roles stop until you confirm').waitFor();
+    await page.getByText('If node-2 falls silent, node-1 goes on by itself').waitFor();
+    await press('Set: Fence device of node-1');
+    await dialog().getByLabel('Address or host name').fill('192.0.2.101');
+    await dialog().getByLabel('User name').fill('fence');
+    await dialog().getByLabel('Password').fill('board secret');
+    await expectFit(page, 'redundancy-fence-dialog');
+    await submit('Save');
+    await expect.poll(() => standby.state?.sections?.partnership?.fence?.password).toBe('board secret');
+    await expect.poll(() => regular.state?.sections?.partnership).toEqual({ fence: null, canBeFenced: true });
+    for (const table of ['redundancy_settings', 'machine_state', 'command', 'audit_entry']) {
+      expect(JSON.stringify(await manager.query(`SELECT * FROM ${table}`))).not.toContain('board secret');
+    }
+    standby.voting = { partnership: { hasCastingVote: false, fenceTrouble: null } };
+    await press('Test: Fence device of node-1');
+    await submit('Test');
+    await page.getByText('says that node-1 is on').waitFor();
+    await page.getByText(AVAILABLE).waitFor();
+    await expectFit(page, 'redundancy-two-machines');
+  });
+
+  it('lets the last voter go on after a confirmation, and takes a witness in later', async () => {
+    [regular.isSilent, standby.voting] = [true, { hasQuorum: false }];
+    await page.getByRole('button', { name: 'Go on with node-2 alone' }).press('Enter', { timeout: 2 * PATIENCE_MS });
+    await dialog().getByRole('textbox').fill('node-2');
+    await takePicture(page, 'redundancy-vote-alone');
+    await submit('The power is off');
+    const sent = await manager.query(`SELECT machine_id FROM command WHERE type = 'arbiter.vote-alone'`);
+    expect(sent).toEqual([{ machine_id: standby.machine.id }]);
+    [regular.isSilent, standby.voting] = [false, {}];
+    witness = await KeepingNode.join(manager, stores, arbiter, 3);
+    await press('Remove: Fence device of node-1');
+    await submit('Remove');
+    await page.getByText('There is no witness').waitFor({ state: 'detached' });
   });
 
   it('says why a role cannot be handed over, and what a death would cost', async () => {

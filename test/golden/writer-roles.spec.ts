@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { whatIf } from '#libs/redundancy';
 import { simulate } from '../scenarios/simulator/commands.js';
-import { histories } from '../scenarios/simulator/histories.js';
+import { histories, pairHistories } from '../scenarios/simulator/histories.js';
+import { TwoVoters } from '../scenarios/simulator/two-voters.js';
 import { World } from '../scenarios/simulator/world.js';
 
 const FOLDER = join(import.meta.dirname, '../scenarios/simulated');
@@ -54,6 +55,20 @@ describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
     for (let seed = SEED; seen.steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1 });
     expect(seen.terms).toBeGreaterThan(STEPS / 1000);
     expect(seen.commands).toBeGreaterThan(STEPS / 1000);
+  });
+
+  it('finds no history of two machines that does', async () => {
+    let steps = 0;
+    const property = fc.asyncProperty(pairHistories, async (lines) => {
+      steps += (await simulate(lines)).time.steps;
+    });
+    for (let seed = SEED; steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1 });
+  });
+
+  it('finds a fence device that does nothing', async () => {
+    const world = new World();
+    world.voters = Object.assign(new TwoVoters(world, ['a', 's']), { fencesLie: true });
+    await expect(simulate(['fence a', 'role web on=a,s', 'wait 3', 'cable cut', 'wait 20'], world)).rejects.toThrow('two open gates');
   });
 
   it.each<[string, (world: World) => void, RegExp]>([

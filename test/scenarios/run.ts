@@ -6,6 +6,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { managerPair } from './manager-pair/pair-suite.js';
+import { twoMachines } from './manager-pair/two-machines.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
 import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
@@ -97,7 +98,7 @@ const BALANCING: Suite<ScenarioCluster> = {
   traces,
   down: (cluster) => cluster.down(),
 };
-const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups, managerPair];
+const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups, managerPair, twoMachines];
 const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
 
 function choose(names: readonly string[]): readonly Scenario<unknown>[] {

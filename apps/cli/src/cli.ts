@@ -93,7 +93,7 @@ export function buildCli(world: CliWorld): Command {
   addCatalogue(program, sessionOf);
   addDirectorSettings(program, sessionOf);
   addDirectors(program, sessionOf);
-  addRedundancy(program, sessionOf);
+  addRedundancy(program, sessionOf, world.prompt);
   addConnections(program, sessionOf);
   addOperations(program, sessionOf);
   addCommands(program, sessionOf);

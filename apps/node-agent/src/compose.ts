@@ -3,6 +3,7 @@ import { ulid } from 'ulid';
 import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
 import type { ManagerEndpoints } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
 import { BackgroundProcesses, createProbeTools, type Host } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
@@ -273,7 +274,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     identity,
     handlers: commandHandlers({
       ...{ identity, renewal, documents, reconciler, director, services, reporter, diagnosis, leaveCluster, segment },
-      ...{ probe: probeOnce, clock, failover: failover.watch, managerPair },
+      ...{ probe: probeOnce, clock, failover: failover.watch, managerPair, redundancy },
       imports: new SiteImports({
         folder: new ImportFolder(config.importsDir),
         sections: () => documents.current()?.sections,
@@ -330,6 +331,11 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
         return { wasMember: true, failures };
       },
       askToLeave: () => Promise.resolve({ requestId: leaveRequest.ask() }),
+      voteAlone: () =>
+        redundancy
+          .voteAlone()
+          .then(() => null, messageOf)
+          .then((refusal) => ({ refusal })),
       leaveProgress: () => leaveRequest.progress(),
       stay: () => Promise.resolve({ requestId: leaveRequest.withdraw() }),
     },

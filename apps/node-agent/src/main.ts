@@ -14,6 +14,7 @@ import { setup } from './cli/setup.js';
 import { status } from './cli/status.js';
 import { backUpStores, restoreFiles } from './cli/store-backups.js';
 import { takeOver } from './cli/take-over.js';
+import { voteAlone } from './cli/vote-alone.js';
 import { composeAgent } from './compose.js';
 import { systemClock } from './shared/clock.js';
 import { Log } from './shared/log.js';
@@ -28,6 +29,8 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the hand of a Directorate clu
   directorate-agent status [--json]     tell what this server is in the cluster
   directorate-agent doctor [--json]     look at all that the agent needs here, and say how to mend it
   directorate-agent take-over           go on as the member whose disk this is: this server takes the place of the former one
+  directorate-agent vote-alone [--other-is-off]
+                                        let writer roles go on here when the other voters are switched off
   directorate-agent manage-alone [--other-is-off]
                                         end a manager pair whose other server and arbiter are lost, and go on here
   directorate-agent backup              back up the stores of this server now
@@ -66,6 +69,7 @@ async function main(args: readonly string[]): Promise<number> {
     'status',
     'doctor',
     'take-over',
+    'vote-alone',
     'manage-alone',
     'leave',
     'import',
@@ -87,6 +91,7 @@ async function main(args: readonly string[]): Promise<number> {
     return print(await ask(config, systemClock, { managers: rest[0], fingerprint, token }));
   }
   if (command === 'status') return print(await status(config, log, asJson));
+  if (command === 'vote-alone') return print(await voteAlone(config, values['other-is-off'] === true));
   if (command === 'manage-alone')
     return print(await manageAlone(config, systemClock, log, values['other-is-off'] === true));
   if (command === 'backup') return print(await backUpStores(config, systemClock, log));

@@ -5,7 +5,7 @@ export const MACHINE_PARTS = [
   ...(['service-watches', 'ipvs-settings', 'network'] as const),
   ...(['ipvs-table', 'packet-marks', 'health-checks'] as const),
   ...(['stores', 'copies', 'mounts', 'sites', 'sms', 'failover'] as const),
-  ...(['arbiter', 'writer-roles', 'manager-pair'] as const),
+  ...(['arbiter', 'writer-roles', 'manager-pair', 'partnership'] as const),
 ] as const;
 export type MachinePartId = (typeof MACHINE_PARTS)[number];
 

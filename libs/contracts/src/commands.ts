@@ -44,6 +44,10 @@ export const commandPayloads = {
   'director.hand-over': z.strictObject({}),
   /** Tell whether the machine could be in a manager pair. Repeatable; agents that know `managerPair` know it. */
   'manager-pair.examine': z.strictObject({}),
+  /** Ask the other voter's fence device whether that machine is on. Repeatable; agents that know `partnership` know it. */
+  'fence.test': z.strictObject({}),
+  /** An admin says that the other voters are off; that counts until then. Never repeated after an interruption. */
+  'arbiter.vote-alone': z.strictObject({ until: instant }),
   /** Ask a filer about an export before anything is mounted. Repeatable; agents that serve sites know it since 0.2. */
   'filer.examine': filerQuestion,
   /** Tell what lies ready in the machine's folder of imports, and what of it would be taken. Repeatable. */

@@ -7,6 +7,7 @@ export * from './director-settings.js';
 export * from './failover.js';
 export * from './redundancy/arbiter.js';
 export * from './redundancy/manager-pair.js';
+export * from './redundancy/partnership.js';
 export * from './redundancy/writer-roles.js';
 export * from './storage.js';
 export * from './sites.js';

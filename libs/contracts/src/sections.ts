@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { failoverSection } from './failover.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
+import { partnershipSection } from './redundancy/partnership.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { smsSection } from './sms/sms-configuration.js';
@@ -28,6 +29,8 @@ export const documentSections = z.object({
   failover: failoverSection.optional(),
   /** Who votes on writer roles. */
   arbiter: arbiterSection.optional(),
+  /** How it gets on with the other voter while there is no witness. An agent that knows this can vote alone. */
+  partnership: partnershipSection.optional(),
   /** The manager pair that it is in, or is left of. */
   managerPair: managerPairSection.optional(),
   /** What it may do while no other machine does. */
@@ -45,6 +48,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   sms: 'SMS gateway',
   failover: 'automatic takeover between directors',
   arbiter: 'voting on writer roles',
+  partnership: 'voting without a witness',
   managerPair: 'manager pair',
   writerRoles: 'writer roles',
 };

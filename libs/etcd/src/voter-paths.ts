@@ -38,7 +38,10 @@ export class VoterPaths {
   private ranked: readonly VoterPath[];
 
   /** Throws when certificate and key cannot be used. */
-  constructor(private readonly section: ArbiterSection) {
+  constructor(
+    private readonly section: ArbiterSection,
+    private readonly port: number = ARBITER_PORTS.client,
+  ) {
     const { caPem: ca, certificatePem: cert, keyPem: key } = section.tls;
     const secureContext = createSecureContext({ ca, cert, key });
     this.agent = new Agent({ secureContext, keepAlive: true, maxFreeSockets: 4, timeout: 30_000 });
@@ -115,7 +118,7 @@ export class VoterPaths {
     const outgoing = request({
       ...{
         host: path.address,
-        port: ARBITER_PORTS.client,
+        port: this.port,
         servername: nodeServerName(path.machineId, this.section.id),
       },
       ...{

@@ -1,4 +1,4 @@
-import type { WriterRole } from '#libs/contracts';
+import type { LoneGround, WriterRole } from '#libs/contracts';
 
 export interface Clock {
   now(): Date;
@@ -94,4 +94,24 @@ export interface RoleDriver {
   deactivate(role: WriterRole): Promise<void>;
   /** The role is no longer in this machine's document; `deactivate` is not called for that. */
   forget(role: WriterRole): Promise<void>;
+}
+
+/** This machine's share of an arbiter without a witness. */
+export interface OwnVoter {
+  /** Through this voter only: an answer proves that it has all that was decided. */
+  readonly store: LeaseStore;
+  /** Whether it runs, and knows of exactly one other member, with a vote like its own. */
+  isOneOfTwo(): Promise<boolean>;
+  /** Whether the machine of another voter answers, with or without its etcd. */
+  hearsOthers(): Promise<boolean>;
+  /** Stops voting with the others and, if `mayStill` agrees after that, starts again as the only voter. */
+  goAlone(ground: LoneGround, mayStill: () => boolean): Promise<void>;
+}
+
+/** The power of the other voter. */
+export interface Fence {
+  /** False also when that cannot be told within seconds. */
+  isOff(): Promise<boolean>;
+  /** Resolves when it is off for certain. */
+  switchOff(limitMs: number): Promise<void>;
 }

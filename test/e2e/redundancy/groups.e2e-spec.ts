@@ -86,9 +86,12 @@ afterAll(async () => {
 });
 
 describe('a redundancy group', () => {
-  it('is refused in a cluster of two', async () => {
-    const answer = await admin.post(PATH, { name: 'office', spec: { identities: [MAIL], standbyIds: [node(2)] } });
-    expect([answer.status, problemOf(answer).detail]).toEqual([409, expect.stringContaining('three voters')]);
+  it('is possible in a cluster of two', async () => {
+    const answer = await admin.post(`${PATH}?dryRun=true`, {
+      name: 'office',
+      spec: { identities: [MAIL], standbyIds: [node(2)] },
+    });
+    expect(JSON.stringify(answer.body)).toContain('use the voters node-1, node-2');
   });
 
   it('shows its preflight in a dry run, and gives each identity a writer role', async () => {

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { KNOWN_SECTIONS, type MachineState, type ObservedArbiter } from '#libs/contracts';
+import { KNOWN_SECTIONS, type MachineResources, type MachineState, type ObservedArbiter } from '#libs/contracts';
 import {
   type Condition,
   type Entry,
@@ -59,6 +59,10 @@ export class KeepingNode {
   /** True: it takes documents, but its keeper does not see them yet. */
   isStuck = false;
   heartbeats: ObservedArbiter['heartbeats'] = [];
+  /** What it says as a voter, where that is not the usual. */
+  voting: Partial<ObservedArbiter> = {};
+  resources: MachineResources | undefined;
+  isSilent = false;
   /** Addresses that other machines of its segment have, with their MACs. */
   readonly strangers = new Map<string, string>();
   /** What it answers to other commands, by their type. */
@@ -119,11 +123,14 @@ export class KeepingNode {
     const report = this.machine.machineReport({
       ...AGENT,
       addresses: [own, ...this.carried.map((alias) => ({ ...own, ...alias, managed: true }))],
+      resources: this.resources,
       writerRoles: this.keeper.report(),
       ...(arbiter === undefined
         ? {}
-        : { arbiter: { hasQuorum: true, voter: 'follower', trouble: null, heartbeats: this.heartbeats } }),
+        : {
+            arbiter: { hasQuorum: true, voter: 'follower', trouble: null, heartbeats: this.heartbeats, ...this.voting },
+          }),
     });
-    await this.machine.report(this.redis, report);
+    if (!this.isSilent) await this.machine.report(this.redis, report);
   }
 }

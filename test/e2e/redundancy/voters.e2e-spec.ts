@@ -78,19 +78,19 @@ afterAll(async () => {
 });
 
 describe('voters', () => {
-  it('must be three', async () => {
+  it('must be two at least', async () => {
     const check = (): Promise<void> => transactor.run((tx) => manager.app.get(Voters).assertPossible(tx));
-    for (const name of ['a', 'b']) await join(name);
-    await expect(check()).rejects.toThrow('need three voters, and the cluster has 2');
-    for (const name of ['c', 'd']) await join(name);
+    await join('a');
+    await expect(check()).rejects.toThrow('need at least two voters, and the cluster has 1');
+    for (const name of ['b', 'c', 'd']) await join(name);
     await check();
   });
 
   it('must have etcd', async () => {
     const obstacle = () => manager.app.get(Voters).obstacle(transactor.reader);
-    for (const report of reporters.slice(2)) await report(false);
-    await expect.poll(obstacle).toContain('etcd is missing on c, d: apt install etcd-server');
-    await reporters[2]?.(true);
+    for (const report of reporters.slice(1)) await report(false);
+    await expect.poll(obstacle).toContain('etcd is missing on b, c, d: apt install etcd-server');
+    for (const report of reporters.slice(1, 3)) await report(true);
     await expect.poll(obstacle).toBeNull();
   });
 

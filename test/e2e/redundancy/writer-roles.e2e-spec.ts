@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,18 +27,24 @@ let witness: KeepingNode;
 let path: string;
 const arbiter = new PatientArbiter();
 
-/** Runs `directorate redundancy …`; gives what it printed. */
-async function redundancy(line: string, isGood = true): Promise<string> {
+const redundancy = (line: string, isGood = true): Promise<string> => cli(`redundancy ${line}`, isGood);
+
+/** Gives what it printed. */
+async function cli(line: string, isGood = true): Promise<string> {
   let printed = '';
   const print = (text: string): void => void (printed += text);
-  const status = await run(['redundancy', ...line.split(' ')], {
+  const status = await run(line.split(' '), {
     environment: {
       DIRECTORATE_URL: `http://127.0.0.1:${(manager.server.address() as AddressInfo).port}`,
       DIRECTORATE_TOKEN: admin.token ?? '',
       DIRECTORATE_CLI_CONFIG: join(stores.dir, 'cli.yaml'),
     },
     streams: { out: print, err: print },
-    prompt: { isInteractive: false, secret: () => Promise.resolve(''), confirm: () => Promise.resolve(false) },
+    prompt: {
+      isInteractive: false,
+      secret: () => Promise.resolve('board secret'),
+      confirm: () => Promise.resolve(false),
+    },
     sleep: async (ms) => sleep(ms),
   });
   expect(status === 0, `${line}: ${printed}`).toBe(isGood);
@@ -92,8 +99,8 @@ afterAll(async () => {
 });
 
 describe('writer roles', () => {
-  it('are not available on two machines, and it says why', async () => {
-    expect(await redundancy('status')).toMatch(/Not available:\n.*No role.*\n.*three voters/);
+  it('are not available before there is one', async () => {
+    expect(await redundancy('status')).toMatch(/Not available:\n.*No role/);
     expect(told()).toBeUndefined();
     witness = await KeepingNode.join(manager, stores, arbiter, 3);
   });
@@ -198,10 +205,35 @@ describe('writer roles', () => {
     expect(await alarms()).toEqual([]);
   });
 
+  it('are not protected by a standby that is too small', async () => {
+    const size = { processors: 8, memoryBytes: 1, memoryFreeBytes: 1, diskBytes: 1, diskFreeBytes: 1, links: [] };
+    [regular.resources, standby.resources] = [size, { ...size, processors: 2 }];
+    await until('the lack', async () => /^Not available:\n.*node-2 only 2/.test(await redundancy('status')));
+    standby.resources = size;
+  });
+
+  it('leave a node in maintenance, which is not safe to reboot before', async () => {
+    const maintenance = `/nodes/${regular.machine.id}/maintenance`;
+    const readiness = async (): Promise<string> => JSON.stringify((await admin.get(maintenance)).body);
+    regular.isStuck = true;
+    await admin.post(maintenance, {});
+    expect(await readiness()).toContain('It still holds mail');
+    regular.isStuck = false;
+    await settledOn('node-2');
+    await until('the report', async () => !(await readiness()).includes('still holds'));
+    await admin.delete(maintenance);
+    await until(
+      'the end',
+      () => regular.state?.sections?.writerRoles?.roles[0]?.candidates[0]?.isInMaintenance !== true,
+    );
+    await redundancy('handover mail --wait');
+    await settledOn('node-1');
+  });
+
   it('raise one alarm when the regular node is lost', async () => {
     regular.isStuck = true;
     await regular.keeper.stop();
-    await until('the certificate', async () => (await itemsOf('/events?type=role-switched')).length === 6);
+    await until('the certificate', async () => (await itemsOf('/events?type=role-switched')).length === 8);
     expect(await itemsOf('/redundancy/switches?limit=1')).toMatchObject([{ cause: 'failure', orderedBy: null }]);
     expect(await alarms()).toEqual(['role-on-standby']);
   });
@@ -211,5 +243,20 @@ describe('writer roles', () => {
     expect(await redundancy('status')).toMatch(/tolerance: 120 s[^]*sunday, 3:00 UTC/);
     await redundancy('update --drill none');
     expect(await redundancy('status')).toContain('Weekly drill: none');
+  });
+
+  it('have their settings in documents and revisions, which leave disabling and fence devices alone', async () => {
+    const file = join(stores.dir, 'redundancy.yaml');
+    await writeFile(file, (await cli('export --kinds redundancy')).replace('120', '90'));
+    await cli(`apply -f ${file} --yes`);
+    await redundancy('disable --for 1h --reason cables');
+    await redundancy('set-fence node-1 --host 192.0.2.101 --user-name fence');
+    expect(await redundancy('set-fence node-2 --host 192.0.2.101 --user-name fence', false)).toContain('node-1 off');
+    expect(await redundancy('status')).toContain('tolerance: 90 s');
+    expect((await admin.post('/revisions/0/restore?confirmBlastRadius=true', {})).status).toBe(202);
+    expect(await redundancy('status')).toMatch(/tolerance: 5 s[^]*node-1 +redfish +192.0.2.101/);
+    expect((await admin.get('/redundancy')).body).toMatchObject({ status: { disabled: { reason: 'cables' } } });
+    await redundancy('remove-fence node-1');
+    expect(await redundancy('test-fence node-1', false)).toContain('no fence device');
   });
 });

@@ -41,13 +41,17 @@ export class PairCluster {
     private readonly dir: string,
   ) {}
 
-  static async up(place: ClusterPlace): Promise<PairCluster> {
+  static async up(place: ClusterPlace, { name = 'pair', hasWitness = true } = {}): Promise<PairCluster> {
     // The user postgres may not be able to reach the checkout.
     const dir = await mkdtemp('/var/tmp/directorate-pair-');
     await chmod(dir, 0o755);
     const [first, second] = [memberIn(dir, MANAGER.name, 10, 'standby'), memberIn(dir, 'second', 12, 'standby')];
     const witness = memberIn(dir, 'witness', 13, 'witness');
-    const roles = await RoleCluster.up(place, { name: 'pair', members: [first, second, witness] });
+    const roles = await RoleCluster.up(place, {
+      name,
+      members: [first, second, witness],
+      latecomers: hasWitness ? [] : [witness],
+    });
     const stack = await ManagerStack.create({
       ...{ projectDir: place.projectDir, dir: join(roles.place.stateDir, 'cluster', 'second') },
       ...{ prefix: roles.machine(second).argvInside([]), addresses: [second.ipv4], isDurable: false },

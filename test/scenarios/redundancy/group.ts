@@ -33,7 +33,7 @@ interface SwitchView {
 }
 
 /** The client sends to the `canary` by Ethernet broadcast, so every machine answers whose gate is open. */
-function aliasesOf(regular: ScenarioMember): Record<'ipv4' | 'ipv6' | 'canary', string> {
+export function aliasesOf(regular: ScenarioMember): Record<'ipv4' | 'ipv6' | 'canary', string> {
   const number = MEMBERS.indexOf(regular);
   return { ipv4: `10.86.0.20${number}`, ipv6: `fd86::20${number}`, canary: `10.86.0.21${number}` };
 }
@@ -46,8 +46,8 @@ export class Group {
     private readonly measure: Measure,
   ) {}
 
-  static async up(cluster: RoleCluster, settings: object, measure: Measure): Promise<Group> {
-    const identities = [MAIL, WEB].map((regular, priority) => ({
+  static async up(cluster: RoleCluster, settings: object, measure: Measure, regulars = [MAIL, WEB]): Promise<Group> {
+    const identities = regulars.map((regular, priority) => ({
       ...{ name: regular.name, nodeId: cluster.nodeId(regular), priority },
       ...{ addresses: Object.values(aliasesOf(regular)), services: [RESPONDER] },
     }));
@@ -105,7 +105,7 @@ export class Group {
   }
 
   /** Every candidate is ready, every voter votes, and all hear each other. */
-  async untilWhole(): Promise<void> {
+  async untilWhole({ withHeartbeats = true } = {}): Promise<void> {
     await until('the group to be whole', async () => {
       const { voters, heartbeats } = await this.status();
       expectEqual(
@@ -114,7 +114,7 @@ export class Group {
         'troubles of the voters',
       );
       expectEqual(
-        heartbeats.filter(({ verdict }) => verdict !== 'well'),
+        heartbeats.filter(({ verdict }) => withHeartbeats && verdict !== 'well'),
         [],
         'heartbeats',
       );
@@ -130,9 +130,9 @@ export class Group {
     return (await this.cluster.api.get<{ status: Awaited<ReturnType<Group['status']>> }>('/redundancy')).status;
   }
 
-  /** The identity goes to that machine once, never answers from two, and gets its certificate. */
-  async moves(what: string, regular: ScenarioMember, to: ScenarioMember, cause: () => Promise<void>): Promise<void> {
-    const { gapMs, sources } = await this.#watch(regular, async () => {
+  /** The identity goes to that machine once, never answers from two, and gets its certificate. Gives the gap. */
+  async moves(what: string, regular: ScenarioMember, to: ScenarioMember, cause: () => Promise<void>): Promise<number> {
+    const { gapMs, sources } = await watch(this.cluster, regular, async () => {
       await cause();
       await this.untilAt(regular, to);
     });
@@ -143,12 +143,13 @@ export class Group {
       return items.find((one) => one.epoch === epoch);
     });
     this.measure(`${what}: the client waited ${gapMs} ms; certificate: ${value.cause}, ${value.gapMs ?? '–'} ms`);
+    return gapMs;
   }
 
   /** The identity stays where it is, for longer than a takeover would take. */
   async stays(what: string, regular: ScenarioMember, cause: () => Promise<void>): Promise<void> {
     const before = await this.role(regular);
-    const { gapMs, sources } = await this.#watch(regular, async () => {
+    const { gapMs, sources } = await watch(this.cluster, regular, async () => {
       await cause();
       await sleep(TOLERANCE_SECONDS * 1000);
     });
@@ -157,28 +158,32 @@ export class Group {
     expectEqual(await this.servers(regular), [before.holder?.name, before.holder?.name], what);
     this.measure(`${what}: nothing moved; the client waited ${gapMs} ms`);
   }
+}
 
-  async #watch(regular: ScenarioMember, during: () => Promise<void>): Promise<Watched> {
-    const { cluster } = this;
-    const { ipv4, canary } = aliasesOf(regular);
-    await cluster.run(CLIENT, 'ip', 'neigh', 'replace', canary, 'lladdr', 'ff:ff:ff:ff:ff:ff', 'dev', 'eth0');
-    const lines: string[] = [];
-    const program = join(cluster.place.projectDir, 'dist/test/scenarios/programs/watcher.js');
-    const argv = [process.execPath, program, String(RESPONDER_PORT), ipv4, canary];
-    const watcher = await cluster.machine(CLIENT).spawn(argv, { onLine: (line) => lines.push(line) });
-    try {
-      await eventually('alias and canary to answer', PATIENCE_MS, () => Promise.resolve(lines.length === 2));
-      await during();
-      await sleep(500);
-    } finally {
-      await watcher.kill();
-      await watcher.exited;
-    }
-    const { value } = await eventually('what the client saw', PATIENCE_MS, () => Promise.resolve(lines[2]));
-    const [alias, everybody] = JSON.parse(value) as [Watched, Watched];
-    expectEqual(everybody.doubles, 0, 'questions that two machines answered');
-    return alias;
+/** What a client sees of an identity meanwhile. Fails when two machines answer one question. */
+export async function watch(
+  cluster: RoleCluster,
+  regular: ScenarioMember,
+  during: () => Promise<void>,
+): Promise<Watched> {
+  const { ipv4, canary } = aliasesOf(regular);
+  await cluster.run(CLIENT, 'ip', 'neigh', 'replace', canary, 'lladdr', 'ff:ff:ff:ff:ff:ff', 'dev', 'eth0');
+  const lines: string[] = [];
+  const program = join(cluster.place.projectDir, 'dist/test/scenarios/programs/watcher.js');
+  const argv = [process.execPath, program, String(RESPONDER_PORT), ipv4, canary];
+  const watcher = await cluster.machine(CLIENT).spawn(argv, { onLine: (line) => lines.push(line) });
+  try {
+    await eventually('alias and canary to answer', PATIENCE_MS, () => Promise.resolve(lines.length === 2));
+    await during();
+    await sleep(500);
+  } finally {
+    await watcher.kill();
+    await watcher.exited;
   }
+  const { value } = await eventually('what the client saw', PATIENCE_MS, () => Promise.resolve(lines[2]));
+  const [alias, everybody] = JSON.parse(value) as [Watched, Watched];
+  expectEqual(everybody.doubles, 0, 'questions that two machines answered');
+  return alias;
 }
 
 /** Repeats checks until they hold. */

@@ -17,6 +17,8 @@ export interface RoleClusterPlan {
   readonly name: string;
   /** One that is named as the manager runs its agent on the manager's machine. */
   readonly members: readonly ScenarioMember[];
+  /** Those of them that wait for `join`. */
+  readonly latecomers?: readonly ScenarioMember[];
 }
 
 export const heartbeatAddress = ({ ipv4 }: { readonly ipv4: string }): string => ipv4.replace('10.86.0.', '10.86.1.');
@@ -106,6 +108,15 @@ export class RoleCluster {
     await Promise.all(PATHS.map((_, card) => this.#setPort(member, card, 'master', `br${card}`)));
   }
 
+  /** Only these two lose each other, on all paths, until the first is powered on anew. */
+  async separate(one: ScenarioMember, other: ScenarioMember): Promise<void> {
+    const drops = (side: string): string =>
+      `ip ${side} { ${other.ipv4}, ${heartbeatAddress(other)} } drop; ip6 ${side} ${other.ipv6} drop;`;
+    const chain = (hook: string, side: string): string =>
+      `chain ${hook} { type filter hook ${hook} priority 0; ${drops(side)} };`;
+    await this.run(one, 'nft', `table inet apart { ${chain('input', 'saddr')} ${chain('output', 'daddr')} }`);
+  }
+
   async powerOff(member: ScenarioMember): Promise<void> {
     await this.cut(member);
     await this.machine(member).killAll();
@@ -142,7 +153,7 @@ export class RoleCluster {
     this.api.useToken(await this.stack.issueToken('scenarios'));
     const spec = { quorumIp: MANAGER.quorumIp, topology: 'one-nic' };
     await this.api.finish(await this.api.change('PUT', '/cluster', { name: 'scenarios', spec }));
-    await together(members.map((member) => this.#join(member)));
+    await together(members.filter((one) => this.plan.latecomers?.includes(one) !== true).map((one) => this.join(one)));
     const { items } = await this.api.get<{ items: { id: string; name: string }[] }>('/nodes');
     for (const { id, name } of items) this.#nodeIds.set(name, id);
   }
@@ -159,7 +170,7 @@ export class RoleCluster {
     await agent.start();
   }
 
-  async #join(member: ScenarioMember): Promise<void> {
+  async join(member: ScenarioMember): Promise<void> {
     const { name, roles } = member;
     const body = { joinKey: await this.agent(member).joinKey(), name, roles, acceptWarnings: true };
     await this.api.finish(await this.api.call('POST', '/nodes', body));

@@ -10,7 +10,8 @@ export class Arbiter {
   /** A defect, to show that the explorer finds it. */
   ignoresConditions = false;
   private revision = 0;
-  private granted = 0;
+  /** Shared with its copies: no two leases have the same id. */
+  private granted = { count: 0 };
   private readonly entries = new Map<string, Entry>();
   private readonly leases = new Map<string, { readonly ms: number; endMs: number }>();
 
@@ -23,6 +24,16 @@ export class Arbiter {
     this.hasQuorum = hasQuorum;
   }
 
+  /** What a voter has of it when it goes on alone. */
+  copy(): Arbiter {
+    const copy = new Arbiter(this.time);
+    copy.revision = this.revision;
+    copy.granted = this.granted;
+    for (const [key, entry] of this.entries) copy.entries.set(key, entry);
+    for (const [id, { ms }] of this.leases) copy.leases.set(id, { ms, endMs: this.time.nowMs + ms });
+    return copy;
+  }
+
   answer<T>(question: () => T): T {
     if (!this.hasQuorum) throw new Error('no leader');
     this.expire();
@@ -31,7 +42,7 @@ export class Arbiter {
 
   grant(seconds: number): string {
     if (this.isFull) throw new Error('no space');
-    const id = String(++this.granted);
+    const id = String(++this.granted.count);
     this.leases.set(id, { ms: seconds * 1000, endMs: this.time.nowMs + seconds * 1000 });
     return id;
   }

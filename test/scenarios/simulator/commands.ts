@@ -2,6 +2,7 @@ import { writerRole, type RoleCandidate, type WriterRole } from '#libs/contracts
 import { whatIf } from '#libs/redundancy';
 import { HEALTHY } from './machine.js';
 import { BEGINNING_MS } from './timeline.js';
+import { TwoVoters } from './two-voters.js';
 import { World } from './world.js';
 
 type Command = (world: World, subject: string, words: readonly string[]) => void;
@@ -77,11 +78,22 @@ const COMMANDS: Record<string, Command> = {
   },
   disable: (world, seconds) => (world.disabledUntil = inSeconds(world, seconds)),
   enable: (world) => (world.disabledUntil = null),
-  off: (world, name) => {
-    world.machine(name).isOn = false;
-    world.machine(name).kernel.powerOff();
-    world.kill(name);
+  maintenance: (world, name, [end]) => {
+    for (const { id, candidates } of world.roles.values()) {
+      change(world, id, {
+        candidates: candidates.map((one) => (one.name === name ? { ...one, isInMaintenance: end !== 'over' } : one)),
+      });
+    }
   },
+  voters: (world, names) => (world.voters ??= new TwoVoters(world, names.split(','))),
+  fence: ({ voters }, name) => voters?.fenced.add(name),
+  cable: (world, state) => (world.isCut = known({ cut: true, whole: false }, state)),
+  confirm: ({ voters, agents }, name) => {
+    const process = agents.get(name)?.process;
+    if (process?.state !== 'running' || voters?.arbiterOf(name).hasQuorum !== false) return;
+    void voters.goAlone(name, process, 'confirmation', () => true);
+  },
+  off: (world, name) => world.powerOff(name),
   on: (world, name) => world.start(world.machine(name)),
   kill: (world, name) => world.kill(name),
   stop: (world, name) => {

@@ -7,6 +7,7 @@ export interface Surroundings {
   readonly invariants: Invariants;
   /** A defect, to show that the explorer finds it. */
   readonly ignoresRecord: boolean;
+  readonly isCut: boolean;
   say(text: string): void;
 }
 
@@ -15,6 +16,7 @@ export function identityDriver(world: Surroundings, machine: Machine, clock: Clo
   const { faults, name } = machine;
   const check = async (fault: 'unready' | 'ill'): Promise<string | null> => {
     if (faults.check > 0) await clock.sleep(faults.check * 1000);
+    if (faults.portless > 0) return 'Its port is dead.';
     return faults[fault] > 0 ? `Its service is ${fault}.` : null;
   };
   return {
@@ -67,7 +69,9 @@ export function managerDriver(world: Surroundings, machine: Machine, clock: Cloc
       const copies = role.candidates
         .flatMap(({ machineId }) => world.machines.get(machineId) ?? [])
         .filter(
-          (one) => one === machine || (isConnected(one) && isConnected(machine) && one.database.epoch <= term.epoch),
+          (one) =>
+            one === machine ||
+            (!world.isCut && isConnected(one) && isConnected(machine) && one.database.epoch <= term.epoch),
         );
       for (const one of copies) Object.assign(one.database, { epoch: term.epoch, commands });
       const record = copies.map((one) => one.name).join();

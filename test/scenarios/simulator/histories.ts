@@ -60,3 +60,36 @@ const wait = fc.oneof(fc.nat(10), fc.nat(500), fc.nat(6000), fc.nat(6000)).map((
 export const histories: fc.Arbitrary<string[]> = fc
   .noBias(fc.array(fc.tuple(happening, wait), { maxLength: 150, size: 'max' }))
   .map((steps) => [...SET_UP, ...steps.flat().flatMap((text) => text.split('\n')), ...RECOVERY]);
+
+const partner = any('a', 's');
+const misfortune = fc.oneof(
+  line(any('off', 'kill', 'stop', 'freeze'), partner),
+  line(any('set'), partner, fc.oneof(commits, any('unfenceable', 'fence=18', 'unready', 'ill'))),
+  line(any('handover'), any('web', 'mail'), partner),
+  any('cable cut'),
+  { weight: 3, arbitrary: any('cable whole\nmend a\nthaw a\non a\nmend s\nthaw s\non s\nwait 3') },
+);
+
+/** A confirmation accepts the loss of what only the other machine had, so histories with one have no database. */
+const PAIRS = [
+  { setUp: ['role manager on=a,s group=managers'], more: line(any('handover manager'), partner) },
+  { setUp: [], more: any('off a\nconfirm s\nwait 5', 'off s\nconfirm a\nwait 5') },
+];
+
+/** The same for two machines without a witness. */
+export const pairHistories: fc.Arbitrary<string[]> = fc.noBias(
+  fc.tuple(fc.constantFrom(...PAIRS), fc.subarray(['fence a', 'fence s'])).chain(([{ setUp, more }, fences]) => {
+    const step = fc.tuple(
+      fc.oneof({ weight: 6, arbitrary: misfortune }, more),
+      fc.oneof(wait, wait, any('wait 12', 'wait 45')),
+    );
+    return fc
+      .array(step, { maxLength: 40, size: 'max' })
+      .map((steps) => [
+        ...['voters a,s', ...fences, 'role web on=a,s preloaded', 'role mail on=s,a group=other', ...setUp, 'wait 3'],
+        ...steps.flat().flatMap((text) => text.split('\n')),
+        ...['cable whole', 'mend a', 'mend s', 'thaw a', 'thaw s', 'wait 30', 'on a', 'on s', 'wait 80'],
+        ...['expect web somebody', 'expect mail somebody'],
+      ]);
+  }),
+);

@@ -1,11 +1,12 @@
 import type { Machine } from './machine.js';
 
-/** One writer per epoch, one open gate per address, no acknowledged command lost. */
+/** One writer per epoch, epochs that grow, one open gate per address, no acknowledged command lost. */
 export class Invariants {
   readonly acknowledged: number[] = [];
   /** Who has started each role in each epoch. */
   readonly writers = new Map<string, { readonly name: string; readonly term: object }>();
   private newest: { readonly machine: Machine; readonly epoch: number } | undefined;
+  private readonly epochs = new Map<string, number>();
   private violation: string | undefined;
 
   writes(machine: Machine, roleId: string, term: { readonly epoch: number }): void {
@@ -13,6 +14,9 @@ export class Invariants {
     const first = this.writers.get(key) ?? { name: machine.name, term };
     if (first.term !== term) this.violation = `two writers of ${key}: ${first.name} and ${machine.name}`;
     this.writers.set(key, first);
+    const highest = this.epochs.get(roleId) ?? 0;
+    if (term.epoch < highest) this.violation ??= `${key} comes after epoch ${highest}`;
+    this.epochs.set(roleId, term.epoch);
   }
 
   promotes(machine: Machine, epoch: number): void {

@@ -27,6 +27,11 @@ export const HEALTHY = {
   unstartable: 0,
   ill: 0,
   unstoppable: 0,
+  /** Its driver finds the clients' port dead, 3 s after that began. */
+  portless: 0,
+  /** What its fence device needs, and whether that fails. */
+  fence: 3,
+  unfenceable: 0,
 };
 
 export interface Machine {

@@ -14,18 +14,18 @@ export class Process implements Clock {
   constructor(
     private readonly time: Timeline,
     private readonly machine: Machine,
-    private readonly arbiter: Arbiter,
+    private readonly arbiter: () => Arbiter,
   ) {
     const { faults } = machine;
     this.store = {
-      grant: (seconds) => this.ask(() => arbiter.grant(seconds)),
-      renew: (id) => this.ask(() => arbiter.renew(id)),
-      revoke: (id) => this.ask(() => arbiter.revoke(id)),
-      read: (prefix) => this.ask(() => arbiter.read(prefix)),
+      grant: (seconds) => this.ask(() => arbiter().grant(seconds)),
+      renew: (id) => this.ask(() => arbiter().renew(id)),
+      revoke: (id) => this.ask(() => arbiter().revoke(id)),
+      read: (prefix) => this.ask(() => arbiter().read(prefix)),
       commit: (conditions, writes) => {
-        const commit = (): number | null => arbiter.commit(conditions, writes);
+        const commit = (): number | null => arbiter().commit(conditions, writes);
         if (faults.twice > 0) this.ask(commit, faults.twice * 1000).catch(() => undefined);
-        return this.ask(commit, faults.late * 1000 + arbiter.commitMs, faults.unanswered > 0);
+        return this.ask(commit, faults.late * 1000 + arbiter().commitMs, faults.unanswered > 0);
       },
     };
   }
@@ -72,7 +72,7 @@ export class Process implements Clock {
       if (mute > 0) return;
       this.time.after(out * 1000 + delayMs, () => {
         try {
-          const answer = this.arbiter.answer(question);
+          const answer = this.arbiter().answer(question);
           if (!isLost) this.after(back * 1000, () => resolve(answer));
         } catch (error) {
           if (!isLost && error instanceof Error) this.after(back * 1000, () => reject(error));

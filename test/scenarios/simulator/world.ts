@@ -1,5 +1,5 @@
 import type { WriterRole } from '#libs/contracts';
-import { RoleKeeper } from '#libs/redundancy';
+import { Partnership, RoleKeeper } from '#libs/redundancy';
 import { Arbiter } from './arbiter.js';
 import { identityDriver, managerDriver } from './drivers.js';
 import { Invariants } from './invariants.js';
@@ -7,6 +7,7 @@ import { Kernel } from './kernel.js';
 import { HEALTHY, type Machine } from './machine.js';
 import { Process } from './process.js';
 import { Timeline } from './timeline.js';
+import type { TwoVoters } from './two-voters.js';
 
 const CLOCK_RATES = [0.995, 1.005, 1];
 
@@ -16,11 +17,18 @@ export class World {
   readonly arbiter = new Arbiter(this.time);
   readonly invariants = new Invariants();
   readonly machines = new Map<string, Machine>();
-  readonly agents = new Map<string, { readonly process: Process; readonly keeper: RoleKeeper }>();
+  readonly agents = new Map<
+    string,
+    { readonly process: Process; readonly keeper: RoleKeeper; readonly partnership: Partnership | null }
+  >();
   readonly roles = new Map<string, WriterRole>();
   readonly log: string[] = [];
   disabledUntil: string | null = null;
   ignoresRecord = false;
+  /** Null: the arbiter is on other machines. */
+  voters: TwoVoters | null = null;
+  /** The cable between two voters. */
+  isCut = false;
   /** The machine on which each address is open. */
   open = new Map<string, string>();
 
@@ -49,19 +57,28 @@ export class World {
   start(machine: Machine): void {
     if (this.agents.has(machine.name)) return;
     machine.isOn = true;
-    const process = new Process(this.time, machine, this.arbiter);
+    const process = new Process(this.time, machine, () => this.voters?.arbiterOf(machine.name) ?? this.arbiter);
     const keeper = new RoleKeeper({
       machineId: machine.name,
       store: process.store,
       gate: machine.kernel,
       clock: process,
       drivers: { identity: identityDriver(this, machine, process), manager: managerDriver(this, machine, process) },
+      lacksWitness: () => this.voters !== null,
+      deadPortLagMs: () => (machine.faults.portless > 0 ? 3000 : null),
       onEvent: ({ role, state, epoch, reason }) => {
         const why = state === 'starting' || state === 'stopping' ? `, epoch ${epoch}: ${reason}` : '';
         this.say(`${machine.name} ${role.name} ${state}${why}`);
       },
     });
-    this.agents.set(machine.name, { process, keeper });
+    this.agents.set(machine.name, { process, keeper, partnership: this.partnershipOf(machine, process, keeper) });
+  }
+
+  powerOff(name: string): void {
+    this.machine(name).isOn = false;
+    this.machine(name).kernel.powerOff();
+    this.kill(name);
+    this.voters?.follow();
   }
 
   kill(name: string): void {
@@ -77,11 +94,28 @@ export class World {
       const agent = this.agents.get(machine.name);
       // A gate that refuses shows in the report, too.
       agent?.process.after(0, () => void agent.keeper.follow(machine.document).catch(() => undefined));
+      const partner = {
+        partnerId: this.voters?.partnerOf(machine.name),
+        canBeFenced: this.voters?.fenced.has(machine.name) === true,
+      };
+      if (agent?.partnership && machine.document) agent.partnership.follow({ ...machine.document, ...partner });
     }
     await this.time.advance(seconds * 1000, () => this.check());
   }
 
+  private partnershipOf({ name }: Machine, process: Process, keeper: RoleKeeper): Partnership | null {
+    const { voters } = this;
+    if (voters === null) return null;
+    return new Partnership({
+      ...{ machineId: name, clock: process, voter: voters.voterOf(name, process) },
+      leaseId: () => keeper.leaseId(),
+      fence: () => voters.fenceFor(name, process),
+      onFault: (message) => this.say(`${name}: ${message}`),
+    });
+  }
+
   private check(): void {
+    this.voters?.follow();
     const open = this.invariants.check(this.machines.values());
     for (const [address, name] of this.open) if (open.get(address) !== name) this.say(`${name} ${address} shut`);
     for (const [address, name] of open) if (this.open.get(address) !== name) this.say(`${name} ${address} open`);

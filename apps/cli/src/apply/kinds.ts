@@ -13,6 +13,7 @@ export const KINDS = [
   'sms-route',
   'sms-keyword',
   'sms-block-list',
+  'redundancy',
   'redundancy-group',
   'webhook',
   'user',

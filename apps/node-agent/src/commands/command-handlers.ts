@@ -27,6 +27,8 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'addresses.ask': true,
   'director.hand-over': false,
   'manager-pair.examine': true,
+  'fence.test': true,
+  'arbiter.vote-alone': false,
   'filer.examine': true,
   'import.examine': true,
   'site.import': false,

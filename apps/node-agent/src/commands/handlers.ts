@@ -9,6 +9,7 @@ import { UnfitCertificate } from '../identity/own-certificate.js';
 import { isInTheWayOf } from '../machine-state/changed-concerns.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
+import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { ManagerPair } from '../redundancy/manager-pair/compose-manager-pair.js';
 import type { Reporter } from '../reports/reporter.js';
 import { examineFiler } from '../storage/filer-examination.js';
@@ -30,6 +31,7 @@ export interface HandlerParts {
   readonly director: Director;
   readonly failover: Pick<FailoverWatch, 'handOver'>;
   readonly managerPair: Pick<ManagerPair, 'examine'>;
+  readonly redundancy: Pick<Redundancy, 'testFence' | 'voteAlone'>;
   readonly services: ServiceSupervisor;
   readonly reporter: Reporter;
   readonly diagnosis: Diagnosis;
@@ -81,6 +83,17 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'addresses.ask': async ({ addresses }) => ({ answers: await parts.segment.ask(addresses) }),
     'director.hand-over': () => parts.failover.handOver(),
     'manager-pair.examine': () => parts.managerPair.examine(),
+    'fence.test': () => parts.redundancy.testFence().then(() => ({ isOn: true })),
+    'arbiter.vote-alone': async ({ until }) => {
+      if (Date.parse(until) < parts.clock.now().getTime()) {
+        throw new CommandRefused(
+          'superseded',
+          'The confirmation has arrived too late; look at the others again, and repeat it',
+        );
+      }
+      await parts.redundancy.voteAlone();
+      return { isAlone: true };
+    },
     'filer.examine': (question) => examineFiler(question),
     'import.examine': (question) => parts.imports.examine(question),
     'site.import': (wanted, context) => parts.imports.make(wanted, (percent, line) => context.progress(percent, line)),

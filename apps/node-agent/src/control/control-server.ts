@@ -13,6 +13,8 @@ export interface ControlActions {
   leaveProgress(): Promise<unknown>;
   /** Takes the request back. */
   stay(): Promise<unknown>;
+  /** The admin says that the other voters are off. */
+  voteAlone(): Promise<unknown>;
 }
 
 /** sockaddr_un(7): a path of at most 107 bytes. */
@@ -82,6 +84,8 @@ export class ControlServer {
         return () => this.actions.leaveProgress();
       case 'POST /leave/withdrawal':
         return () => this.actions.stay();
+      case 'POST /vote-alone':
+        return () => this.actions.voteAlone();
       default:
         return null;
     }

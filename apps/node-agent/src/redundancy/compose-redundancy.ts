@@ -14,6 +14,8 @@ import { composeArbiter } from './arbiter/compose-arbiter.js';
 import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
 import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
+import { FenceWatch } from './partnership/fence-watch.js';
+import { PartnershipPart } from './partnership/partnership.part.js';
 import { GapMeter } from './roles/gap-meter.js';
 import { SegmentChecks } from './roles/segment-checks.js';
 import { WriterRolesPart } from './roles/writer-roles.part.js';
@@ -43,6 +45,8 @@ export interface Redundancy {
   readonly identities: Pick<IdentityDriver, 'wants'>;
   load(): Promise<void>;
   stop(): Promise<void>;
+  testFence(): Promise<void>;
+  voteAlone(): Promise<void>;
   report(): Partial<MachineReport>;
 }
 
@@ -65,6 +69,8 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const { host, folder, services, managerPair, clock, log, onChange } = context;
   const machineId = (): string | undefined => context.member()?.machineId;
   const arbiter = composeArbiter(context);
+  const fences = new FenceWatch(host.commands, () => arbiter.voter.hearsOthers(), clock);
+  const partnership = new PartnershipPart({ voter: arbiter.voter, fences, leaseId: () => roles.leaseId(), clock, log });
   const gate = new KernelGate(host.network, context.device);
   const baseAddresses = (): OwnAddress[] =>
     context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));
@@ -82,6 +88,8 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     makeKeeper: (ownId) =>
       new RoleKeeper({
         ...{ machineId: ownId, store: arbiter.store, gate, drivers, clock },
+        lacksWitness: () => partnership.lacksWitness(),
+        deadPortLagMs: (role) => checks.deadPortLagMs(role),
         gapMs: (role) => gaps.take(role),
         onEvent: ({ role, state, epoch, reason }) => {
           log.info('a role changed its state', { role: role.name, state, epoch, reason });
@@ -90,19 +98,23 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       }),
   });
   return {
-    parts: [arbiter.part, managerPair.part, roles],
+    parts: [arbiter.part, partnership, managerPair.part, roles],
     gate,
     identities,
     load: async () => {
       await Promise.all([arbiter.load(), managerPair.load(), roles.load()]);
     },
-    stop: () => roles.stop(),
+    stop: () => roles.stop().then(() => partnership.stop()),
+    testFence: () => fences.test(),
+    voteAlone: () => arbiter.part.voteAlone(),
     report: () => {
       const [seen, writerRoles] = [arbiter.report(), roles.report()];
       return {
         ...(seen === undefined
           ? {}
-          : { arbiter: { ...seen, heartbeats: [...seen.heartbeats, ...heartbeats.report()] } }),
+          : {
+              arbiter: { ...seen, ...partnership.report(), heartbeats: [...seen.heartbeats, ...heartbeats.report()] },
+            }),
         ...(writerRoles === undefined ? {} : { writerRoles }),
         ...managerPair.report(),
       };

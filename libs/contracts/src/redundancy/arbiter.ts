@@ -1,11 +1,16 @@
 import { z } from 'zod';
 import { id, instant, ip, line, name } from '../values.js';
+import { observedPartnership } from './partnership.js';
 
 export const HEARTBEAT_KINDS = ['icmp', 'http', 'smpp', 'arbiter'] as const;
 
+/** For a majority that outlives any one of them. */
 export const VOTERS_NEEDED = 3;
+/** Why a voter has gone on without the others. */
+export const LONE_GROUNDS = ['casting-vote', 'fence', 'confirmation'] as const;
+export type LoneGround = (typeof LONE_GROUNDS)[number];
 /** Not etcd's usual ones: that of the distribution may run beside ours. */
-export const ARBITER_PORTS = { client: 7482, peer: 7483 } as const;
+export const ARBITER_PORTS = { client: 7482, peer: 7483, aside: 7489 } as const;
 
 const voter = z.object({ machineId: id, name, addresses: z.array(ip).min(1).max(16) });
 const pem = z.string().max(16_384);
@@ -31,6 +36,9 @@ export const observedArbiter = z.object({
   /** Null: it is no voter. */
   voter: z.enum(['starting', 'follower', 'leader', 'failed']).nullable(),
   trouble: line(500).nullable(),
+  /** It is the only one that votes. */
+  aloneBy: z.enum(LONE_GROUNDS).optional(),
+  partnership: observedPartnership.optional(),
   /** What it hears of the other candidates, by each path and in each way. */
   heartbeats: z
     .array(

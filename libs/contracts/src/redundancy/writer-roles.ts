@@ -16,6 +16,8 @@ export const roleCandidate = z.object({
   agentPort: port.optional(),
   /** A `standby` holds one role of a group at a time; a `survivor` takes one beside its own when no standby can. */
   rank: z.enum(['regular', 'standby', 'survivor']),
+  /** It hands its roles over, and takes one only when no other machine can. */
+  isInMaintenance: z.boolean().optional(),
 });
 
 export const writerRole = z.object({

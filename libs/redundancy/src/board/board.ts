@@ -3,6 +3,7 @@ import { SWITCH_CAUSES } from '#libs/contracts';
 import type { Move } from '../decisions/standing.js';
 import type { Entry, RoleSight } from '../ports.js';
 import { Cell, PREFIX } from './cell.js';
+import { eraIn } from './era.js';
 
 const ofTerm = z.object({ roleId: z.string(), epoch: z.int() });
 const cause = z.enum(SWITCH_CAUSES).catch('failure');
@@ -22,6 +23,8 @@ const win = z.object({
   fromMachineId: z.string().nullable(),
   cause,
   atMs: z.number(),
+  /** Of its era. */
+  offset: z.int().default(0),
   damping: z.object({ penalty: z.number(), isDamped: z.boolean() }),
 });
 
@@ -30,6 +33,7 @@ export type Win = z.infer<typeof win>;
 
 /** What the arbiter held at one moment. Making it throws when a seat is illegible, as that seat might hold anything. */
 export class Board {
+  readonly offset: number;
   private readonly entries: ReadonlyMap<string, Entry>;
   /** By key, the last written first. */
   private readonly seats: ReadonlyMap<string, Seat>;
@@ -38,10 +42,12 @@ export class Board {
   constructor(entries: readonly Entry[]) {
     const under = (folder: string): Entry[] => entries.filter(({ key }) => key.startsWith(`${PREFIX}${folder}/`));
     const seats = under('seat').sort((a, b) => b.createRevision - a.createRevision);
+    this.offset = eraIn(entries)?.offset ?? 0;
     this.entries = new Map(entries.map((entry) => [entry.key, entry]));
     this.seats = new Map(seats.map(({ key, value }) => [key, seat.parse(JSON.parse(value))]));
     for (const { key, value, createRevision } of under('win')) {
-      this.wins.set(key.split('/')[2] ?? '', { ...win.parse(JSON.parse(value)), epoch: createRevision });
+      const won = win.parse(JSON.parse(value));
+      this.wins.set(key.split('/')[2] ?? '', { ...won, epoch: won.offset + createRevision });
     }
   }
 
@@ -69,6 +75,12 @@ export class Board {
   /** That of its latest agent: the seat of one that was killed stays until its lease ends. */
   seatOf(machineId: string | undefined): Seat | undefined {
     return [...this.seats.values()].find((one) => one.machineId === machineId);
+  }
+
+  leasesOf(machineId: string): string[] {
+    return [...this.seats].flatMap(([key, one]) =>
+      one.machineId === machineId ? (this.entries.get(key)?.leaseId ?? []) : [],
+    );
   }
 
   winOf(roleId: string): (Win & { readonly epoch: number }) | undefined {

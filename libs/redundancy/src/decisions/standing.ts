@@ -28,6 +28,10 @@ export function rankOf(role: WriterRole, machineId: string | null): RoleCandidat
   return role.candidates.find((candidate) => candidate.machineId === machineId)?.rank;
 }
 
+export function isInMaintenance(role: WriterRole, machineId: string | null): boolean {
+  return role.candidates.find((candidate) => candidate.machineId === machineId)?.isInMaintenance === true;
+}
+
 export function nameOf(role: WriterRole, machineId: string | null): string {
   return role.candidates.find((candidate) => candidate.machineId === machineId)?.name ?? 'a former candidate';
 }

@@ -1,4 +1,4 @@
-import { movesByItself, orderedMove, rankOf, type Move, type Standing } from './standing.js';
+import { isInMaintenance, movesByItself, orderedMove, rankOf, type Move, type Standing } from './standing.js';
 
 export interface Successor extends Move {
   /** The role that this standby has to give up for it. */
@@ -23,13 +23,14 @@ export function successions(standings: readonly Standing[]): Map<string, Success
   return lines;
 }
 
-/** The regular, then the standbys, then the survivors that have least to do; preemption is the last resort. */
+/** The regular, then the standbys, then the survivors that have least to do, then those in maintenance; preemption is the last resort. */
 export function rescuers(standing: Standing, all: readonly Standing[]): Successor[] {
   const burdenOf = (machineId: string): number =>
     rankOf(standing.role, machineId) === 'survivor' ? 1 + all.filter((one) => one.holderId === machineId).length : 0;
+  const restOf = ({ machineId }: Move): number => Number(isInMaintenance(standing.role, machineId));
   const moves = standing.role.candidates
     .map(({ machineId }): Move => ({ machineId, cause: 'failure' }))
-    .sort((a, b) => burdenOf(a.machineId) - burdenOf(b.machineId));
+    .sort((a, b) => restOf(a) - restOf(b) || burdenOf(a.machineId) - burdenOf(b.machineId));
   return possible(moves, standing, all).sort((a, b) => Number(a.displacedId !== null) - Number(b.displacedId !== null));
 }
 

@@ -9,6 +9,8 @@ export interface Situation {
   /** By the id of the role: candidates that are in trouble or dead already. */
   readonly unready: ReadonlyMap<string, readonly string[]>;
   readonly voters: readonly { readonly machineId: string; readonly isAlive: boolean }[];
+  /** The voters that are left would go on without a majority: by casting vote or fence, or because one is alone already. */
+  readonly needsNoMajority?: boolean;
   readonly now: Date;
 }
 
@@ -27,8 +29,8 @@ export function whatIf(section: WriterRolesSection, situation: Situation, deadMa
   const standings = settled(standingsWithout(section, situation, deadMachineId));
   return standings.map(({ role, holderId, reason }): Fate => {
     const from = { roleId: role.id, fromMachineId: holders.get(role.id) ?? null };
-    if (living * 2 <= voters.length) {
-      const why = `With ${living} of ${voters.length} voters there is no majority, so no machine may hold it.`;
+    if (living * 2 <= voters.length && situation.needsNoMajority !== true) {
+      const why = `With ${living} of ${voters.length} voters there is no majority, so no machine may hold it until you confirm that the others are off.`;
       return { ...from, toMachineId: null, outcome: 'lost', reason: why };
     }
     if (holderId === null) return { ...from, toMachineId: null, outcome: 'lost', reason };

@@ -104,11 +104,13 @@ export class Candidacy {
     const { role, epoch, readyIds } = standing;
     const trouble = runner.trouble();
     const troubledMs = this.troubled.msAt(trouble === null ? null : epoch);
+    const unnoticedMs = this.options.deadPortLagMs?.(role) ?? null;
     const isRegularReady = readyIds.some((machineId) => rankOf(role, machineId) === 'regular');
     const offer = offerOf(standing, standings, {
       cause: board.winOf(role.id)?.cause ?? 'failure',
       heldMs: runner.heldMs(),
       troubledMs: trouble === null ? 0 : troubledMs,
+      cutOffMs: trouble === null || unnoticedMs === null ? 0 : troubledMs + unnoticedMs,
       regularReadyMs: this.regularReady.msAt(isRegularReady ? epoch : null),
       isDamped,
     });
@@ -149,7 +151,14 @@ export class Candidacy {
       lastHolderId !== machineId &&
       rankOf(role, lastHolderId) === 'regular';
     const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasRegularFailed);
-    return { machineId, fromMachineId: lastHolderId, cause, atMs: clock.now().getTime(), damping };
+    return {
+      machineId,
+      fromMachineId: lastHolderId,
+      cause,
+      atMs: clock.now().getTime(),
+      offset: board.offset,
+      damping,
+    };
   }
 
   /** The holder has timed its win itself. Others need the wall clock for the time before they looked. */

@@ -15,6 +15,10 @@ export interface KeeperOptions {
   readonly gate: Gate;
   readonly clock: Clock;
   readonly drivers: Partial<Record<WriterRoleKind, RoleDriver>>;
+  /** Whether the voters are fewer than three. The lease is longer then, so that it lasts while one goes on alone. */
+  readonly lacksWitness?: () => boolean;
+  /** For how long the role's port had been dead when the driver noticed it; null: that is not its trouble. */
+  readonly deadPortLagMs?: (role: WriterRole) => number | null;
   /** Must not throw. */
   readonly onEvent?: (event: KeeperEvent) => void;
   /** Asked when the gate has just opened: for how long the role has not answered. */

@@ -3,6 +3,7 @@ import { canonicalAddress } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import { Board } from '../board/board.js';
 import { PREFIX } from '../board/cell.js';
+import { PARTING_SECONDS } from '../decisions/lease-times.js';
 import { rankOf, type Standing } from '../decisions/standing.js';
 import { successions } from '../decisions/succession.js';
 import { Candidacy, type Intent, type Survey } from './candidacy.js';
@@ -70,6 +71,12 @@ export class RoleKeeper {
   report(): ObservedWriterRole[] {
     for (const runner of this.runners()) runner.endIfOverdue();
     return this.ownRoles().flatMap(({ id }) => this.candidacies.get(id)?.report(this.arbiterFault) ?? []);
+  }
+
+  /** The lease of its seat, while that is certain to last. */
+  leaseId(): string | null {
+    const session = this.writer?.session;
+    return session?.isTrusted() === true ? session.leaseId : null;
   }
 
   /** Gives up all roles for good, so that others need not wait for the lease. The addresses stay guarded. */
@@ -145,7 +152,8 @@ export class RoleKeeper {
   }
 
   private async seatWriter(): Promise<SeatWriter | null> {
-    const lengths = this.ownRoles().map(({ leaseSeconds }) => leaseSeconds);
+    const extra = this.options.lacksWitness?.() === true ? PARTING_SECONDS : 0;
+    const lengths = this.ownRoles().map(({ leaseSeconds }) => leaseSeconds + extra);
     if (lengths.length === 0) return this.writer?.session.isOver === false ? this.writer : null;
     if (this.writer?.session.isOver === false) await this.writer.session.resize(Math.min(...lengths));
     else {

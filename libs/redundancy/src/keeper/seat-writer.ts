@@ -62,7 +62,8 @@ export class SeatWriter {
 
     session.confirm();
     this.unanswered = undefined;
-    if (campaign !== undefined) this.begin(campaign, board, fresh === undefined ? undefined : revision, seat);
+    if (campaign !== undefined)
+      this.begin(campaign, board, fresh === undefined ? undefined : board.offset + revision, seat);
     for (const { role, tenure } of intents.keys()) if (tenure !== null) tenure.addresses = addressesIn(seat, role.id);
     this.enforce();
     return true;
@@ -87,13 +88,20 @@ export class SeatWriter {
     return seat;
   }
 
-  /** Without a revision the campaign is one that had landed unanswered, and the board has its epoch. */
-  private begin({ runner, win }: Campaign, board: Board, revision: number | undefined, seat: Seat): void {
+  /** Without a fresh epoch the campaign is one that had landed unanswered, and the board has its epoch. */
+  private begin({ runner, win }: Campaign, board: Board, freshEpoch: number | undefined, seat: Seat): void {
     const { store, clock } = this.options;
     const roleId = runner.role.id;
     if (!runner.isReady() || !seat.holds.some((hold) => hold.roleId === roleId)) return;
     const { epoch, record } = board.sightOf(roleId);
-    const won = { roleId, epoch: revision ?? epoch, record, win, session: this.session, beganMs: clock.monotonicMs() };
+    const won = {
+      roleId,
+      epoch: freshEpoch ?? epoch,
+      record,
+      win,
+      session: this.session,
+      beganMs: clock.monotonicMs(),
+    };
     runner.begin(new Tenure(store, won));
   }
 }

@@ -5,6 +5,7 @@ import { cluster } from './cluster.js';
 import { directorSettings } from './director-settings.js';
 import { policy } from './policy.js';
 import { redundancyGroup } from './redundancy-group.js';
+import { redundancy } from './redundancy.js';
 import { site } from './site.js';
 import { smsAccount, smsBlockList, smsKeyword, smsLink, smsRoute, smsSettings } from './sms.js';
 import { store } from './store.js';
@@ -27,6 +28,7 @@ export const APPLY_KINDS: Readonly<Record<Kind, ApplyKind>> = {
   'sms-route': smsRoute,
   'sms-keyword': smsKeyword,
   'sms-block-list': smsBlockList,
+  redundancy,
   'redundancy-group': redundancyGroup,
   webhook,
   user,

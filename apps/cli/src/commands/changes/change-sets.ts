@@ -124,6 +124,7 @@ const resourceOption = (): Option =>
     .choices([
       ...['virtual-service', 'real-server', 'address', 'policy', 'director-settings', 'store', 'site'],
       ...['sms-account', 'sms-link', 'sms-route', 'sms-keyword', 'sms-block-list', 'sms-settings'],
+      'redundancy',
       'redundancy-group',
     ])
     .makeOptionMandatory();

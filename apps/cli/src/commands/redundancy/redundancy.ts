@@ -5,7 +5,9 @@ import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { duration } from '../../options.js';
 import { type Column, renderTable, safeText } from '../../output/table.js';
+import type { Prompt } from '../../prompt.js';
 import { nodeIdOf } from '../nodes/nodes.js';
+import { addTwoMachines } from './two-machines.js';
 import { addWriterRoles, asTimed, settleOrder, type TimedOptions } from './writer-roles.js';
 
 const WEEKDAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
@@ -14,6 +16,12 @@ const VOTERS: readonly Column<Schemas['VoterView']>[] = [
   { heading: 'VOTER', cell: ({ name }) => name },
   { heading: 'STATE', cell: ({ state }) => state },
   { heading: 'TROUBLE', cell: ({ reason }) => reason },
+];
+const FENCES: readonly Column<Schemas['FenceDeviceView']>[] = [
+  { heading: 'FENCE OF', cell: ({ name }) => name },
+  { heading: 'KIND', cell: ({ kind }) => kind },
+  { heading: 'HOST', cell: ({ host }) => host },
+  { heading: 'TROUBLE', cell: ({ trouble }) => trouble },
 ];
 const ADDRESSES: readonly Column<Schemas['RoleAddressView']>[] = [
   { heading: 'ADDRESS', cell: ({ address }) => address },
@@ -41,7 +49,7 @@ const CONSEQUENCES: readonly Column<Schemas['ConsequenceView']>[] = [
 ];
 
 /** `redundancy …`: roles that only one node may hold, and who takes them over. */
-export function addRedundancy(program: Command, sessionOf: SessionOf): void {
+export function addRedundancy(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const noun = program
     .command('redundancy')
     .description('roles that one node holds at a time, and who takes them over');
@@ -78,16 +86,19 @@ export function addRedundancy(program: Command, sessionOf: SessionOf): void {
 
   addWriterRoles(noun, sessionOf);
   addSettings(noun, sessionOf);
+  addTwoMachines(noun, sessionOf, prompt);
 }
 
 function statusText({ spec: { outageToleranceSeconds, drill }, status }: Schemas['RedundancyView']): string {
-  const { isAvailable, reasons, takeover, voters, addresses } = status;
+  const { isAvailable, reasons, takeover, voters, addresses, withoutWitness, fenceDevices } = status;
   return [
     isAvailable ? 'Available: every role would be taken over.' : 'Not available:',
     ...reasons.map((reason) => `  ${safeText(reason)}`),
     `Outage tolerance: ${outageToleranceSeconds} s. A takeover takes ${takeover.usualSeconds} s, at worst ${takeover.worstSeconds} s.`,
     `Weekly drill: ${drill === null ? 'none' : `${drill.weekday}, ${drill.hourUtc}:00 UTC`}.`,
+    ...(withoutWitness.length === 0 ? [] : ['No witness:', ...withoutWitness.map((line) => `  ${safeText(line)}`)]),
     ...(voters.length === 0 ? [] : ['', renderTable(VOTERS, voters)]),
+    ...(fenceDevices.length === 0 ? [] : ['', renderTable(FENCES, fenceDevices)]),
     ...(addresses.length === 0 ? [] : ['', renderTable(ADDRESSES, addresses)]),
   ].join('\n');
 }

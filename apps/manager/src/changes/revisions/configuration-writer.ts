@@ -39,11 +39,15 @@ export class ConfigurationWriter {
 
   private async remove(
     tx: EntityManager,
-    { type, table }: ConfigurationTable,
+    { type, table, sharedRow }: ConfigurationTable,
     wanted: readonly WantedObject[],
   ): Promise<void> {
     const ids = wanted.filter((object) => object.type === type && object.body === null).map(({ id }) => id);
-    if (ids.length > 0) await tx.query(`DELETE FROM ${table} WHERE id = ANY ($1)`, [ids]);
+    const removal =
+      sharedRow === undefined
+        ? `DELETE FROM ${table}`
+        : `UPDATE ${table} SET ${sharedRow.reset}, revision = revision + 1, updated_at = now()`;
+    if (ids.length > 0) await tx.query(`${removal} WHERE id = ANY ($1)`, [ids]);
   }
 
   private async put(

@@ -104,6 +104,7 @@ const OWN_SCOPES = [
   ['address', 'virtual IPs', 'addresses:write'],
   ['store', 'stores', 'storage:write'],
   ['site', 'sites', 'sites:write'],
+  ['redundancy', 'the redundancy settings', 'cluster:write'],
   ['redundancy-group', 'redundancy groups', 'cluster:write'],
   ...(['account', 'link', 'route', 'keyword', 'block-list', 'settings'] as const).map(
     (part) => [`sms-${part}`, 'SMS dispatch', 'sms:write'] as const,

@@ -15,6 +15,7 @@ export const CONFIGURATION_TYPES = [
   'sms-keyword',
   'sms-block-list',
   'sms-settings',
+  'redundancy',
   'redundancy-group',
 ] as const;
 export type ConfigurationType = (typeof CONFIGURATION_TYPES)[number];
@@ -33,10 +34,12 @@ export interface ConfigurationTable {
   readonly unset: string | null;
   /** A column that names the machine which a row cannot do without. */
   readonly machineColumn: string | null;
+  /** Its rows have columns that are no configuration, so the SQL of `reset` takes the place of a deletion. */
+  readonly sharedRow?: { readonly otherColumns: readonly string[]; readonly reset: string };
 }
 
 /** What says when a row changed, not what it says. */
-const BOOKKEEPING = `'{id,revision,created_at,updated_at}'::text[]`;
+const BOOKKEEPING = ['id', 'revision', 'created_at', 'updated_at'];
 
 /** Where configuration is kept, as its capabilities have said. */
 @Injectable()
@@ -66,8 +69,8 @@ export class ConfigurationTables {
     if (missing.length > 0) throw new Error(`No module registers ${missing.join(', ')}`);
     return this.tables
       .map(
-        ({ type, table, name, where }) =>
-          `SELECT '${type}' AS type, t.id, (${name})::text AS name, t.revision AS object_revision, to_jsonb(t) - ${BOOKKEEPING} AS body
+        ({ type, table, name, where, sharedRow }) =>
+          `SELECT '${type}' AS type, t.id, (${name})::text AS name, t.revision AS object_revision, to_jsonb(t) - '{${[...BOOKKEEPING, ...(sharedRow?.otherColumns ?? [])].join()}}'::text[] AS body
      FROM ${table} t WHERE ${where}`,
       )
       .join(' UNION ALL ');

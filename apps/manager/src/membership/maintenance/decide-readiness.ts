@@ -20,7 +20,11 @@ export interface OwnDirection {
 }
 
 /** Safe only when no connection is left and nothing waits any more: what is not known is not safe. */
-export function decideReadiness(servers: readonly SeenOnNode[], direction: OwnDirection | null): Readiness {
+export function decideReadiness(
+  servers: readonly SeenOnNode[],
+  direction: OwnDirection | null,
+  heldRoles: readonly string[] = [],
+): Readiness {
   const left = sumOfLeftOvers(servers.map((server) => server.left));
   const ends = servers.map(({ emptyInSeconds }) => emptyInSeconds).filter((seconds) => seconds !== null);
   const counts = {
@@ -32,6 +36,12 @@ export function decideReadiness(servers: readonly SeenOnNode[], direction: OwnDi
   const say = (stage: Readiness['stage'], reason: string): Readiness => ({ stage, reason, ...counts });
   if (direction?.others === 0) {
     return say('never', 'It is the only director that works: its virtual services stop while it is away.');
+  }
+  if (heldRoles.length > 0) {
+    return say(
+      'stopping',
+      `It still holds ${heldRoles.join(', ')}. A role leaves when another node is ready, unless it is locked or takeovers are disabled.`,
+    );
   }
   if (servers.some(({ isKnown }) => !isKnown)) return say('unknown', 'A director of its services is silent.');
   if (servers.some(({ isApplied }) => !isApplied)) {

@@ -25,7 +25,16 @@ export class MaintenanceReadiness {
     const servers = await this.progress.of(nodeId);
     const machine = await this.machines.get(nodeId);
     const isDirector = machine.roles.includes('director');
-    return decideReadiness(servers, isDirector ? await this.direction(machine) : null);
+    return decideReadiness(servers, isDirector ? await this.direction(machine) : null, await this.heldRoles(nodeId));
+  }
+
+  private async heldRoles(nodeId: string): Promise<string[]> {
+    const seen = this.store.of(nodeId);
+    const words = isFresh(seen, this.clock.now()) ? (seen.report.writerRoles ?? []) : [];
+    const heldIds = words.flatMap(({ id, state }) => (state === 'standby' ? [] : id));
+    if (heldIds.length === 0) return [];
+    const roles = (await this.states.newest()).get(nodeId)?.sections?.writerRoles?.roles ?? [];
+    return roles.flatMap(({ id, name }) => (heldIds.includes(id) ? name : []));
   }
 
   private async direction({ id }: Machine): Promise<OwnDirection> {

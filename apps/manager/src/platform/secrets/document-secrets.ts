@@ -1,4 +1,4 @@
-import type { ArbiterSection, MachineState, ServiceHealth } from '#libs/contracts';
+import type { ArbiterSection, MachineState, PartnershipSection, ServiceHealth } from '#libs/contracts';
 import { mapSecrets, secretsIn } from './check-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
@@ -8,7 +8,7 @@ type Sites = NonNullable<NonNullable<MachineState['sections']>['sites']>;
 interface Change {
   readonly health: (health: ServiceHealth) => ServiceHealth;
   readonly key: (key: string) => string;
-  readonly sms: (secret: string) => string;
+  readonly password: (secret: string) => string;
 }
 
 /** Stands for a secret where only the form of a document counts. */
@@ -22,6 +22,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   ]);
   const keys = (sections?.sites?.served ?? []).flatMap(({ tls }) => (tls === null ? [] : tls.keyPem));
   if (sections?.arbiter !== undefined) keys.push(sections.arbiter.tls.keyPem);
+  if (sections?.partnership?.fence) keys.push(sections.partnership.fence.password);
   const inGateway: string[] = [];
   if (sections?.sms !== undefined) inSms(sections.sms, (secret) => (inGateway.push(secret), secret));
   return new Set([...secretsIn(healths), ...keys, ...inGateway].filter((secret) => secret.startsWith(SEALED)));
@@ -47,8 +48,14 @@ const inSections = (
 ): NonNullable<Secretive['sections']> => ({
   ...sections,
   ...(sections.sites === undefined ? {} : { sites: inSites(sections.sites, change) }),
-  ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.sms) }),
+  ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),
+  ...(sections.partnership === undefined ? {} : { partnership: inPartnership(sections.partnership, change) }),
+});
+
+const inPartnership = ({ fence, ...rest }: PartnershipSection, { password }: Change): PartnershipSection => ({
+  ...rest,
+  fence: fence && { ...fence, password: password(fence.password) },
 });
 
 const inArbiter = (section: ArbiterSection, { key }: Change): ArbiterSection => ({
@@ -68,7 +75,7 @@ export const withOpened = <T extends Secretive>(document: T, opened: ReadonlyMap
   inDocument(document, {
     health: (health) => mapSecrets(health, (sealed, field) => opened.get(sealed) ?? STAND_IN[field]),
     key: (sealed) => opened.get(sealed) ?? STAND_IN.key,
-    sms: (sealed) => opened.get(sealed) ?? STAND_IN.secret,
+    password: (sealed) => opened.get(sealed) ?? STAND_IN.secret,
   });
 
 /** The document as its schema has it: stand-ins where its secrets are. */
@@ -76,4 +83,4 @@ export const withStandIns = <T extends Secretive>(document: T): T => withOpened(
 
 /** The document as people may see it. */
 export const withoutSecrets = <T extends Secretive>(document: T): T =>
-  inDocument(document, { health: (health) => mapSecrets(health, () => null), key: () => '', sms: () => '' });
+  inDocument(document, { health: (health) => mapSecrets(health, () => null), key: () => '', password: () => '' });

@@ -126,12 +126,13 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     ],
   },
   'role-quorum': {
-    meaning: 'A voter is missing. As an error: no majority of the voters answers.',
+    meaning: 'A voter is missing, or a fence device fails. As an error: no majority of the voters answers.',
     effect:
       'With two of three voters nothing yet. Without a majority all roles stop, since no node knows that it is the only holder.',
     steps: [
       '"directorate redundancy status" says what is wrong with each voter. Each needs the package etcd-server.',
       'Restart no other voter meanwhile.',
+      'If only one is left, switch the others off and run "directorate-agent vote-alone" on it.',
       'If one is gone for good, remove its node while the other two work: another member gets its vote.',
     ],
   },

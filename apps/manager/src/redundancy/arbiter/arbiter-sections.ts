@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import { type ArbiterSection, type Voter, VOTERS_NEEDED } from '#libs/contracts';
+import type { ArbiterSection, Voter } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import type { EntityManager } from 'typeorm';
 import type { MachineSections, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -12,6 +12,7 @@ import { type RoleDefinition, RoleSources } from '../sources/role-sources.js';
 import { ArbiterAuthority } from './arbiter-authority.js';
 import { type ArbiterRecord, type Papers, readArbiter, writeArbiter } from './arbiter-record.js';
 import { chooseVoters } from './choose-voters.js';
+import { areEnough, partnershipsOf } from './partnerships.js';
 
 /** As many as a document has room for. */
 const MAX_PATHS = 16;
@@ -32,10 +33,12 @@ export class ArbiterSections {
     if (isPublished && !isDeepStrictEqual(present, next)) await writeArbiter(tx, next);
     if (next === null) return new Map();
     const { authority, papers, ...shared } = next;
+    const partnerships = await partnershipsOf(tx, machinesOf(next.voters, context));
     return new Map(
       Object.entries(papers).map(([machineId, { certificatePem, keyPem }]) => {
         const arbiter: ArbiterSection = { ...shared, tls: { caPem: authority.caPem, certificatePem, keyPem } };
-        return [machineId, { arbiter }];
+        const partnership = partnerships.get(machineId);
+        return [machineId, partnership === undefined ? { arbiter } : { arbiter, partnership }];
       }),
     );
   }
@@ -47,7 +50,7 @@ export class ArbiterSections {
   ): Promise<ArbiterRecord | null> {
     if (roles.length === 0) return null;
     const voters = this.choose(present, roles, context);
-    if (voters.length < (present === null ? VOTERS_NEEDED : 1)) return present;
+    if (present === null ? !areEnough(machinesOf(voters, context)) : voters.length === 0) return present;
     const record = present ?? (await this.found(voters));
     const isFounded = this.observations
       .everyReport()
@@ -98,6 +101,9 @@ export class ArbiterSections {
     }));
   }
 }
+
+const machinesOf = (voters: readonly Voter[], { machines }: SectionContext): ViewedMachine[] =>
+  machines.filter(({ id }) => voters.some(({ machineId }) => machineId === id));
 
 const isCandidateOf = (roles: readonly RoleDefinition[], id: string): boolean =>
   roles.some(({ candidates }) => candidates.some(({ machineId }) => machineId === id));

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type Voter, VOTERS_NEEDED } from '#libs/contracts';
+import type { Voter } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { readArbiter } from './arbiter-record.js';
+import { areEnough } from './partnerships.js';
 
 const namesOf = (machines: readonly { readonly name: string }[]): string =>
   machines
@@ -25,20 +26,19 @@ export class Voters {
     return (await readArbiter(tx))?.voters ?? [];
   }
 
-  /** Why the cluster cannot have three; null: it can. */
+  /** Why the cluster cannot have enough; null: it can. */
   async obstacle(tx: EntityManager): Promise<string | null> {
     const members = (await this.machines.list(tx)).filter(({ state }) => state === 'member' || state === 'quarantined');
-    const old = members.filter(({ facts }) => facts?.sections?.includes('arbiter') !== true);
-    const able = members.filter((one) => !old.includes(one) && one.addresses.length > 0);
-    const bare = able.filter(({ id }) => this.observations.of(id)?.report.hasEtcd === false);
-    if (able.length - bare.length >= VOTERS_NEEDED) return null;
-    if (able.length >= VOTERS_NEEDED) {
-      return `Writer roles need three voters, and etcd is missing on ${namesOf(bare)}: apt install etcd-server`;
-    }
-    return (
-      `Writer roles need three voters, and the cluster has ${able.length}: two machines alone cannot tell a dead partner from a cut cable.` +
-      (old.length === 0 ? '' : ` The agent is too old to vote on ${namesOf(old)}.`)
+    const able = members.filter(
+      ({ facts, addresses }) => facts?.sections?.includes('arbiter') === true && addresses.length > 0,
     );
+    const bare = able.filter(({ id }) => this.observations.of(id)?.report.hasEtcd === false);
+    if (areEnough(able.filter((one) => !bare.includes(one)).map(({ facts }) => ({ sections: facts?.sections }))))
+      return null;
+    const needed = 'Writer roles need at least two voters';
+    if (bare.length > 0) return `${needed}, and etcd is missing on ${namesOf(bare)}: apt install etcd-server`;
+    const old = members.filter(({ facts }) => facts?.sections?.includes('partnership') !== true);
+    return `${needed}, and ${old.length > 0 ? `the agent is too old on ${namesOf(old)}` : `the cluster has ${able.length}`}.`;
   }
 
   async assertPossible(tx: EntityManager): Promise<void> {

@@ -1,14 +1,16 @@
 import { Injectable } from '@nestjs/common';
+import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import type { Shortfalls } from '../sources/role-sources.js';
 import type { RedundancyGroupSpecView, RedundancyGroupView } from './group.dto.js';
 import type { RedundancyGroupEntity } from './group.entity.js';
-import type { GroupSpec } from './group.js';
+import type { Group, GroupSpec } from './group.js';
 import { withPrefix } from './networks.js';
-import { preflight, type SeenNode } from './preflight.js';
+import { preflight, type SeenNode, shortfallsOf } from './preflight.js';
 
 /** Groups as the API shows them. */
 @Injectable()
@@ -29,8 +31,16 @@ export class GroupViews {
     return groups.map((group) => viewOf(group, members));
   }
 
+  shortfalls(groups: readonly Group[], context: SectionContext): Shortfalls {
+    const members = this.seen(context);
+    return (roleId, heirId) => groups.flatMap(({ spec }) => shortfallsOf(spec, roleId, heirId, members));
+  }
+
   private async members(): Promise<SeenNode[]> {
-    const { machines } = await this.cluster.context(this.transactor.reader);
+    return this.seen(await this.cluster.context(this.transactor.reader));
+  }
+
+  private seen({ machines }: SectionContext): SeenNode[] {
     return machines.map(({ id, name, addresses }) => {
       const seen = this.observations.of(id);
       return { id, name, addresses, report: isFresh(seen, this.clock.now()) ? seen.report : null };

@@ -32,8 +32,9 @@ import { RedundancyGroups } from './groups.service.js';
   providers: [RedundancyGroups, GroupViews],
 })
 export class RedundancyGroupsModule {
-  constructor(sources: RoleSources, kinds: ConfigurationKinds, groups: RedundancyGroups) {
+  constructor(sources: RoleSources, kinds: ConfigurationKinds, groups: RedundancyGroups, views: GroupViews) {
     sources.register(async (tx, context) => rolesOf(await groups.all(tx), context));
+    sources.registerGauge(async (tx, context) => views.shortfalls(await groups.all(tx), context));
     kinds.register(groupKind(groups));
   }
 }

@@ -69,6 +69,17 @@ export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupC
   ];
 }
 
+/** Where a node is too small to stand in for the regular of an identity. */
+export function shortfallsOf(spec: GroupSpec, roleId: string, heirId: string, members: readonly SeenNode[]): string[] {
+  const regularId = spec.identities.find((one) => one.roleId === roleId)?.nodeId;
+  const [regular, substitute] = [regularId, heirId].map(
+    (id) => members.filter((one) => one.id === id).flatMap(measured)[0],
+  );
+  if (regular === undefined || substitute === undefined || regularId === heirId) return [];
+  const one = { regular, substitute, isSurvivor: !spec.standbyIds.includes(heirId) };
+  return [...lackOfProcessors(one), ...lackOfRoom('memory', one), ...lackOfRoom('disk', one)];
+}
+
 function check(name: GroupCheckView['name'], found: readonly string[], unheard: readonly SeenNode[]): GroupCheckView {
   const lacks = [...new Set(found)];
   const more = lacks.length > NAMED_AT_MOST ? [`And ${lacks.length - NAMED_AT_MOST} more.`] : [];

@@ -57,7 +57,7 @@ function sceneOf(given: Given): Scene {
   const disabled = given.isDisabled === true ? { until: at(5), reason: 'firmware', by: 'admin' } : null;
   const spec = { outageToleranceSeconds: 5, drill: { weekday: 'sunday', hourUtc: given.hourUtc ?? 3 } };
   return {
-    ...{ now: NOW, voterIds: NODES, usualGapsMs: new Map() },
+    ...{ now: NOW, voterIds: NODES, usualGapsMs: new Map(), shortfalls: () => [] },
     settings: { spec, disabled } as RedundancySettingsEntity,
     section: { roles: [ROLE], disabledUntil: disabled?.until ?? null },
     orders: new Map([['mail', { ...NO_ORDERS, ...given.orders }]]),

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, HttpCode, Patch, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, HttpCode, Patch, Post, Put, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
@@ -6,13 +6,16 @@ import { Operates } from '../../changes/operates.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
+import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { Changes, Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
+import { FenceDeviceView, SetFenceDevice, VoteAlone } from './api/partnership.dto.js';
 import { DisableRedundancy, PatchRedundancy, RedundancyView } from './api/redundancy.dto.js';
 import { WhatIfQuery, WhatIfView } from './api/what-if.dto.js';
 import { RoleSwitchesQuery, RoleSwitchView } from './api/writer-role.dto.js';
+import { PartnerOrders } from './orders/partner-orders.js';
 import { RedundancySettings } from './orders/redundancy-settings.js';
 import { RoleStatus } from './status/role-status.js';
 import { SwitchRecord } from './watch/switch-record.js';
@@ -27,6 +30,7 @@ export class RedundancyController {
   constructor(
     private readonly status: RoleStatus,
     private readonly settings: RedundancySettings,
+    private readonly partners: PartnerOrders,
     private readonly record: SwitchRecord,
     private readonly deaths: WhatIf,
     private readonly answers: ChangeAnswers,
@@ -94,6 +98,64 @@ export class RedundancyController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<RedundancyView>> {
     return this.answers.give(reply, await this.settings.enable(actor, query.dryRun), { waitSeconds, view });
+  }
+
+  /** Sets the device by which the other one of two voters can switch this node off. The ETag is that of the redundancy settings. */
+  @Put('fence-devices/:id')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Changes('not-found')
+  @Operates(RedundancyView)
+  async setFenceDevice(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @IfMatch() precondition: Precondition,
+    @Body() input: SetFenceDevice,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<RedundancyView>> {
+    const result = await this.partners.setFence(actor, id, input, precondition, query.dryRun);
+    return this.answers.give(reply, result, { waitSeconds, view });
+  }
+
+  /** Removes the fence device of a node. */
+  @Delete('fence-devices/:id')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Changes('not-found')
+  @Operates(RedundancyView)
+  async removeFenceDevice(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @IfMatch() precondition: Precondition,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<RedundancyView>> {
+    const result = await this.partners.removeFence(actor, id, precondition, query.dryRun);
+    return this.answers.give(reply, result, { waitSeconds, view });
+  }
+
+  /** Lets the other voter log in to the fence device of a node and ask for its power. Nothing is switched. */
+  @Post('fence-devices/:id/test')
+  @RequireScope('cluster:write')
+  @HttpCode(200)
+  @Shows(FenceDeviceView)
+  @Creates('not-found')
+  testFenceDevice(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<FenceDeviceView> {
+    return this.partners.testFence(actor, id);
+  }
+
+  /** Confirms that all other voters are switched off, so that writer roles go on with the one that is left. */
+  @Post('vote-alone')
+  @RequireScope('cluster:write')
+  @HttpCode(200)
+  @Shows(RedundancyView)
+  @Creates()
+  async voteAlone(@CurrentActor() actor: Actor, @Body() input: VoteAlone): Promise<RedundancyView> {
+    await this.partners.voteAlone(actor, input.nodeId);
+    return this.status.overview();
   }
 
   /** Lists the certificates of switches, newest first; the last 1000 of each role are kept. */

@@ -1,16 +1,22 @@
 import { Module } from '@nestjs/common';
 import { ChangesModule } from '../../changes/changes.module.js';
+import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
+import { OutboxModule } from '../../fleet/commands/outbox.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { FailoverModule } from '../../load-balancing/failover/failover.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
+import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
+import { AuditModule } from '../../records/audit/audit.module.js';
 import { EventsModule } from '../../records/events/events.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
 import { OrderChanges } from './orders/order-changes.js';
+import { PartnerOrders } from './orders/partner-orders.js';
 import { RedundancySettings } from './orders/redundancy-settings.js';
 import { RoleLocks } from './orders/role-locks.js';
 import { RoleMoves } from './orders/role-moves.js';
+import { redundancyKind } from './orders/settings.kind.js';
 import { RedundancyController } from './redundancy.controller.js';
 import { RoleStatusModule } from './status/role-status.module.js';
 import { RoleAlarmWatch } from './watch/alarm-watch.js';
@@ -23,9 +29,23 @@ import { WriterRolesController } from './writer-roles.controller.js';
 @Module({
   imports: [
     ...[DatabaseModule, AlarmsModule, EventsModule, OperationsModule, MachineStatesModule, ObservationsModule],
-    ...[ChangesModule, FailoverModule, RoleStatusModule],
+    ...[ChangesModule, FailoverModule, RoleStatusModule, OutboxModule, SecretsModule, AuditModule],
   ],
   controllers: [RedundancyController, WriterRolesController],
-  providers: [OrderChanges, RoleLocks, RoleMoves, RedundancySettings, SwitchRecord, OrderWatch, RoleAlarmWatch, WhatIf],
+  providers: [
+    OrderChanges,
+    PartnerOrders,
+    RoleLocks,
+    RoleMoves,
+    RedundancySettings,
+    SwitchRecord,
+    OrderWatch,
+    RoleAlarmWatch,
+    WhatIf,
+  ],
 })
-export class WriterRolesModule {}
+export class WriterRolesModule {
+  constructor(kinds: ConfigurationKinds, settings: RedundancySettings) {
+    kinds.register(redundancyKind(settings));
+  }
+}

@@ -1,26 +1,25 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { ArbiterSection, MachineState, ObservedArbiter } from '#libs/contracts';
+import type { LoneGround, MachineState, ObservedArbiter, Voter } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { type VoterPath, VoterPaths } from '#libs/etcd';
+import type { VoterPath, VoterPaths } from '#libs/etcd';
 import type { MachinePart, PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
+import { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
+import { believedMembers } from './believed-members.js';
 import type { EtcdServer } from './etcd-server.js';
+import type { LoneVoter } from './lone-voter.js';
 import { readMembers, Seat } from './seat.js';
+import { type Told, toldOf } from './told.js';
 
 export interface ArbiterPartOptions {
   readonly server: EtcdServer;
+  readonly lone: LoneVoter;
   readonly clock: Clock;
   readonly log: Log;
   readonly onChange: () => void;
-}
-
-interface Told {
-  readonly machineId: string;
-  readonly section: ArbiterSection;
-  readonly paths: VoterPaths;
 }
 
 const voterStatus = z
@@ -52,6 +51,8 @@ export class ArbiterPart implements MachinePart {
   private looking: Promise<void> | null = null;
   private observed: ObservedArbiter | undefined;
   private hearings: readonly Hearing[] = [];
+  /** For all that starts or stops its etcd. */
+  private readonly mutex = new Mutex();
   private leadPassedMs = -Infinity;
 
   constructor(private readonly options: ArbiterPartOptions) {}
@@ -61,11 +62,11 @@ export class ArbiterPart implements MachinePart {
     if (document === null || section === undefined) {
       await this.looking;
       [this.told, this.observed, this.hearings] = [null, undefined, []];
-      await this.options.server.remove();
+      await this.mutex.run(() => this.resign());
       return { aim: '', steps: [], failures: [] };
     }
     if (this.told === null || !isDeepStrictEqual(this.told.section, section)) {
-      this.told = { machineId: document.machineId, section, paths: new VoterPaths(section) };
+      this.told = toldOf(document.machineId, section);
     }
     // Voters that are away take seconds to say nothing; the rest of the machine does not wait for that.
     this.looking ??= this.look(this.told).finally(() => (this.looking = null));
@@ -77,9 +78,50 @@ export class ArbiterPart implements MachinePart {
     };
   }
 
+  /** One that votes alone believes no other voter. */
   paths(): VoterPaths {
+    return this.options.lone.ground() === undefined ? this.known().paths : this.known().ownPaths;
+  }
+
+  known(): Told {
     if (this.told === null) throw new Error('this machine was told of no arbiter');
-    return this.told.paths;
+    return this.told;
+  }
+
+  async isOneOfTwo(): Promise<boolean> {
+    const members = await believedMembers(this.known().section, this.self());
+    return members?.length === 2 && members.every(({ isLearner }) => !isLearner);
+  }
+
+  async hearsOthers(): Promise<boolean> {
+    const { section, others } = this.known();
+    return (await Promise.all(others.map((voter) => believedMembers(section, voter)))).some((list) => list !== null);
+  }
+
+  goAlone(ground: LoneGround, mayStill: () => boolean): Promise<void> {
+    return this.mutex.run(() => this.options.lone.begin(this.known(), this.self(), ground, mayStill));
+  }
+
+  /** An admin says that the other voters are off. Refuses when this machine knows better. */
+  voteAlone(): Promise<void> {
+    return this.mutex.run(async () => {
+      const { lone, server } = this.options;
+      const [self, told] = [this.self(), this.known()];
+      const [majority, own, ...theirs] = await Promise.all([
+        readMembers(this.paths()).catch(() => null),
+        ...[self, ...told.others].map((voter) => believedMembers(told.section, voter)),
+      ]);
+      if (majority !== null) throw new Error('The voters can decide as they are, so there is nothing to confirm.');
+      if (theirs.some((list) => list !== null && list.length > 0))
+        throw new Error('Another voter answers, so it is not off. Switch it off first.');
+      const hasVoted = own?.some(({ name, isLearner }) => name === self.machineId && !isLearner) === true;
+      if (!(await server.hasData()) || !(hasVoted || lone.ground() !== undefined)) {
+        throw new Error(
+          'This voter does not run, or had not caught up with the others. Try again, or bring another back.',
+        );
+      }
+      await lone.begin(told, self, 'confirmation', () => true);
+    });
   }
 
   report(): ObservedArbiter | undefined {
@@ -101,11 +143,16 @@ export class ArbiterPart implements MachinePart {
   }
 
   private async look(told: Told): Promise<void> {
-    const [{ hasQuorum, voter, trouble }, hearings] = await Promise.all([this.sit(told), hear(told.paths)]);
+    const [{ hasQuorum, voter, trouble }, hearings] = await Promise.all([
+      this.mutex.run(() => this.sit(told)),
+      hear(told.paths),
+    ]);
     const own = hearings.find(({ path, status }) => path.machineId === told.machineId && status?.isVoting === true);
     const isApart = voter === 'follower' && own === undefined;
     const why = trouble ?? (isApart ? 'its etcd has not found the other voters' : null);
+    const aloneBy = hasQuorum ? this.options.lone.ground() : undefined;
     const observed: ObservedArbiter = {
+      ...(aloneBy === undefined ? {} : { aloneBy }),
       ...{ id: told.section.id, hasQuorum, trouble: why === null ? null : oneLine(why, 500) },
       voter: isApart ? 'starting' : own?.status?.isLeader === true ? 'leader' : voter,
       heartbeats: hearings.filter(({ path }) => path.machineId !== told.machineId).map((one) => this.heartbeatOf(one)),
@@ -115,29 +162,40 @@ export class ArbiterPart implements MachinePart {
     if (isNews) this.options.onChange();
   }
 
-  private async sit({
-    machineId,
-    section,
-    paths,
-  }: Told): Promise<Pick<ObservedArbiter, 'hasQuorum' | 'voter' | 'trouble'>> {
-    const { server, log } = this.options;
-    const { members, silence } = await readMembers(paths).then(
-      (list) => ({ members: list, silence: null }),
-      (error: unknown) => ({ members: null, silence: messageOf(error) }),
-    );
-    const hasQuorum = members !== null;
-    const self = section.voters.find((voter) => voter.machineId === machineId);
+  private async sit(told: Told): Promise<Pick<ObservedArbiter, 'hasQuorum' | 'voter' | 'trouble'>> {
+    const { server, lone, log } = this.options;
+    const { self, section } = told;
+    let hasQuorum = false;
     try {
+      const hindrance = self === undefined ? null : await lone.hindrance(told);
+      if (hindrance !== null) return { hasQuorum, voter: 'starting', trouble: hindrance };
+      const paths = this.paths();
+      const { members, silence } = await readMembers(paths).then(
+        (list) => ({ members: list, silence: null }),
+        (error: unknown) => ({ members: null, silence: messageOf(error) }),
+      );
+      hasQuorum = members !== null;
       if (self === undefined) {
-        await server.remove();
+        await this.resign();
         return { hasQuorum, voter: null, trouble: silence };
       }
       await server.prepare(section);
+      if ((members ?? []).filter(({ isLearner }) => !isLearner).length > 1) await lone.end();
       const waiting = await new Seat(self, section, paths, server, log).advance(members);
       return { hasQuorum, voter: waiting === null ? 'follower' : 'starting', trouble: waiting ?? silence };
     } catch (error) {
       return { hasQuorum, voter: 'failed', trouble: messageOf(error) };
     }
+  }
+
+  private async resign(): Promise<void> {
+    await this.options.server.remove();
+    await this.options.lone.end();
+  }
+
+  private self(): Voter {
+    if (this.told?.self === undefined) throw new Error('This machine is no voter.');
+    return this.told.self;
   }
 
   private heartbeatOf({ path: { machineId, address }, status }: Hearing): ObservedArbiter['heartbeats'][number] {

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
@@ -11,6 +11,7 @@ import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from 
 import { VoterPaths } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
 import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
+import { readOffset } from '#libs/redundancy';
 import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import { StateFolder } from '../../shared/state-folder.js';
@@ -62,6 +63,18 @@ class Machine {
 
   async reconcile(): Promise<void> {
     await this.arbiter.part.reconcile({ machineId: this.voter.machineId, sections: { arbiter: this.section } });
+  }
+
+  /** An attempt to go on alone that is called off leaves etcd stopped, with no look under way that would start it. */
+  async powerOff(): Promise<void> {
+    this.isOn = false;
+    await this.arbiter.voter.goAlone('casting-vote', () => false).catch(() => undefined);
+  }
+
+  async powerOn(): Promise<void> {
+    this.arbiter = this.compose();
+    await this.arbiter.load();
+    this.isOn = true;
   }
 
   async pid(): Promise<number | undefined> {
@@ -123,6 +136,10 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await tell(machines, [a, b, c], 2);
     await seated([a, b, c]);
     await soon(() => expect(d.arbiter.report()?.heartbeats.filter(({ isHeard }) => isHeard)).toHaveLength(6));
+  });
+
+  it('does not run as root', async () => {
+    expect((await stat(`/proc/${await a.pid()}`)).uid).not.toBe(0);
   });
 
   it('gives a key to one of two, until its lease is over', async () => {
@@ -228,6 +245,42 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     expect(await write()).toBeGreaterThan(before ?? Infinity);
     await seated([a, b, d]);
     expect(await store.read('roles0')).toMatchObject([{ value: 'kept' }]);
+  });
+
+  it('goes on with the last of three voters when the others are off, and not before', async () => {
+    await expect(d.arbiter.part.voteAlone()).rejects.toThrow('nothing to confirm');
+    const leaseId = await store.grant(300);
+    for (const one of [a, b]) await one.powerOff();
+    await d.arbiter.part.voteAlone();
+    await soon(() => expect(d.arbiter.report()).toMatchObject({ hasQuorum: true, aloneBy: 'confirmation' }));
+    expect(await store.read('roles0')).toMatchObject([{ value: 'kept' }]);
+    expect(await store.renew(leaseId)).toBe(true);
+  });
+
+  it('waits after a restart of the lone voter, which gives way to one that has gone on since', async () => {
+    await tell([a, d], [a, d], 5);
+    const former = await readOffset(store);
+    await d.powerOff();
+    await d.powerOn();
+    await soon(() => expect(d.arbiter.report()?.trouble).toContain('cannot tell whether a went on'));
+    expect(await d.pid()).toBeUndefined();
+    d.isOn = false;
+    await a.powerOn();
+    await soon(() => a.arbiter.part.voteAlone());
+    d.isOn = true;
+    await soon(async () => expect(await d.arbiter.voter.isOneOfTwo()).toBe(true));
+    expect(await soon(() => readOffset(d.arbiter.voter.store))).toBeGreaterThan(former);
+  });
+
+  it('needs no confirmation after a restart when the other voter still waits for it', async () => {
+    await soon(() => expect(existsSync(join(a.folder, 'alone.json'))).toBe(false));
+    await a.powerOff();
+    // Its machine still answers, which keeps it from being fenced.
+    expect(await d.arbiter.voter.hearsOthers()).toBe(true);
+    await d.arbiter.voter.goAlone('casting-vote', () => true);
+    await d.powerOff();
+    for (const one of [a, d]) await one.powerOn();
+    await soon(async () => expect(await a.arbiter.voter.store.read('roles0')).toMatchObject([{ value: 'kept' }]));
   });
 
   it('leaves no process, key or data, and is not founded again by voters that have lost all', async () => {

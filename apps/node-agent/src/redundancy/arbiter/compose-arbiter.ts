@@ -1,13 +1,14 @@
-import type { ObservedArbiter } from '#libs/contracts';
+import { type ObservedArbiter, VOTERS_NEEDED } from '#libs/contracts';
 import { EtcdLeaseStore } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
-import type { LeaseStore } from '#libs/redundancy';
+import type { Condition, LeaseStore, OwnVoter, Write } from '#libs/redundancy';
 import type { ServiceStatus } from '../../services/service-supervisor.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { StateFolder } from '../../shared/state-folder.js';
 import { ArbiterPart } from './arbiter.part.js';
 import { EtcdServer } from './etcd-server.js';
+import { LoneVoter } from './lone-voter.js';
 
 export interface ArbiterContext {
   readonly folder: StateFolder;
@@ -23,22 +24,44 @@ export interface ArbiterContext {
 export interface Arbiter {
   readonly part: ArbiterPart;
   readonly store: LeaseStore;
+  readonly voter: OwnVoter;
   load(): Promise<void>;
   report(): ObservedArbiter | undefined;
   /** Passes etcd's lead from this machine to a voter that holds no role: a takeover takes twice as long when the leader dies, too. Never rejects. */
   leadElsewhere(holderIds?: readonly string[]): Promise<void>;
 }
 
+/** An etcd that goes on alone drops what it does not know to be committed, and learns that only with the next write. */
+class LastingStore extends EtcdLeaseStore {
+  constructor(private readonly part: ArbiterPart) {
+    super(() => part.paths());
+  }
+
+  override async commit(conditions: readonly Condition[], writes: readonly Write[]): Promise<number | null> {
+    const revision = await super.commit(conditions, writes);
+    if (this.part.known().section.voters.length < VOTERS_NEEDED) await super.commit([], [{ key: 'none', value: null }]);
+    return revision;
+  }
+}
+
 export function composeArbiter({ folder, bootId, clock, log, random, onService, onChange }: ArbiterContext): Arbiter {
+  const own = new StateFolder(folder.pathOf('arbiter'));
   const server = new EtcdServer({
-    folder: new StateFolder(folder.pathOf('arbiter')),
+    folder: own,
     ...{ processes: new BackgroundProcesses(), bootId, clock, random, onChange: onService },
   });
-  const part = new ArbiterPart({ server, clock, log, onChange });
+  const lone = new LoneVoter(own, server, clock, log);
+  const part = new ArbiterPart({ server, lone, clock, log, onChange });
   return {
     part,
-    store: new EtcdLeaseStore(() => part.paths()),
-    load: () => server.load(),
+    store: new LastingStore(part),
+    voter: {
+      store: new EtcdLeaseStore(() => part.known().ownPaths),
+      isOneOfTwo: () => part.isOneOfTwo(),
+      hearsOthers: () => part.hearsOthers(),
+      goAlone: (ground, mayStill) => part.goAlone(ground, mayStill),
+    },
+    load: () => server.load().then(() => lone.load()),
     report: () => part.report(),
     leadElsewhere: (holderIds = []) => part.leadElsewhere(holderIds),
   };

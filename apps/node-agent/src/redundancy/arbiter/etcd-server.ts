@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
-import { access, rename, rm } from 'node:fs/promises';
+import { access, chmod, mkdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
+import { type ProcessUser, writeWhole } from '#libs/host';
 import type { ServiceDefinition } from '../../services/service-catalogue.js';
 import { ServiceRecords } from '../../services/service-records.js';
 import { ServiceSupervisor, type ServiceSupervisorOptions } from '../../services/service-supervisor.js';
 import { isMissing, type StateFolder } from '../../shared/state-folder.js';
+import { asUser, etcdUser, handOver } from './etcd-user.js';
 import { type Peer, peerOf, urlsOf } from './seat-plan.js';
 
 export interface EtcdServerOptions extends Pick<
@@ -23,11 +25,14 @@ const [ID, CA, DATA, DISCARDED] = ['arbiter-id', 'ca.pem', 'data', 'discarded'];
 /** Certificate and key in one file, which etcd reads for each connection: a renewal is one step, and needs no restart. */
 const OWN = 'own.pem';
 const STOP_SECONDS = 3;
+/** Its folder as etcd reaches it: it is started there, and may not pass through the agent's folder above. */
+const HERE = '/proc/self/cwd';
 
 /** An etcd of our own, beside that of the distribution; it goes on while the agent does not run. */
 export class EtcdServer {
   private readonly records: ServiceRecords;
   private readonly supervisor: ServiceSupervisor;
+  private user: ProcessUser | null = null;
   private args: readonly string[] = [];
   /** Of the arbiter that the files belong to; null: there are none. */
   private arbiterId: string | null = null;
@@ -54,9 +59,15 @@ export class EtcdServer {
     this.arbiterId = id;
     for (const [name, text] of Object.entries(files)) {
       if ((await folder.read(name)) === text) continue;
-      await folder.prepare();
-      await folder.write(name, text);
+      await mkdir(folder.path, { recursive: true, mode: 0o711 });
+      const owner = name === ID ? null : await etcdUser();
+      await writeWhole(folder.pathOf(name), text, { mode: 0o600, ...(owner === null ? {} : { owner }) });
     }
+  }
+
+  async isRunning(): Promise<boolean> {
+    const process = this.records.process(NAME);
+    return process !== null && this.options.processes.isAlive(process);
   }
 
   hasData(): Promise<boolean> {
@@ -69,13 +80,37 @@ export class EtcdServer {
     peers: readonly Peer[] = [peerOf(self)],
     state: 'new' | 'existing' = 'existing',
   ): Promise<void> {
+    await this.start(this.argsFor(self, peers, state, ARBITER_PORTS.client));
+  }
+
+  /** Starts it as the only member, at a port where no candidate asks: nothing may be won before the epochs have leapt. */
+  async runAside(self: Voter): Promise<void> {
+    await this.start([...this.argsFor(self, [peerOf(self)], 'existing', ARBITER_PORTS.aside), '--force-new-cluster']);
+  }
+
+  stop(): Promise<void> {
+    return this.bring(false);
+  }
+
+  private async start(args: readonly string[]): Promise<void> {
     const { folder } = this.options;
+    this.args = args;
+    if (!(await this.isRunning())) {
+      await chmod(folder.path, 0o711);
+      await mkdir(folder.pathOf(DATA), { recursive: true, mode: 0o700 });
+      this.user = await etcdUser();
+      if (this.user !== null) await handOver(this.user, ...[CA, OWN, DATA].map((name) => folder.pathOf(name)));
+    }
+    await this.bring(true);
+  }
+
+  private argsFor(self: Voter, peers: readonly Peer[], state: 'new' | 'existing', clientPort: number): string[] {
     // An address that is missing at the start would end it. Several agents of one machine keep to their own.
     const listened = self.addresses.every((address) => address.startsWith('127.')) ? self.addresses : ['0.0.0.0'];
     const flags = {
       name: self.machineId,
-      'data-dir': folder.pathOf(DATA),
-      'listen-client-urls': urlsOf(listened, ARBITER_PORTS.client),
+      'data-dir': `${HERE}/${DATA}`,
+      'listen-client-urls': urlsOf(listened, clientPort),
       'listen-peer-urls': urlsOf(listened, ARBITER_PORTS.peer),
       'advertise-client-urls': urlsOf(self.addresses, ARBITER_PORTS.client),
       'initial-advertise-peer-urls': peers.flatMap(({ name, peerURLs }) => (name === self.machineId ? peerURLs : [])),
@@ -94,13 +129,12 @@ export class EtcdServer {
       'log-level': 'error',
     };
     const tls = {
-      'cert-file': folder.pathOf(OWN),
-      'key-file': folder.pathOf(OWN),
-      'trusted-ca-file': folder.pathOf(CA),
+      'cert-file': `${HERE}/${OWN}`,
+      'key-file': `${HERE}/${OWN}`,
+      'trusted-ca-file': `${HERE}/${CA}`,
       'client-cert-auth': true,
     };
-    this.args = [...argsOf('--', flags), ...argsOf('--', tls), ...argsOf('--peer-', tls)];
-    await this.bring(true);
+    return [...argsOf('--', flags), ...argsOf('--', tls), ...argsOf('--peer-', tls)];
   }
 
   /** Ends it, and deletes what it knew in one step. */
@@ -130,7 +164,13 @@ export class EtcdServer {
   private definition(): ServiceDefinition {
     // etcd 3.4 asks for this on ARM.
     const env: Record<string, string> = process.arch === 'arm64' ? { ETCD_UNSUPPORTED_ARCH: 'arm64' } : {};
-    return { name: NAME, argv: [PROGRAM, ...this.args], env, cwd: '/', stopTimeoutSeconds: STOP_SECONDS };
+    return {
+      name: NAME,
+      argv: asUser(this.user, [PROGRAM, ...this.args]),
+      env,
+      cwd: this.options.folder.path,
+      stopTimeoutSeconds: STOP_SECONDS,
+    };
   }
 }
 

@@ -18,7 +18,7 @@ export interface Member extends Peer {
 export type SeatStep =
   | { readonly kind: 'stay' | 'wait' | 'forget' | 'add' }
   | { readonly kind: 'found' | 'join'; readonly peers: readonly Peer[] }
-  | { readonly kind: 'remove' | 'promote' | 'update'; readonly member: Member };
+  | { readonly kind: 'remove' | 'dismiss' | 'promote' | 'update'; readonly member: Member };
 
 export interface SeatSight {
   readonly hasData: boolean;
@@ -52,11 +52,11 @@ export function planSeat(
     return isFounder ? { kind: 'found', peers: founders.map(peerOf) } : { kind: 'wait' };
   }
   const member = members.find((one) => isOf(one, self));
+  const former = members.find((one) => !voters.some((voter) => isOf(one, voter)));
   if (member === undefined) {
     if (hasData) return { kind: 'forget' };
     if (members.length < VOTERS_NEEDED) return { kind: 'add' };
     // etcd takes no new member while another one is away.
-    const former = members.find((one) => !voters.some((voter) => isOf(one, voter)));
     return former === undefined ? { kind: 'wait' } : { kind: 'remove', member: former };
   }
   if (!hasData) {
@@ -69,6 +69,8 @@ export function planSeat(
     return { kind: 'join', peers };
   }
   if (member.isLearner) return { kind: 'promote', member };
+  // No successor will come to put it out.
+  if (former !== undefined && voters.length < VOTERS_NEEDED) return { kind: 'dismiss', member: former };
   const isAtHome = [...member.peerURLs].sort().join() === peerOf(self).peerURLs.join();
   return isAtHome ? { kind: 'stay' } : { kind: 'update', member };
 }

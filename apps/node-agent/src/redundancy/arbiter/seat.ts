@@ -64,6 +64,10 @@ export class Seat {
       case 'add':
         await server.forget();
         return this.change('add', { peerURLs, isLearner: true });
+      case 'dismiss':
+        await server.run(self);
+        await this.change('remove', { ID: step.member.ID });
+        return null;
       case 'promote':
         await server.run(self);
         return this.change('promote', { ID: step.member.ID });

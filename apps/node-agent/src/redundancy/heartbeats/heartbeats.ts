@@ -67,6 +67,9 @@ export class Heartbeats {
     const isHeard = await answer.catch(() => false);
     line.misses = isHeard ? 0 : line.misses + 1;
     const isInDoubt = !isHeard && line.misses < SILENT_AFTER;
+    // A silence that has taken its time is asked about at once; a quick refusal at the next beat.
+    if (isInDoubt && this.clock.monotonicMs() - beganMs >= everyMs / 2)
+      return this.ask(line, path, { kind, everyMs, ask });
     line.dueMs = isInDoubt ? 0 : beganMs + everyMs;
     if (isInDoubt || line.told?.isHeard === isHeard) return;
     line.told = {

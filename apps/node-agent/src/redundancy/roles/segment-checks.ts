@@ -16,9 +16,19 @@ export interface SegmentChecksOptions {
 /** Somewhere that only the gateway leads to (RFC 5737, RFC 3849); no packet is sent there. */
 const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
+/** Two lost pings and an unanswered question to the neighbours. */
+const DEAFNESS_LAG_MS = 3000;
+
 /** What a lease does not show: whether the clients of a role would reach this machine, and no other. */
 export class SegmentChecks {
+  private readonly lagsMs = new Map<string, number>();
+
   constructor(private readonly options: SegmentChecksOptions) {}
+
+  /** How long it took to notice that the role's port is dead; null: it was well at the last check. */
+  deadPortLagMs({ id }: WriterRole): number | null {
+    return this.lagsMs.get(id) ?? null;
+  }
 
   /** The same driver, with the troubles of the segment added to its own. */
   around(driver: RoleDriver): RoleDriver {
@@ -39,14 +49,19 @@ export class SegmentChecks {
     const ports = new Map<string, OwnAddress>();
     for (const { address } of role.addresses) {
       const own = nextTo(address, base);
-      if (own === undefined) return `No port with a link is in the network of ${address}. Check cable and addresses.`;
+      if (own === undefined) {
+        this.lagsMs.set(role.id, 0);
+        return `No port with a link is in the network of ${address}. Check cable and addresses.`;
+      }
       if (!ports.has(own.device)) ports.set(own.device, own);
     }
     for (const own of ports.values()) {
       if (await this.isDeaf(own, base)) {
+        this.lagsMs.set(role.id, DEAFNESS_LAG_MS);
         return `Nothing answers on ${own.device}, though machines there answer by another path. Check cable and switch port.`;
       }
     }
+    this.lagsMs.delete(role.id);
     return null;
   }
 

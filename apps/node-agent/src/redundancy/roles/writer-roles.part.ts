@@ -51,6 +51,10 @@ export class WriterRolesPart implements MachinePart {
     return this.own;
   }
 
+  leaseId(): string | null {
+    return this.keeper?.leaseId() ?? null;
+  }
+
   report(): ObservedWriterRole[] | undefined {
     return this.own.length === 0 ? undefined : this.keeper?.report();
   }

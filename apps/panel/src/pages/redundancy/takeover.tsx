@@ -12,6 +12,7 @@ import { Loaded, Page } from '../../ui/page.js';
 import { DisableDialog, EnableDialog } from './disable-dialogs.js';
 import { RoleCard } from './role-card.js';
 import { SettingsDialog } from './settings-dialog.js';
+import { TwoMachines } from './two-machines.js';
 import { WhatIf } from './what-if.js';
 
 const t = texts.redundancy;
@@ -72,9 +73,10 @@ export function TakeoverPage(): ReactElement {
     <Page title={t.title} about={t.about} actions={actions}>
       <div className="stack">
         <Loaded query={redundancy}>
-          {({ spec, status }) => (
+          {({ spec, status, revision }) => (
             <>
               <Availability status={status} />
+              <TwoMachines status={status} revision={revision} />
               <Terms spec={spec} status={status} />
             </>
           )}

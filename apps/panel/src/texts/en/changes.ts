@@ -139,6 +139,7 @@ export const changes = {
       'director-settings': 'director settings',
       store: 'store',
       site: 'site',
+      redundancy: 'redundancy',
       'redundancy-group': 'redundancy group',
       'sms-account': 'SMS account',
       'sms-link': 'SMS link',

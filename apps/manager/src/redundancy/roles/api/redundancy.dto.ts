@@ -5,6 +5,7 @@ import { HEARTBEAT_KINDS } from '#libs/contracts';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { Nullable, Optional } from '../../../platform/http/bodies/text.js';
 import { Between, IsReason } from './fields.js';
+import { FenceDeviceView } from './partnership.dto.js';
 import { RoleNodeView } from './writer-role.dto.js';
 
 /** In the order of `Date.getUTCDay`. */
@@ -164,6 +165,13 @@ export class RedundancyStatusView {
 
   @ApiProperty({ type: [VoterView] })
   voters!: VoterView[];
+
+  /** What it means that there is no witness, in sentences; empty: there is one, or no role. */
+  @ApiProperty({ type: [String] })
+  withoutWitness!: string[];
+
+  @ApiProperty({ type: [FenceDeviceView] })
+  fenceDevices!: FenceDeviceView[];
 
   @ApiProperty({ type: [PeerHeartbeatsView] })
   heartbeats!: PeerHeartbeatsView[];

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Change } from '../../../changes/change.js';
+import type { FenceDevice } from '#libs/contracts';
+import type { Change, ChangeTerms } from '../../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
+import { hideSealed } from '../../../changes/revisions/hide-sealed.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
 import { canonicalJson } from '../../../platform/common/canonical-json.js';
@@ -15,11 +17,13 @@ import { RoleStatus } from '../status/role-status.js';
 import { disabledText } from '../status/role-views.js';
 
 type Frame = Pick<Change<unknown>, 'actor' | 'dryRun' | 'action' | 'title'>;
-type Settings = Pick<RedundancySettingsEntity, 'spec' | 'disabled'>;
+type Settings = Pick<RedundancySettingsEntity, 'spec' | 'disabled' | 'fenceDevices'>;
+type Decide = (before: RedundancySettingsEntity) => Partial<Settings>;
 type Result = Promise<ChangeResult<RedundancyView>>;
 
 const ENABLE = { action: 'redundancy.enable', title: 'Arm the takeover of roles again' };
-const audited = ({ spec, disabled }: Settings): object => JSON.parse(canonicalJson({ spec, disabled })) as object;
+const audited = ({ spec, disabled, fenceDevices }: Settings): object =>
+  hideSealed(JSON.parse(canonicalJson({ spec, disabled, fenceDevices }))) as object;
 
 /** Changes what holds for all writer roles. */
 @Injectable()
@@ -32,11 +36,36 @@ export class RedundancySettings {
   ) {}
 
   patch(actor: Actor, input: PatchRedundancy, precondition: Precondition, dryRun: boolean): Result {
-    const frame = { actor, dryRun, action: 'redundancy.update', title: 'Change the redundancy settings' };
-    return this.change(frame, ({ revision, spec }) => {
+    return this.changes.apply(this.modification(actor, input, precondition, { dryRun }));
+  }
+
+  modification(
+    actor: Actor,
+    input: PatchRedundancy,
+    precondition: Precondition,
+    terms: ChangeTerms,
+  ): Change<RedundancyView> {
+    const frame = { actor, ...terms, action: 'redundancy.update', title: 'Change the redundancy settings' };
+    return this.changeOf(frame, ({ revision, spec }) => {
       assertMatches(precondition, revision);
       const { outageToleranceSeconds = spec.outageToleranceSeconds, drill = spec.drill } = input.spec;
       return { spec: { outageToleranceSeconds, drill: drill && { weekday: drill.weekday, hourUtc: drill.hourUtc } } };
+    });
+  }
+
+  /** Null: the node has none any more. */
+  setFence(
+    actor: Actor,
+    nodeId: string,
+    device: FenceDevice | null,
+    precondition: Precondition,
+    dryRun: boolean,
+  ): Result {
+    const title = device === null ? 'Remove a fence device' : 'Set a fence device';
+    return this.change({ actor, dryRun, action: 'redundancy.fence-device', title }, ({ revision, fenceDevices }) => {
+      assertMatches(precondition, revision);
+      const { [nodeId]: _former, ...others } = fenceDevices;
+      return { fenceDevices: device === null ? others : { ...others, [nodeId]: device } };
     });
   }
 
@@ -56,9 +85,13 @@ export class RedundancySettings {
     await this.change(frame, ({ disabled }) => ({ disabled: inForce(disabled, this.clock.now()) }));
   }
 
-  private change(frame: Frame, decide: (before: RedundancySettingsEntity) => Partial<Settings>): Result {
+  private change(frame: Frame, decide: Decide): Result {
+    return this.changes.apply(this.changeOf(frame, decide));
+  }
+
+  private changeOf(frame: Frame, decide: Decide): Change<RedundancyView> {
     let news: string | null = null;
-    return this.changes.apply({
+    return {
       ...frame,
       work: async (tx) => {
         await lockUntilCommit(tx, 'machine-documents');
@@ -81,6 +114,6 @@ export class RedundancySettings {
         }
         return 0;
       },
-    });
+    };
   }
 }

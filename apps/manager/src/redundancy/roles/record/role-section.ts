@@ -27,9 +27,19 @@ export function sectionOf(
     const machine = machines.find(({ id }) => id === machineId);
     if (machine === undefined) return [];
     const own = machine.addresses.map(({ address }) => canonicalAddress(address)).filter((one) => !moving.has(one));
+    const resting = machine.isInMaintenance ? { isInMaintenance: true } : {};
     return own.length === 0
       ? []
-      : [{ machineId, name: machine.name, addresses: own.slice(0, PATHS_MAX), agentPort: machine.agentPort, rank }];
+      : [
+          {
+            machineId,
+            name: machine.name,
+            addresses: own.slice(0, PATHS_MAX),
+            agentPort: machine.agentPort,
+            rank,
+            ...resting,
+          },
+        ];
   };
   const roles = definitions.flatMap((definition): WriterRole[] => {
     const candidates = definition.candidates.flatMap(candidateOf);

@@ -5,6 +5,7 @@ import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.j
 import { inForce } from '../record/orders.js';
 import { leaseSecondsOf } from '../record/role-section.js';
 import { heartbeatViews } from './heartbeat-views.js';
+import { fenceViews, lacksWitness, withoutWitness } from './partnership-views.js';
 import { roleViews } from './role-views.js';
 import { reportIn, type Scene } from './scene.js';
 import { hasQuorum, voterTroubles, voterViews } from './voter-views.js';
@@ -18,7 +19,7 @@ export function redundancyView(scene: Scene, obstacle: string | null): Redundanc
       ? ['No role is protected yet: add a redundancy group.', ...(obstacle === null ? [] : [obstacle])]
       : [...new Set([...voterTroubles(scene), ...roles.flatMap(({ unprotectedReasons }) => unprotectedReasons)])];
   const leaseSeconds = leaseSecondsOf(spec.outageToleranceSeconds);
-  const { usual, worst } = takeoverSeconds(leaseSeconds);
+  const { usual, worst } = takeoverSeconds(leaseSeconds, lacksWitness(scene));
   const status = {
     isAvailable: reasons.length === 0,
     reasons,
@@ -26,6 +27,8 @@ export function redundancyView(scene: Scene, obstacle: string | null): Redundanc
     disabled: inForce(disabled, scene.now),
     hasQuorum: hasQuorum(scene),
     voters: voterViews(scene),
+    withoutWitness: withoutWitness(scene),
+    fenceDevices: fenceViews(scene),
     heartbeats: heartbeatViews(scene),
     addresses: roles.flatMap((role) => addressViews(scene, role)),
   };

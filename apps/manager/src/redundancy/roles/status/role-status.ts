@@ -51,6 +51,7 @@ export class RoleStatus {
     return {
       ...{ settings, orders, section },
       usualGapsMs: await usualGapsMs(tx, roleIds),
+      shortfalls: await this.sources.shortfalls(tx, context),
       voterIds: (await this.voters.read(tx)).map(({ machineId }) => machineId),
       machines: new Map(context.machines.map((machine) => [machine.id, machine])),
       observations: new Map(context.machines.map(({ id }) => [id, this.store.of(id)])),

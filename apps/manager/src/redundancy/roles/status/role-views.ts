@@ -3,6 +3,7 @@ import { whatIf } from '#libs/redundancy';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce, NO_ORDERS } from '../record/orders.js';
+import { goesOnWithout } from './partnership-views.js';
 import { decisiveWord, minuteText, nodeIn, reportIn, type Scene, sentence, wordIn } from './scene.js';
 import { voterViews } from './voter-views.js';
 
@@ -28,6 +29,7 @@ export function fatesWithout(scene: Scene, roles: readonly Standing[], nodeId: s
     holders: new Map(roles.map(({ id, holder }) => [id, holder?.nodeId ?? null])),
     unready: new Map(roles.map((role) => [role.id, unreadyOf(role)])),
     voters: voterViews(scene).map((voter) => ({ machineId: voter.nodeId, isAlive: voter.reason === null })),
+    needsNoMajority: goesOnWithout(scene, nodeId),
     now: scene.now,
   };
   return whatIf(scene.section, known, nodeId);
@@ -46,7 +48,7 @@ export function disabledText({ settings, now }: Pick<Scene, 'settings' | 'now'>)
 
 function whyUnprotected(scene: Scene, role: Standing, fates: Fates): string[] {
   const fate = fates.find(({ roleId }) => roleId === role.id);
-  if (role.state === 'active' && fate?.outcome === 'moves') return [];
+  if (role.state === 'active' && fate?.outcome === 'moves') return scene.shortfalls(role.id, fate.toMachineId ?? '');
   const reasons = new Set([
     ...(role.state === 'active' ? [] : [role.reason]),
     ...disabledText(scene),

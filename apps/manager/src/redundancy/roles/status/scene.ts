@@ -1,6 +1,7 @@
 import type { MachineReport, ObservedWriterRole, WriterRole, WriterRolesSection } from '#libs/contracts';
 import type { ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
 import { isFresh, type Observation } from '../../../fleet/observations/freshness.js';
+import type { Shortfalls } from '../../sources/role-sources.js';
 import type { Orders } from '../record/orders.js';
 import type { RedundancySettingsEntity } from '../record/settings.entity.js';
 
@@ -11,6 +12,7 @@ export interface Scene {
   readonly section: WriterRolesSection;
   readonly orders: ReadonlyMap<string, Orders>;
   readonly usualGapsMs: ReadonlyMap<string, number>;
+  readonly shortfalls: Shortfalls;
   readonly voterIds: readonly string[];
   readonly machines: ReadonlyMap<string, Pick<ViewedMachine, 'name' | 'isInMaintenance' | 'sections'>>;
   readonly observations: ReadonlyMap<string, Observation | null>;

@@ -1,6 +1,7 @@
 import { VOTERS_NEEDED } from '#libs/contracts';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { VoterView } from '../api/redundancy.dto.js';
+import { fenceTexts, lacksWitness, loneTexts } from './partnership-views.js';
 import { nodeIn, reportIn, type Scene, sentence } from './scene.js';
 
 export const hasQuorum = (scene: Scene): boolean =>
@@ -26,9 +27,11 @@ export function voterTroubles(scene: Scene): string[] {
   const count = scene.voterIds.length;
   return [
     ...(hasQuorum(scene) ? [] : ['No majority of the voters answers, so no node may hold a role.']),
-    ...(count >= VOTERS_NEEDED
+    ...(count >= VOTERS_NEEDED || (count === 2 && lacksWitness(scene))
       ? []
       : [`The cluster has ${count} of ${VOTERS_NEEDED} voters: add a node, however small.`]),
     ...voterViews(scene).flatMap(({ reason }) => reason ?? []),
+    ...loneTexts(scene),
+    ...fenceTexts(scene),
   ];
 }

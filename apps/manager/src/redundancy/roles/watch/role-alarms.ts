@@ -4,6 +4,7 @@ import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce } from '../record/orders.js';
 import { REDUNDANCY } from '../record/settings.entity.js';
 import { deadPaths, heartbeatViews } from '../status/heartbeat-views.js';
+import { loneTexts } from '../status/partnership-views.js';
 import { minuteText, nodeIn, type Scene, wordIn } from '../status/scene.js';
 import { hasQuorum, voterTroubles, voterViews } from '../status/voter-views.js';
 
@@ -30,6 +31,7 @@ export function roleAlarms(scene: Scene, roles: readonly WriterRoleView[]): NewA
 function ofVoters(scene: Scene): NewAlarm[] {
   const troubles = voterTroubles(scene);
   const expected = voterViews(scene).flatMap(({ nodeId, reason }) => (isInMaintenance(scene, nodeId) ? [reason] : []));
+  if (expected.length > 0) expected.push(...loneTexts(scene));
   if (troubles.every((trouble) => expected.includes(trouble))) return [];
   const isLost = !hasQuorum(scene);
   const message = [...(isLost ? [] : ['All roles stop if one more voter fails.']), ...troubles].join(' ');

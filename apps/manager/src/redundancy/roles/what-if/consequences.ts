@@ -4,6 +4,7 @@ import type { ClusterView, ViewedVirtualService } from '../../../fleet/machine-d
 import { serverStatusIn, type VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
 import type { ConsequenceView } from '../api/what-if.dto.js';
+import { goesOnWithout } from '../status/partnership-views.js';
 import { fatesWithout, roleViews } from '../status/role-views.js';
 import { reportIn, type Scene } from '../status/scene.js';
 import { voterViews } from '../status/voter-views.js';
@@ -31,6 +32,8 @@ export function forVoters(scene: Scene, nodeId: string): ConsequenceView[] {
   const voters = voterViews(scene);
   const living = voters.filter(({ reason }) => reason === null);
   if (!living.some((voter) => voter.nodeId === nodeId)) return [];
+  if (goesOnWithout(scene, nodeId))
+    return [{ kind: 'voters', name: 'Voters', outcome: 'degraded', reason: 'The other voter goes on alone.' }];
   const isMajority = (living.length - 1) * 2 > voters.length;
   const reason = `That leaves ${living.length - 1} of ${voters.length} votes: ${isMajority ? 'still a' : 'no'} majority.`;
   return [{ kind: 'voters', name: 'Voters', outcome: isMajority ? 'degraded' : 'lost', reason }];

@@ -1,0 +1,19 @@
+import { unwrap } from '#libs/api-client';
+import { without } from '../kinds.js';
+import { toPresent } from '../present-object.js';
+import { type ApplyKind, readable, stated } from './apply-kind.js';
+
+/** Outage tolerance and weekly drill. They are there from the beginning. */
+export const redundancy: ApplyKind = {
+  isTagged: false,
+  naming: { pointer: '', example: '' },
+  identityOf: () => '',
+  changeOf: (body) => without(body, 'name'),
+  documentOf: (_identity, { spec, revision }) => (revision === 0 ? null : { spec: stated(spec) }),
+  read: async (session) => {
+    const seen = await readable(session, 'redundancy', async () => [
+      unwrap(await session.api.GET('/api/v1/redundancy')).body,
+    ]);
+    return new Map(seen.map((settings) => ['', toPresent(settings)]));
+  },
+};

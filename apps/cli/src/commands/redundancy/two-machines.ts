@@ -1,0 +1,82 @@
+import { type Command, Option } from 'commander';
+import { unwrap, type Schemas } from '#libs/api-client';
+import { asChange, type ChangeOptions, changeQuery, idempotent, settle } from '../../change.js';
+import type { SessionOf } from '../../cli.js';
+import { UsageError } from '../../exit-codes.js';
+import { wholeNumber } from '../../options.js';
+import type { Prompt } from '../../prompt.js';
+import type { Session } from '../../session.js';
+import { nodeIdOf } from '../nodes/nodes.js';
+
+interface FenceOptions extends ChangeOptions, Pick<Schemas['SetFenceDevice'], 'kind' | 'host' | 'port' | 'target'> {
+  readonly userName: string;
+  readonly anyCertificate?: boolean;
+}
+
+const PATH = '/api/v1/redundancy/fence-devices/{id}';
+
+async function paramsOf(session: Session, node: string, options: ChangeOptions) {
+  const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
+  return { path: { id: await nodeIdOf(session, node) }, header: { 'If-Match': etag }, query: changeQuery(options) };
+}
+
+/** What takes the place of a majority: fence devices, and an admin's word. */
+export function addTwoMachines(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  asChange(noun.command('set-fence <node>'))
+    .description('set the device that switches a node off; its password is asked for, or read from standard input')
+    .addOption(new Option('--kind <kind>', 'what it is').choices(['redfish', 'pve', 'vmware_rest']).default('redfish'))
+    .requiredOption('--host <host>', 'its address or name')
+    .option('--port <port>', 'if it is not the usual one', wholeNumber)
+    .requiredOption('--user-name <name>', 'who may switch the power there')
+    .option('--target <machine>', 'number or name of the virtual machine, or path of the Redfish system')
+    .option('--any-certificate', 'do not verify the certificate of the device')
+    .action(async (node: string, options: FenceOptions, command: Command) => {
+      const session = sessionOf(command);
+      const { kind, host, port, userName, target, anyCertificate } = options;
+      const params = await paramsOf(session, node, options);
+      const body = {
+        ...{ kind, host, userName, verifiesCertificate: anyCertificate !== true },
+        ...(port === undefined ? {} : { port }),
+        ...(target === undefined ? {} : { target }),
+        password: await prompt.secret('Password of the device: '),
+      };
+      await settle(session, unwrap(await session.api.PUT(PATH, { params, body })).body, options);
+    });
+
+  noun
+    .command('test-fence <node>')
+    .description("let the other voter ask a node's fence device for its power; nothing is switched")
+    .action(async (node: string, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const params = { path: { id: await nodeIdOf(session, node) }, header: idempotent() };
+      const { body } = unwrap(await session.api.POST('/api/v1/redundancy/fence-devices/{id}/test', { params }));
+      session.printer.text(`The device answers, and says that ${body.name} is on.`, body);
+    });
+
+  asChange(noun.command('remove-fence <node>'))
+    .description('remove the fence device of a node')
+    .action(async (node: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = await paramsOf(session, node, options);
+      await settle(session, unwrap(await session.api.DELETE(PATH, { params })).body, options);
+    });
+
+  noun
+    .command('vote-alone <node>')
+    .description('let roles go on with the only voter that is left')
+    .option('--other-is-off', 'you have made sure that every other voter is switched off')
+    .action(async (node: string, { otherIsOff }: { otherIsOff?: boolean }, command: Command) => {
+      if (otherIsOff !== true) {
+        throw new UsageError(
+          'If another voter still runs, two nodes will write at once. Switch it off, then add --other-is-off.',
+        );
+      }
+      const session = sessionOf(command);
+      const request = {
+        params: { header: idempotent() },
+        body: { nodeId: await nodeIdOf(session, node), othersAreOff: true },
+      };
+      const { body } = unwrap(await session.api.POST('/api/v1/redundancy/vote-alone', request));
+      session.printer.text('It votes alone, and takes the roles that it is ready for.', body);
+    });
+}

@@ -1,0 +1,127 @@
+import { Injectable } from '@nestjs/common';
+import type { CommandType } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import type { ChangeResult } from '../../../changes/changes.service.js';
+import { type MachineQuestion, MachineQuestions } from '../../../fleet/commands/machine-questions.js';
+import type { Actor } from '../../../platform/actor/actor.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import type { Precondition } from '../../../platform/http/headers/etag.js';
+import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
+import { SEALED } from '../../../platform/secrets/seal-mark.js';
+import { SecretSeal } from '../../../platform/secrets/secret-seal.js';
+import { AuditService } from '../../../records/audit/audit.service.js';
+import type { FenceDeviceView, SetFenceDevice } from '../api/partnership.dto.js';
+import type { RedundancyView } from '../api/redundancy.dto.js';
+import { fenceViews, partnerOf } from '../status/partnership-views.js';
+import { RoleStatus } from '../status/role-status.js';
+import { nodeIn, reportIn, type Scene } from '../status/scene.js';
+import { hasQuorum } from '../status/voter-views.js';
+import { RedundancySettings } from './redundancy-settings.js';
+
+type Result = Promise<ChangeResult<RedundancyView>>;
+type Question<T extends CommandType> = Pick<MachineQuestion<T>, 'machineId' | 'type' | 'payload' | 'title' | 'step'>;
+
+const PATIENCE_MS = 60_000;
+
+function deviceOf(scene: Scene, nodeId: string): FenceDeviceView {
+  const device = fenceViews(scene).find((one) => one.nodeId === nodeId);
+  if (device === undefined) throw new DomainError('not-found', 'That node has no fence device.');
+  return device;
+}
+
+/** What takes the place of a majority: fence devices, and an admin's word. */
+@Injectable()
+export class PartnerOrders {
+  constructor(
+    private readonly status: RoleStatus,
+    private readonly settings: RedundancySettings,
+    private readonly questions: MachineQuestions,
+    private readonly seal: SecretSeal,
+    private readonly audit: AuditService,
+    private readonly transactor: Transactor,
+  ) {}
+
+  async setFence(
+    actor: Actor,
+    nodeId: string,
+    input: SetFenceDevice,
+    precondition: Precondition,
+    dryRun: boolean,
+  ): Result {
+    const scene = await this.status.scene();
+    if (!scene.machines.has(nodeId)) throw new DomainError('not-found', `The cluster has no member ${nodeId}.`);
+    const { kind, host, port = null, userName, target = null, verifiesCertificate = true } = input;
+    if (kind === 'redfish' && target?.startsWith('/') === false) {
+      throw invalidInput([{ pointer: '/target', message: 'must be a path such as /redfish/v1/Systems/1' }]);
+    }
+    const twin = fenceViews(scene).find(
+      (one) => one.nodeId !== nodeId && one.host === host && one.port === port && one.target === target,
+    );
+    if (twin !== undefined) throw invalidInput([{ pointer: '/host', message: `switches ${twin.name} off already` }]);
+    const password = SEALED + (await this.seal.seal(input.password));
+    const device = { kind, host, port, userName, password, target, verifiesCertificate };
+    return this.settings.setFence(actor, nodeId, device, precondition, dryRun);
+  }
+
+  async removeFence(actor: Actor, nodeId: string, precondition: Precondition, dryRun: boolean): Result {
+    deviceOf(await this.status.scene(), nodeId);
+    return this.settings.setFence(actor, nodeId, null, precondition, dryRun);
+  }
+
+  async testFence(actor: Actor, nodeId: string): Promise<FenceDeviceView> {
+    const scene = await this.status.scene();
+    const [device, machineId] = [deviceOf(scene, nodeId), partnerOf(scene, nodeId)];
+    if (machineId === undefined)
+      throw new DomainError('conflict', `${device.name} is not one of two voters, so nobody uses its device.`);
+    const title = `Test the fence device of ${device.name}`;
+    await this.ask(actor, scene, {
+      machineId,
+      type: 'fence.test',
+      payload: {},
+      title,
+      step: 'Ask whether the power is on',
+    });
+    return Object.assign(device, { trouble: null });
+  }
+
+  async voteAlone(actor: Actor, machineId: string): Promise<void> {
+    const scene = await this.status.scene();
+    const { name } = nodeIn(scene, machineId);
+    if (!scene.voterIds.includes(machineId)) throw invalidInput([{ pointer: '/nodeId', message: 'must be a voter' }]);
+    if (hasQuorum(scene))
+      throw new DomainError(
+        'conflict',
+        'The voters could decide at their last report, so there is nothing to confirm.',
+      );
+    const livingId = scene.voterIds.find((id) => id !== machineId && reportIn(scene, id) !== null);
+    if (livingId !== undefined)
+      throw new DomainError('conflict', `${nodeIn(scene, livingId).name} still reports, so it is not off.`);
+    // Before the order goes out: the word was given, whatever comes of it.
+    await this.transactor.run((tx) =>
+      this.audit.append(tx, {
+        ...{ actor, action: 'redundancy.vote-alone', subject: { type: 'node', id: machineId, name } },
+        ...{ before: null, after: { othersAreOff: true }, result: 'succeeded', operationId: null },
+      }),
+    );
+    const payload = { until: new Date(scene.now.getTime() + PATIENCE_MS).toISOString() };
+    await this.ask(actor, scene, {
+      machineId,
+      type: 'arbiter.vote-alone',
+      payload,
+      title: `Let ${name} vote alone`,
+      step: 'Go on without the other voters',
+    });
+  }
+
+  private async ask<T extends CommandType>(actor: Actor, scene: Scene, question: Question<T>): Promise<void> {
+    const { name } = nodeIn(scene, question.machineId);
+    if (reportIn(scene, question.machineId)?.sections?.includes('partnership') !== true) {
+      throw new DomainError('conflict', `The agent of ${name} is silent, or too old for this.`);
+    }
+    await this.questions
+      .ask(actor, { ...question, kind: question.type, machineName: name, patienceMs: PATIENCE_MS })
+      .catch((cause: unknown) => {
+        throw new DomainError('conflict', messageOf(cause), { cause });
+      });
+  }
+}

@@ -1,0 +1,114 @@
+import { decodeTime } from 'ulid';
+import { z } from 'zod';
+import { ARBITER_PORTS, LONE_GROUNDS, type LoneGround, type Voter } from '#libs/contracts';
+import { EtcdLeaseStore, VoterPaths } from '#libs/etcd';
+import { beginEra, readOffset } from '#libs/redundancy';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import type { StateFolder } from '../../shared/state-folder.js';
+import { believedMembers } from './believed-members.js';
+import type { EtcdServer } from './etcd-server.js';
+import type { Told } from './told.js';
+
+const FILE = 'alone.json';
+const START_MS = 45_000;
+const RETRY_MS = 150;
+
+const mark = z.object({
+  arbiterId: z.string(),
+  ground: z.enum(LONE_GROUNDS),
+  /** Of its era; null: it did not get that far. */
+  offset: z.int().nullable(),
+});
+type Mark = z.infer<typeof mark>;
+
+/** Makes this machine the only voter, and keeps it from voting when another may have done the same since. */
+export class LoneVoter {
+  private mark: Mark | null = null;
+  /** Nobody can have taken this machine for switched off since it went on alone. */
+  private isUnbroken = false;
+
+  constructor(
+    private readonly folder: StateFolder,
+    private readonly server: EtcdServer,
+    private readonly clock: Clock,
+    private readonly log: Log,
+  ) {}
+
+  async load(): Promise<void> {
+    const text = await this.folder.read(FILE);
+    this.mark = text === null ? null : mark.parse(JSON.parse(text));
+    this.isUnbroken = this.mark !== null && this.mark.offset !== null && (await this.server.isRunning());
+  }
+
+  /** Absent: it is not alone. */
+  ground(): LoneGround | undefined {
+    return this.mark?.ground;
+  }
+
+  async begin({ section, others }: Told, self: Voter, ground: LoneGround, mayStill: () => boolean): Promise<void> {
+    const { server, clock } = this;
+    await server.stop();
+    if (!mayStill()) throw new Error('Its casting vote ran out before it could go on alone.');
+    this.isUnbroken = false;
+    await this.write({ arbiterId: section.id, ground, offset: null });
+    const aside = new VoterPaths({ ...section, voters: [self] }, ARBITER_PORTS.aside);
+    const parting = { ground, otherIds: others.map(({ machineId }) => machineId), foundedMs: decodeTime(section.id) };
+    const offset = await this.patiently(async () => {
+      await server.runAside(self);
+      return beginEra(new EtcdLeaseStore(() => aside), { ...parting, nowMs: clock.now().getTime() });
+    }).finally(() => server.stop());
+    await this.write({ arbiterId: section.id, ground, offset });
+    this.isUnbroken = true;
+    this.log.warn('this machine votes alone', { ground });
+    await this.patiently(() => server.run(self));
+  }
+
+  /** Why its etcd must not run now; null: it may. */
+  async hindrance(told: Told): Promise<string | null> {
+    if (this.mark?.arbiterId !== told.section.id) await this.end();
+    if (this.mark === null) return null;
+    const { offset } = this.mark;
+    const theirs = await readOffset(new EtcdLeaseStore(() => told.otherPaths)).catch(() => null);
+    if (theirs !== null && (offset === null || theirs > offset)) {
+      this.log.warn('another voter has gone on since; this one joins it');
+      await this.server.forget();
+      await this.end();
+      return null;
+    }
+    this.isUnbroken ||= offset !== null && (await isAwaited(told));
+    if (this.isUnbroken) return null;
+    await this.server.stop();
+    const names = told.others.map(({ name }) => name).join(' or ');
+    return `it was restarted while it voted alone, and cannot tell whether ${names} went on meanwhile`;
+  }
+
+  /** Another one votes with it, or it has no data any more. */
+  async end(): Promise<void> {
+    if (this.mark !== null) await this.folder.remove(FILE);
+    this.mark = null;
+  }
+
+  private async write(next: Mark): Promise<void> {
+    await this.folder.write(FILE, JSON.stringify(next));
+    this.mark = next;
+  }
+
+  private async patiently<T>(work: () => Promise<T>): Promise<T> {
+    const untilMs = this.clock.monotonicMs() + START_MS;
+    for (;;) {
+      try {
+        return await work();
+      } catch (error) {
+        if (this.clock.monotonicMs() > untilMs) throw error;
+        await this.clock.sleep(RETRY_MS);
+      }
+    }
+  }
+}
+
+/** Whether every other voter still counts this machine as a member. */
+async function isAwaited({ section, others, machineId }: Told): Promise<boolean> {
+  const lists = await Promise.all(others.map((voter) => believedMembers(section, voter)));
+  return lists.every((members) => members?.some(({ name }) => name === machineId) === true);
+}

@@ -1,0 +1,24 @@
+import { VoterPaths } from '#libs/etcd';
+import type { ArbiterSection, Voter } from '#libs/contracts';
+
+/** The arbiter as this machine's document has it. */
+export interface Told {
+  readonly machineId: string;
+  readonly section: ArbiterSection;
+  /** Absent: this machine is no voter. */
+  readonly self: Voter | undefined;
+  readonly others: readonly Voter[];
+  readonly paths: VoterPaths;
+  readonly ownPaths: VoterPaths;
+  readonly otherPaths: VoterPaths;
+}
+
+export function toldOf(machineId: string, section: ArbiterSection): Told {
+  const own = section.voters.filter((voter) => voter.machineId === machineId);
+  const others = section.voters.filter((voter) => voter.machineId !== machineId);
+  return {
+    ...{ machineId, section, self: own[0], others, paths: new VoterPaths(section) },
+    ownPaths: new VoterPaths({ ...section, voters: own }),
+    otherPaths: new VoterPaths({ ...section, voters: others }),
+  };
+}

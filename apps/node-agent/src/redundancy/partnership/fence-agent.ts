@@ -1,0 +1,59 @@
+import { existsSync } from 'node:fs';
+import { isIPv6 } from 'node:net';
+import type { FenceDevice } from '#libs/contracts';
+import type { CommandRunner } from '#libs/host';
+import type { Fence } from '#libs/redundancy';
+import { oneLine } from '../../shared/one-line.js';
+
+const HURRIED_MS = 5000;
+/** The exit status of `status` for a machine that is off. */
+const OFF = 2;
+
+/** Works a fence device by its program of the package fence-agents, which is told everything on its standard input. */
+export class FenceAgent implements Fence {
+  constructor(
+    readonly device: FenceDevice,
+    private readonly commands: CommandRunner,
+  ) {}
+
+  async power(limitMs: number): Promise<'on' | 'off'> {
+    return (await this.run('status', limitMs)) === OFF ? 'off' : 'on';
+  }
+
+  async isOff(): Promise<boolean> {
+    return (await this.power(HURRIED_MS).catch(() => null)) === 'off';
+  }
+
+  async switchOff(limitMs: number): Promise<void> {
+    await this.run('off', limitMs);
+  }
+
+  private async run(action: 'status' | 'off', timeoutMs: number): Promise<number> {
+    const { kind, password } = this.device;
+    const program = `/usr/sbin/fence_${kind}`;
+    if (!existsSync(program)) throw new Error(`${program} is missing: apt install fence-agents`);
+    const { exitCode, stdout, stderr } = await this.commands.run({
+      ...{ program, args: [], stdin: inputOf(this.device, action), timeoutMs },
+      expectedExitCodes: Array.from({ length: 256 }, (_, code) => code),
+    });
+    // Wrong usage ends with 2 as well.
+    if (exitCode === 0 || (exitCode === OFF && stdout.includes('Status: OFF'))) return exitCode;
+    const words = /ERROR: (.+)/.exec(stderr)?.[1] ?? 'it gave no usable answer; check user name and password';
+    throw new Error(`fence_${kind}: ${oneLine(words.replaceAll(password, '…'), 400)}`);
+  }
+}
+
+function inputOf(
+  { kind, host, port, userName, password, target, verifiesCertificate }: FenceDevice,
+  action: string,
+): string {
+  const options = {
+    ...{ action, ip: isIPv6(host) ? `[${host}]` : host, ipport: port, username: userName, password },
+    [kind === 'redfish' ? 'systems_uri' : 'plug']: target,
+    [verifiesCertificate ? 'ssl_secure' : 'ssl_insecure']: 1,
+  };
+  // One pair of quotes is taken off, so blanks and quotes inside stay.
+  return Object.entries(options)
+    .flatMap(([name, value]) => (value === null ? [] : `${name}="${value}"\n`))
+    .join('');
+}

@@ -1,0 +1,76 @@
+import { Checkbox } from '@patternfly/react-core';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { useFollow } from '../../changes/changes.js';
+import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+
+type Device = Schemas['FenceDeviceView'];
+const t = texts.twoMachines;
+const KINDS = Object.entries(t.kinds) as [Device['kind'], string][];
+const EMPTY = { kind: 'redfish', host: '', port: null, userName: '', target: null, verifiesCertificate: true } as const;
+
+export interface FenceProps {
+  readonly node: Schemas['RoleNodeView'];
+  readonly device: Device | undefined;
+  /** Of the redundancy settings. */
+  readonly revision: number;
+}
+
+export function FenceDialog({ node, device, revision, onClose }: FenceProps & { onClose: () => void }): ReactElement {
+  const first = device ?? EMPTY;
+  const [params] = useState({ path: { id: node.nodeId }, header: { 'If-Match': `"${revision}"` } });
+  const [kind, setKind] = useState<Device['kind']>(first.kind);
+  const [verifiesCertificate, setVerifies] = useState<boolean>(first.verifiesCertificate);
+  const [typed, setTyped] = useState({
+    host: first.host,
+    port: String(first.port ?? ''),
+    userName: first.userName,
+    password: '',
+    target: first.target ?? '',
+  });
+  const follow = useFollow();
+  const field = (name: keyof typeof typed) => ({
+    ...{ label: t[name], value: typed[name], pointer: `/${name}` },
+    onChange: (value: string) => setTyped({ ...typed, [name]: value }),
+  });
+  const body = {
+    ...{
+      kind,
+      verifiesCertificate,
+      host: typed.host.trim(),
+      userName: typed.userName.trim(),
+      password: typed.password,
+    },
+    ...(typed.port === '' ? {} : { port: Number(typed.port) }),
+    ...(typed.target.trim() === '' ? {} : { target: typed.target.trim() }),
+  };
+  return (
+    <FormDialog
+      size="small"
+      title={t.fenceOf(node.name)}
+      about={t.setWhy}
+      submit={texts.redundancy.save}
+      isFit={![body.host, body.userName, body.password].includes('')}
+      send={() => answerOf(api.PUT('/api/v1/redundancy/fence-devices/{id}', { params, body }))}
+      onDone={({ operation }) => follow(operation)}
+      onClose={onClose}
+    >
+      <Choice label={t.kind} value={kind} options={KINDS} onChange={setKind} />
+      <TextField {...field('host')} isRequired autoFocus />
+      <TextField {...field('port')} help={t.portHelp} type="number" min={1} max={65_535} />
+      <TextField {...field('userName')} isRequired />
+      <TextField {...field('password')} type="password" autoComplete="new-password" isRequired />
+      <TextField {...field('target')} help={t.targetHelp[kind]} isRequired={kind !== 'redfish'} />
+      <Checkbox
+        id="fence-verifies"
+        label={t.verifies}
+        isChecked={verifiesCertificate}
+        onChange={(_event, isOn) => setVerifies(isOn)}
+      />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,39 @@
+import { PREFIX } from '../board/cell.js';
+import type { Entry, LeaseStore } from '../ports.js';
+
+const KEY = `${PREFIX}casting-vote`;
+
+/** The right to go on alone. It hangs on the lease of a seat, so two machines never count on it at once. */
+export class CastingVote {
+  private seen: Entry | undefined;
+  /** The revision of the one that was given up: its removal may land at any time. */
+  private forsaken = 0;
+
+  constructor(
+    private readonly machineId: string,
+    private readonly leaseId: () => string | null,
+  ) {}
+
+  see(entries: readonly Entry[]): void {
+    this.seen = entries.find(({ key }) => key === KEY);
+  }
+
+  ownerId(): string | undefined {
+    return this.seen?.value;
+  }
+
+  isOwn(): boolean {
+    const { seen } = this;
+    return seen?.value === this.machineId && seen.leaseId === this.leaseId() && seen.createRevision !== this.forsaken;
+  }
+
+  async pursue(store: LeaseStore, isWanted: boolean): Promise<void> {
+    const [seen, leaseId] = [this.seen, this.leaseId()];
+    if (seen === undefined && isWanted && leaseId !== null) {
+      await store.commit([{ key: KEY, createRevision: 0 }], [{ key: KEY, value: this.machineId, leaseId }]);
+    } else if (seen?.value === this.machineId && !(isWanted && this.isOwn())) {
+      this.forsaken = seen.createRevision;
+      await store.commit([{ key: KEY, createRevision: seen.createRevision }], [{ key: KEY, value: null }]);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+import type { LoneGround, WriterRole, WriterRolesSection } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { Board } from '../board/board.js';
+import { PREFIX } from '../board/cell.js';
+import { FENCE_MS } from '../decisions/lease-times.js';
+import type { Clock, Fence, OwnVoter } from '../ports.js';
+import { CastingVote } from './casting-vote.js';
+
+export interface PartnershipOptions {
+  readonly machineId: string;
+  readonly voter: OwnVoter;
+  readonly clock: Clock;
+  /** That of the keeper. */
+  readonly leaseId: () => string | null;
+  /** Null: there is none that is known to work. */
+  readonly fence: () => Fence | null;
+  readonly onFault: (message: string) => void;
+}
+
+interface Terms extends WriterRolesSection {
+  /** Absent: it has left the cluster. */
+  readonly partnerId: string | undefined;
+  readonly canBeFenced: boolean;
+}
+
+const ROUND_MS = 400;
+const LEAVING_MS = 3000;
+
+const byWeight = (a: WriterRole, b: WriterRole): number =>
+  Number(b.kind === 'manager') - Number(a.kind === 'manager') || a.priority - b.priority || (a.id < b.id ? -1 : 1);
+
+/**
+ * What one of two voters does when the other falls silent (ADR 0021). The one with the casting vote goes on and never
+ * fences; the other goes on only after it has fenced. An agent that has not seen both together does neither.
+ */
+export class Partnership {
+  private terms: Terms | null = null;
+  private isRunning = false;
+  private readonly vote: CastingVote;
+  private board = new Board([]);
+  private answeredMs = -Infinity;
+  private failedMs: number | null = null;
+
+  constructor(private readonly options: PartnershipOptions) {
+    this.vote = new CastingVote(options.machineId, options.leaseId);
+  }
+
+  /** Null: there is a witness, or no role. */
+  follow(terms: Terms | null): void {
+    this.terms = terms;
+    if (terms !== null && !this.isRunning) void this.run();
+  }
+
+  hasCastingVote(): boolean {
+    return this.vote.isOwn();
+  }
+
+  /** After the keeper has stopped. The machine may be shutting down, and the other needs it to take the casting vote. */
+  async stop(): Promise<void> {
+    const { clock } = this.options;
+    const untilMs = clock.monotonicMs() + LEAVING_MS;
+    while (this.terms !== null && this.vote.ownerId() !== this.terms.partnerId && clock.monotonicMs() < untilMs) {
+      await clock.sleep(ROUND_MS);
+    }
+    if (this.terms !== null) await clock.sleep(2 * ROUND_MS);
+    this.terms = null;
+  }
+
+  private async run(): Promise<void> {
+    this.isRunning = true;
+    while (this.terms !== null) {
+      await this.round(this.terms).catch((error: unknown) => this.options.onFault(messageOf(error)));
+      await this.options.clock.sleep(ROUND_MS);
+    }
+    this.vote.see([]);
+    this.isRunning = false;
+  }
+
+  private async round(terms: Terms): Promise<void> {
+    const { voter, clock, machineId } = this.options;
+    const askedMs = clock.monotonicMs();
+    const entries = await voter.store.read(PREFIX).catch(() => null);
+    if (entries === null) return this.part(terms);
+    if (!this.board.isMadeOf(entries)) this.board = new Board(entries);
+    [this.answeredMs, this.failedMs] = [askedMs, null];
+    this.vote.see(entries);
+    const leading = this.leadingRole(terms);
+    await this.vote.pursue(voter.store, leading === undefined || this.holderOf(leading) === machineId);
+  }
+
+  private async part(terms: Terms): Promise<void> {
+    const { voter, clock } = this.options;
+    const patienceMs = Math.min(...terms.roles.map(({ leaseSeconds }) => leaseSeconds * 1000));
+    this.failedMs ??= clock.monotonicMs();
+    if (clock.monotonicMs() < this.answeredMs + patienceMs) return;
+    // Each counts from the moment that errs on the safe side: no fence is still under way when the other goes on.
+    const ground = this.vote.isOwn()
+      ? await this.outlast(terms, this.failedMs + patienceMs + FENCE_MS.begin + FENCE_MS.limit)
+      : await this.fence(terms, this.answeredMs + patienceMs + FENCE_MS.begin);
+    if (ground !== null) await voter.goAlone(ground, () => ground === 'fence' || this.vote.isOwn());
+  }
+
+  /** What it confirmed alone would be lost if it were fenced afterwards. A partner that is heard may only be slow. */
+  private async outlast({ canBeFenced }: Terms, safeMs: number): Promise<LoneGround | null> {
+    const { voter, clock, fence } = this.options;
+    if (!(await voter.isOneOfTwo())) return null;
+    if (clock.monotonicMs() >= safeMs) return 'casting-vote';
+    if (await voter.hearsOthers()) return null;
+    if ((await fence()?.isOff()) === true) return 'fence';
+    return canBeFenced ? null : 'casting-vote';
+  }
+
+  private async fence(terms: Terms, latestMs: number): Promise<LoneGround | null> {
+    const { voter, clock } = this.options;
+    const fence = this.options.fence();
+    const isInTime = (): boolean => clock.monotonicMs() <= latestMs;
+    if (fence === null || !isInTime() || this.vote.ownerId() !== terms.partnerId || !this.wouldServe(terms))
+      return null;
+    if (!(await voter.isOneOfTwo()) || (await voter.hearsOthers()) || !isInTime()) return null;
+    await fence.switchOff(FENCE_MS.limit);
+    return 'fence';
+  }
+
+  /** A holder that may be well is switched off only by one that can and may take its place. */
+  private wouldServe(terms: Terms): boolean {
+    const { machineId, clock } = this.options;
+    const isAhead = (until: string | null): boolean => until !== null && Date.parse(until) > clock.now().getTime();
+    const role = this.leadingRole(terms);
+    if (role === undefined || isAhead(terms.disabledUntil)) return false;
+    if (terms.roles.some(({ lock }) => lock !== null && lock.machineId !== machineId && isAhead(lock.until)))
+      return false;
+    return this.holderOf(role) === machineId || this.board.seatOf(machineId)?.readyFor.includes(role.id) === true;
+  }
+
+  /** The most important one that either of the two holds: the casting vote follows it. */
+  private leadingRole({ roles, partnerId }: Terms): WriterRole | undefined {
+    const both = [this.options.machineId, partnerId];
+    return roles.toSorted(byWeight).find((role) => both.includes(this.holderOf(role) ?? ''));
+  }
+
+  private holderOf({ id }: WriterRole): string | null {
+    return this.board.sightOf(id).holderId;
+  }
+}

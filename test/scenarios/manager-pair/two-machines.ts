@@ -1,0 +1,154 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Schemas } from '#libs/api-client';
+import { aliasesOf, MAIL, until, watch } from '../redundancy/group.js';
+import { RESPONDER } from '../support/agent.js';
+import { CLIENT } from '../support/machines.js';
+import { BOARD_USER } from '../support/redfish-board.js';
+import { eventually, expect, expectEqual, type Measure, sleep, type Suite } from '../support/scenario.js';
+import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
+
+type Role = Schemas['WriterRoleView'];
+
+const statusAt = async ({ api }: Side): Promise<Schemas['RedundancyStatusView']> =>
+  (await api.get<Schemas['RedundancyView']>('/redundancy')).status;
+
+/** Until that side serves both roles, with so many candidates ready and voting. Gives the epochs. */
+async function served(side: Side, count: 1 | 2): Promise<number[]> {
+  const look = async (): Promise<number[]> => {
+    const { items } = await side.api.get<{ items: Role[] }>('/writer-roles');
+    const { voters, reasons } = await statusAt(side);
+    const isWell = ({ state, holder, candidates }: Role): boolean =>
+      state === 'active' &&
+      holder?.name === side.member.name &&
+      candidates.filter(({ isReady }) => isReady).length === count;
+    const isAlone = reasons.some((reason) => reason.includes('votes alone'));
+    const voting = voters.filter(({ reason }) => reason === null).length;
+    expect(
+      items.length === 2 && items.every(isWell) && voting === count && isAlone === (count === 1),
+      reasons.join(' '),
+    );
+    return items.map(({ epoch }) => epoch);
+  };
+  return (await eventually(`${side.member.name} to serve as one of ${count}`, 120_000, look, 1000)).value;
+}
+
+async function setUp(cluster: PairCluster): Promise<void> {
+  const [first, second] = cluster.sides;
+  const [nodeId, standbyId] = cluster.sides.map(({ member }) => cluster.roles.nodeId(member));
+  const identities = [{ name: 'mail', nodeId, addresses: Object.values(aliasesOf(MAIL)), services: [RESPONDER] }];
+  const spec = { identities, standbyIds: [standbyId], isPreloaded: true };
+  await first.api.finish(await first.api.call('POST', '/redundancy-groups', { name: 'office', spec }));
+  await cluster.cli(
+    first.member.ipv4,
+    'manager-pair',
+    'set-up',
+    first.member.name,
+    second.member.name,
+    '--quorum-ip',
+    PAIR_IP,
+  );
+}
+
+async function standbyDies(cluster: PairCluster, measure: Measure): Promise<void> {
+  const [holder, standby] = cluster.sides;
+  const epochs = await served(holder, 2);
+  measure(await cluster.cli(PAIR_IP, 'redundancy', 'status'));
+  const { gapMs } = await watch(cluster.roles, MAIL, async () => {
+    await cluster.powerOff(standby);
+    await served(holder, 1);
+    await cluster.cli(PAIR_IP, 'redundancy', 'update', '--drill', 'sun 03:00');
+    await cluster.powerOn(standby);
+    expectEqual(await served(holder, 2), epochs, 'the epochs');
+  });
+  measure(`the standby died and returned: the client waited ${gapMs} ms`);
+}
+
+async function managerDies(cluster: PairCluster, measure: Measure): Promise<void> {
+  const [holder, survivor] = cluster.sides;
+  const agent = cluster.roles.agent(survivor.member);
+  const confirm = async (): Promise<string> => {
+    const terms = { env: agent.environment, timeoutMs: LIMIT_MS };
+    const { stdout, stderr } = await agent.machine.exec(agent.argv('vote-alone', '--other-is-off'), terms);
+    return stdout + stderr;
+  };
+  const before = Math.max(...(await served(holder, 2)));
+  expect((await confirm()).includes('nothing to confirm'), 'it was not refused beside a living partner');
+  const { sources } = await watch(cluster.roles, MAIL, async () => {
+    await cluster.powerOff(holder);
+    await sleep(TOLERANCE_SECONDS * 1500);
+  });
+  expectEqual(sources.slice(1), [], 'who answered without a confirmation');
+  const said = await confirm();
+  expect(said.includes('votes alone'), said);
+  const after = Math.min(...(await served(survivor, 1)));
+  expect(after > before, `epoch ${after} after ${before}`);
+  expect((await cluster.cli(PAIR_IP, 'redundancy', 'status')).includes('sunday'), 'a confirmed change is lost');
+  await cluster.cli(PAIR_IP, 'redundancy', 'update', '--drill', 'none');
+  measure(`the manager died; after the confirmation epoch ${after} follows ${before}`);
+  await watch(cluster.roles, MAIL, async () => {
+    await cluster.powerOn(holder);
+    await served(survivor, 2);
+  });
+}
+
+/** Gives both a board on the client's machine. The list grows by each machine that is switched off. */
+async function fitFences(cluster: PairCluster, { api }: Side): Promise<string[]> {
+  const { roles } = cluster;
+  const switchedOff: string[] = [];
+  for (const [at, side] of cluster.sides.entries()) {
+    const [port, file] = [8443 + at, join(roles.place.stateDir, 'machines', `${side.member.name}.off`)];
+    let isReady = false;
+    const onLine = (line: string): void => {
+      isReady ||= line === 'ready';
+      if (line !== 'off') return;
+      switchedOff.push(side.member.name);
+      void cluster.powerOff(side).then(() => writeFile(file, ''));
+    };
+    const program = join(roles.place.projectDir, 'dist/test/scenarios/programs/board.js');
+    await roles.machine(CLIENT).spawn([process.execPath, program, CLIENT.ipv4, String(port), file], { onLine });
+    await eventually('the board', LIMIT_MS, () => Promise.resolve(isReady));
+    const device = { kind: 'redfish', host: CLIENT.ipv4, port, ...BOARD_USER, verifiesCertificate: false };
+    await api.finish(
+      await api.call('PUT', `/redundancy/fence-devices/${roles.nodeId(side.member)}`, device, { 'if-match': '*' }),
+    );
+    await cluster.cli(PAIR_IP, 'redundancy', 'test-fence', side.member.name);
+  }
+  return switchedOff;
+}
+
+async function cablesAreCut(cluster: PairCluster, measure: Measure): Promise<void> {
+  const [standby, holder] = cluster.sides;
+  const switchedOff = await fitFences(cluster, holder);
+  await until('takeover to be available', async () => expectEqual((await statusAt(holder)).reasons, [], 'why not'));
+  const { gapMs, sources } = await watch(cluster.roles, MAIL, async () => {
+    await cluster.roles.separate(holder.member, standby.member);
+    await served(standby, 1);
+  });
+  expectEqual(sources, [holder.member.ipv4, standby.member.ipv4], 'who answered');
+  expectEqual(switchedOff, [holder.member.name], 'who was switched off');
+  measure(`cut apart with fence devices: the client waited ${gapMs} ms`);
+}
+
+async function witnessJoins({ roles, sides: [holder, other], witness }: PairCluster): Promise<void> {
+  await Promise.all([roles.powerOn(other.member), roles.join(witness)]);
+  await until('three to vote', async () => {
+    const { voters, withoutWitness } = await statusAt(holder);
+    expectEqual([voters.map(({ reason }) => reason), withoutWitness], [[null, null, null], []], 'the voters');
+  });
+}
+
+export const twoMachines: Suite<PairCluster> = {
+  scenarios: [
+    {
+      name: 'two-machines',
+      about: 'manager and identity without a witness: the standby dies, a confirmation, a fence, a late witness',
+      async run(cluster, measure) {
+        for (const act of [setUp, standbyDies, managerDies, cablesAreCut, witnessJoins]) await act(cluster, measure);
+      },
+    },
+  ],
+  up: (place) => PairCluster.up(place, { name: 'duo', hasWitness: false }),
+  traces: ({ roles }) => roles.traces(),
+  down: (cluster) => cluster.down(),
+};

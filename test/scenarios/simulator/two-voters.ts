@@ -1,0 +1,113 @@
+import type { LoneGround } from '#libs/contracts';
+import { beginEra, type Fence, type OwnVoter } from '#libs/redundancy';
+import type { Arbiter } from './arbiter.js';
+import type { Machine } from './machine.js';
+import type { Process } from './process.js';
+import type { Timeline } from './timeline.js';
+
+interface Room {
+  readonly time: Timeline;
+  readonly arbiter: Arbiter;
+  readonly isCut: boolean;
+  machine(name: string): Machine;
+  powerOff(name: string): void;
+  say(text: string): void;
+}
+
+const RESTART_MS = 2000;
+
+/** An etcd of two members, which decides nothing while one is away, and the devices that switch them off. */
+export class TwoVoters {
+  /** Machines that have a fence device. */
+  readonly fenced = new Set<string>();
+  /** A defect, to show that the explorer finds it: devices say that they have switched off, and do nothing. */
+  fencesLie = false;
+  private shared: Arbiter;
+  private readonly lone = new Map<string, { readonly arbiter: Arbiter; readonly offset: number }>();
+  /** Those whose etcd is stopped, and the agent that did it. */
+  private readonly parting = new Map<string, Process>();
+
+  constructor(
+    private readonly room: Room,
+    readonly names: readonly string[],
+  ) {
+    this.shared = room.arbiter;
+  }
+
+  arbiterOf(name: string): Arbiter {
+    return this.lone.get(name)?.arbiter ?? this.shared;
+  }
+
+  partnerOf(name: string): string {
+    return this.names.find((one) => one !== name) ?? '';
+  }
+
+  /** A lone voter that was off stays out until it meets the other; then the later era goes on. */
+  follow(): void {
+    for (const [name, { state }] of this.parting) if (state === 'dead') this.parting.delete(name);
+    for (const [name, { arbiter }] of this.lone) if (!this.room.machine(name).isOn) arbiter.setQuorum(false);
+    const [latest] = [...this.lone.values()].sort((a, b) => b.offset - a.offset);
+    if (latest !== undefined && this.areInTouch()) {
+      this.shared = latest.arbiter;
+      this.lone.clear();
+      this.room.say('both vote again');
+    }
+    if (this.shared.hasQuorum !== this.areInTouch()) this.shared.setQuorum(this.areInTouch());
+  }
+
+  voterOf(name: string, process: Process): OwnVoter {
+    return {
+      store: process.store,
+      isOneOfTwo: () => Promise.resolve(!this.lone.has(name) && !this.parting.has(name)),
+      hearsOthers: () => process.sleep(1000).then(() => this.areInTouch()),
+      goAlone: (ground, mayStill) => this.goAlone(name, process, ground, mayStill),
+    };
+  }
+
+  /** The device of its partner. */
+  fenceFor(name: string, process: Process): Fence | null {
+    const { room } = this;
+    const partner = room.machine(this.partnerOf(name));
+    if (!this.fenced.has(partner.name)) return null;
+    return {
+      isOff: () => process.sleep(500).then(() => !partner.isOn && partner.faults.unfenceable === 0),
+      switchOff: async () => {
+        const { unfenceable, fence } = partner.faults;
+        if (unfenceable === 0 && !this.fencesLie) {
+          room.time.after(fence * 1000 - 100, () => {
+            room.say(`${name} switches ${partner.name} off`);
+            room.powerOff(partner.name);
+          });
+        }
+        await process.sleep(fence * 1000);
+        if (unfenceable > 0) throw new Error('the fence device does not answer');
+      },
+    };
+  }
+
+  async goAlone(name: string, process: Process, ground: LoneGround, mayStill: () => boolean): Promise<void> {
+    if (this.parting.has(name)) return;
+    this.parting.set(name, process);
+    this.follow();
+    if (mayStill()) {
+      await process.sleep(RESTART_MS);
+      const arbiter = this.arbiterOf(name).copy();
+      const parting = { ground, otherIds: [this.partnerOf(name)], foundedMs: 0, nowMs: this.room.time.nowMs };
+      const offset = await beginEra(
+        {
+          read: (prefix) => Promise.resolve(arbiter.read(prefix)),
+          commit: (conditions, writes) => Promise.resolve(arbiter.commit(conditions, writes)),
+          revoke: (id) => Promise.resolve().then(() => arbiter.revoke(id)),
+        },
+        parting,
+      );
+      this.lone.set(name, { arbiter, offset });
+      this.room.say(`${name} votes alone: ${ground}`);
+    }
+    this.parting.delete(name);
+  }
+
+  private areInTouch(): boolean {
+    return !this.room.isCut && this.parting.size === 0 && this.names.every((name) => this.room.machine(name).isOn);
+  }
+}
