@@ -3163,6 +3163,8 @@ export interface components {
             user: components["schemas"]["UserView"];
             /** @description The one-time password must be replaced: POST /api/v1/users/me/password. */
             mustChangePassword: boolean;
+            /** @description Where the guide of a demonstration is; only there, and only for admins. */
+            guidePath?: string;
             id: string;
             /** Format: date-time */
             createdAt: string;
@@ -3250,6 +3252,8 @@ export interface components {
             user: components["schemas"]["UserView"];
             /** @description The one-time password must be replaced: POST /api/v1/users/me/password. */
             mustChangePassword: boolean;
+            /** @description Where the guide of a demonstration is; only there, and only for admins. */
+            guidePath?: string;
             id: string;
             /** Format: date-time */
             createdAt: string;

@@ -44,6 +44,10 @@ const managerFields = z.object({
   DIRECTORATE_JOURNAL_PORT: port.default(7444),
   DIRECTORATE_MANAGER_ADDRESSES: addressList.optional(),
   DIRECTORATE_PANEL_DIR: z.string().min(1).optional(),
+  DIRECTORATE_GUIDE_PATH: z
+    .string()
+    .regex(/^(\/[\w-]+)+\/?$/, 'is not a path such as /guide/')
+    .optional(),
   DIRECTORATE_PACKAGES_DIR: z.string().min(1).default('/var/cache/directorate'),
   DIRECTORATE_LOG_LEVEL: z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'),
   DIRECTORATE_SESSION_IDLE_MINUTES: z.coerce.number().int().min(1).max(1440).default(60),
@@ -79,6 +83,8 @@ const managerEnvironment = managerFields.transform((env) => ({
   addresses: env.DIRECTORATE_MANAGER_ADDRESSES,
   /** The built panel; undefined: where the build puts it. */
   panelDir: env.DIRECTORATE_PANEL_DIR,
+  /** Where the demonstration serves its guide, at the panel's own address; undefined: this is no demonstration. */
+  guidePath: env.DIRECTORATE_GUIDE_PATH,
   /** Debian packages that new nodes get from here. */
   packagesDir: env.DIRECTORATE_PACKAGES_DIR,
   logLevel: env.DIRECTORATE_LOG_LEVEL,

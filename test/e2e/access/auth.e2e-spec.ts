@@ -14,7 +14,7 @@ let admin: ApiClient;
 
 beforeAll(async () => {
   stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  manager = await TestManager.start(stores, { DIRECTORATE_GUIDE_PATH: '/guide/secret/' });
   admin = await manager.logIn();
 });
 afterAll(async () => {
@@ -59,6 +59,15 @@ describe('sessions', () => {
     expect((await mine.get('/sessions/current')).status).toBe(200);
     expect((await mine.call('delete', '/sessions/current')).status).toBe(204);
     expect((await mine.get('/sessions/current')).status).toBe(401);
+  });
+
+  it('name the guide of a demonstration to admins only', async () => {
+    expect((await admin.get('/sessions/current')).body).toHaveProperty('guidePath', '/guide/secret/');
+    await admin.post('/users', { name: 'unguided', password: 'a long password', spec: { role: 'operator' } });
+    const operator = await manager.firstLogIn('unguided', 'a long password', 'another long password');
+    const body: unknown = (await operator.get('/sessions/current')).body;
+    expect(body).toHaveProperty('userName', 'unguided');
+    expect(body).not.toHaveProperty('guidePath');
   });
 
   it('tell neither whether the user exists nor which part was wrong', async () => {

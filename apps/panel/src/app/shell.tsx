@@ -27,6 +27,7 @@ import { ToastsProvider } from '../ui/toasts/toasts.js';
 import { MaintenanceBanner } from '../ui/maintenance/maintenance-banner.js';
 import { useFocusHome } from './focus-home.js';
 import { ClusterLabel } from './cluster-label.js';
+import { GuideBanner } from './guide-banner.js';
 import { LiveLabel } from './live-label.js';
 import { LostBanner } from './lost-banner.js';
 import { NAVIGATION, type Entry } from './navigation.js';
@@ -114,6 +115,7 @@ function PageFrame(): ReactElement {
       mainContainerId={CONTENT}
       skipToContent={<SkipToContent href={`#${CONTENT}`}>{texts.shell.skip}</SkipToContent>}
     >
+      <GuideBanner />
       <LostBanner />
       <Contained>
         <MaintenanceBanner />

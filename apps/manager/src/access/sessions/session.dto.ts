@@ -85,6 +85,9 @@ export class SessionView extends SessionSummary {
 
   /** The one-time password must be replaced: POST /api/v1/users/me/password. */
   mustChangePassword!: boolean;
+
+  /** Where the guide of a demonstration is; only there, and only for admins. */
+  guidePath?: string;
 }
 
 export class NewSessionView extends SessionView {

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, HttpCode, Post, Query, Req, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, HttpCode, Inject, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiResponse, ApiTags } from '@nestjs/swagger';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { DomainError } from '#libs/errors';
@@ -8,6 +8,7 @@ import { remoteAddressOf } from '../../platform/http/remote-address.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { AnyScope, CurrentActor, Public, WithOneTimePassword } from '../../platform/actor/auth.decorators.js';
 import { ROLE_SCOPES } from '../../platform/actor/scopes.js';
+import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { toUserView } from '../users/user-view.js';
 import { csrfTokenOf } from '../authentication/forgery.js';
 import { clearSessionCookie, sessionCookieOf, setSessionCookie } from '../authentication/session-cookie.js';
@@ -17,7 +18,10 @@ import { type OpenSession, SessionsService } from './sessions.service.js';
 @ApiTags('sessions')
 @Controller('api/v1/sessions')
 export class SessionsController {
-  constructor(private readonly sessions: SessionsService) {}
+  constructor(
+    @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+    private readonly sessions: SessionsService,
+  ) {}
 
   /** Logs in: gives a bearer token, or a cookie for browsers; it ends when it is idle or old. */
   @Post()
@@ -93,7 +97,9 @@ export class SessionsController {
     const csrfToken = session.kind === 'cookie' && secret !== undefined ? csrfTokenOf(secret) : null;
     const { mustChangePassword } = user;
     const more = { user: toUserView(user), csrfToken, scopes: [...ROLE_SCOPES[user.role]], mustChangePassword };
-    return Object.assign(this.toSummary(opened, currentId), more);
+    const { guidePath } = this.config;
+    const guide = guidePath !== undefined && user.role === 'admin' && !mustChangePassword ? { guidePath } : {};
+    return Object.assign(this.toSummary(opened, currentId), more, guide);
   }
 
   private toSummary({ session, user }: OpenSession, currentId: string | null): SessionSummary {

@@ -53,5 +53,10 @@ export class DiagnosisText {
 export async function secretsOf(config: ManagerConfig | null, files: readonly string[]): Promise<string[]> {
   const all = [...files, ...(config === null ? [] : [join(config.stateDir, 'secrets.key')])];
   const contents = await Promise.all(all.map((file) => readFile(file, 'utf8').catch(() => '')));
-  return [config?.database.password ?? '', config?.redis.password ?? '', ...contents.map((text) => text.trim())];
+  return [
+    config?.database.password ?? '',
+    config?.redis.password ?? '',
+    config?.guidePath ?? '',
+    ...contents.map((text) => text.trim()),
+  ];
 }

@@ -29,6 +29,7 @@ export const frame = {
     reload: 'Reload the panel',
   },
   problem: { unreachable: 'The manager does not answer', trace: 'Trace' },
+  guide: { about: 'This is a demonstration: put it to the test.', open: 'Open the guide' },
   shell: {
     skip: 'Skip to content',
     navigation: 'Main navigation',

@@ -1,0 +1,20 @@
+import { Banner } from '@patternfly/react-core';
+import type { ReactElement } from 'react';
+import { useSession } from '../api/session.js';
+import { texts } from '../texts/index.js';
+
+/** Above every page of a demonstration. Its guide is a page of its own, because it has to outlive the manager. */
+export function GuideBanner(): ReactElement | null {
+  const { guidePath } = useSession();
+  if (guidePath === undefined) return null;
+  return (
+    <Banner color="blue">
+      <div className="banner-line">
+        {texts.guide.about}
+        <a href={guidePath} target="_blank" rel="noreferrer" className="banner-link">
+          {texts.guide.open}
+        </a>
+      </div>
+    </Banner>
+  );
+}
