@@ -1,5 +1,4 @@
 export { LabError, type LabErrorCode } from './errors.js';
-export { forwardToUnixSocket, type Forward } from './machines/forward.js';
 export { Lab } from './lab.js';
 export { LocalPrograms } from './programs/local-programs.js';
 export { argvInNetwork, tiedToOwner } from './machines/namespace-exec.js';

@@ -96,7 +96,7 @@ export const MODEMS = [{ package: 'gammu-smsd', anyOf: ['/usr/bin/gammu-smsd'] }
 /** What a voter runs. */
 export const ETCD = { package: 'etcd-server', anyOf: ['/usr/bin/etcd'] };
 
-const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived'] };
+export const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived'] };
 
 /** Servers of their kinds that health checks are tried on. None of them takes the place of another package. */
 const CHECKED = [

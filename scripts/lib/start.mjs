@@ -3,17 +3,26 @@ import { pathToFileURL } from 'node:url';
 import { endAll } from './process.mjs';
 import { panelPort, refuseTakenPort, refuseWithoutRoot } from './preflight.mjs';
 import { prepare } from './prepare.mjs';
-import { SITES, STORAGE } from './packages.mjs';
+import { ETCD, KEEPALIVED, SITES, STORAGE } from './packages.mjs';
 import { PROJECT, Refusal, STATE } from './project.mjs';
 import { Steps } from './steps.mjs';
 
-const USAGE = `npm start               bring up a cluster on this machine and keep it until Ctrl-C
+const USAGE = `npm start               bring up a cluster with a web service and SMS on this machine, and keep it until Ctrl-C
 npm start -- --once     bring it up, try it, take it down again; exit status 0 or 1
-npm start -- --sites    the same with shared storage and a site on it, which takes some minutes
-npm start -- --sms      the nodes send SMS, too: 30 messages through the virtual IP to a link for trials
+npm start -- --sites    a cluster with shared storage and a site on it, which takes some minutes
+npm start -- --pairs    a cluster with two directors and two managers, which takes some minutes
+npm start -- --sms      the same as without it
 
 DIRECTORATE_PORT   port of the panel on 127.0.0.1 (8080)
 DIRECTORATE_STATE  folder of everything that is kept (${STATE})`;
+
+/** Each is a cluster of its own. */
+const VARIANTS = [
+  { variant: 'plain', flag: '--sms', stateDir: STATE, packages: [] },
+  { variant: 'sites', flag: '--sites', stateDir: join(STATE, 'sites'), packages: [...STORAGE, ...SITES] },
+  { variant: 'pairs', flag: '--pairs', stateDir: join(STATE, 'pairs'), packages: [KEEPALIVED, ETCD] },
+];
+const FLAGS = ['--once', ...VARIANTS.map(({ flag }) => flag)];
 
 /** What `npm start` does. */
 export async function start(args) {
@@ -21,20 +30,21 @@ export async function start(args) {
     console.log(USAGE);
     return;
   }
-  const unknown = args.find((arg) => !['--once', '--sites', '--sms'].includes(arg));
-  const [hasSites, hasSms] = [args.includes('--sites'), args.includes('--sms')];
+  const unknown = args.find((arg) => !FLAGS.includes(arg));
+  const [chosen = VARIANTS[0], another] = VARIANTS.filter(({ flag }) => args.includes(flag));
   const steps = new Steps();
   const stop = () => endAll();
   process.on('SIGINT', stop);
   process.on('SIGTERM', stop);
   try {
     if (unknown !== undefined)
-      throw new Refusal(`npm start does not know ${unknown}: it takes --once, --sites, --sms or --help.`);
-    if (hasSites && hasSms) throw new Refusal('npm start shows either --sites or --sms: start it once for each.');
+      throw new Refusal(`npm start does not know ${unknown}: it takes ${FLAGS.join(', ')} or --help.`);
+    if (another !== undefined)
+      throw new Refusal(`npm start shows either ${chosen.flag} or ${another.flag}: start it once for each.`);
     refuseWithoutRoot('npm start');
     const port = panelPort();
     await refuseTakenPort(port);
-    await prepare(steps, hasSites ? [...STORAGE, ...SITES] : []);
+    await prepare(steps, chosen.packages);
     process.off('SIGINT', stop);
     process.off('SIGTERM', stop);
     const demo = await import(pathToFileURL(`${PROJECT}/dist/lab/src/demo/main.js`).href);
@@ -42,9 +52,9 @@ export async function start(args) {
       steps,
       port,
       isOnce: args.includes('--once'),
-      hasSites,
-      hasSms,
-      stateDir: hasSites ? join(STATE, 'sites') : STATE,
+      variant: chosen.variant,
+      stateDir: chosen.stateDir,
+      otherStateDirs: VARIANTS.filter((one) => one !== chosen).map(({ stateDir }) => stateDir),
       kernelDir: join(STATE, 'kernel'),
       projectDir: PROJECT,
     });

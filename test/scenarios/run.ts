@@ -5,6 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { demonstrations } from './demonstration/demonstration-suite.js';
 import { managerPair } from './manager-pair/pair-suite.js';
 import { twoMachines } from './manager-pair/two-machines.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
@@ -98,7 +99,7 @@ const BALANCING: Suite<ScenarioCluster> = {
   traces,
   down: (cluster) => cluster.down(),
 };
-const SUITES: readonly Suite<unknown>[] = [BALANCING, redundancyGroups, managerPair, twoMachines];
+const SUITES: readonly Suite<unknown>[] = [BALANCING, demonstrations, redundancyGroups, managerPair, twoMachines];
 const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
 
 function choose(names: readonly string[]): readonly Scenario<unknown>[] {

@@ -24,8 +24,10 @@ export class DemoApi {
   readonly #fetch: (request: Request) => Promise<Response>;
   #token: string | null = null;
 
-  constructor(socketPath: string) {
-    this.#fetch = createTransport({ endpoint: parseEndpoint(`unix:${socketPath}`) });
+  /** A function is asked at each request, for managers that take turns. */
+  constructor(socketPath: string | (() => string)) {
+    const path = typeof socketPath === 'string' ? () => socketPath : socketPath;
+    this.#fetch = (request) => createTransport({ endpoint: parseEndpoint(`unix:${path()}`) })(request);
   }
 
   useToken(token: string): void {

@@ -1,9 +1,9 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
 import type { DemoApi } from './api.js';
 import type { Members } from './members.js';
-import type { Show } from './show.js';
+import type { Step } from './show.js';
 import { CLUSTER_NAME, isServer, QUORUM_IP, SERVICE_NAME, SERVICE_PORT, VIRTUAL_IP, type Member } from './topology.js';
+import { until } from './until.js';
 
 interface Named {
   readonly id: string;
@@ -20,9 +20,6 @@ interface ObservedService {
   };
 }
 
-const POLL_MS = 300;
-const HEALTHY_TIMEOUT_MS = 150_000;
-
 /** What all nodes answer on one port of the virtual IP. */
 export interface BalancedService {
   readonly name: string;
@@ -37,7 +34,7 @@ export interface ClusterSetupOptions {
   readonly api: DemoApi;
   readonly members: Members;
   readonly wanted: readonly Member[];
-  readonly show: Show;
+  readonly step: Step;
   readonly signal: AbortSignal;
 }
 
@@ -51,30 +48,27 @@ export class ClusterSetup {
 
   /** A cluster of all machines with a virtual IP. */
   async join(): Promise<void> {
-    await this.#step('Set the cluster up', () => this.#setUpCluster());
+    await this.options.step('Set the cluster up', () => this.#setUpCluster());
     await this.#joinAll();
-    await this.#step('Give the cluster a virtual IP', () => this.#addVirtualIp());
+    await this.options.step('Give the cluster a virtual IP', () => this.#addVirtualIp());
   }
 
   /** A program on each node, balanced. */
   async serve(): Promise<void> {
-    await this.#step('Start the service on the nodes', () => this.#startServices());
+    await this.options.step('Start the service on the nodes', () => this.#startServices());
     await this.balance(WEB);
   }
 
   /** Each request to the next node, as long as its checks find it well. */
   async balance(service: BalancedService): Promise<void> {
-    const serviceId = await this.#step(`Balance the service ${service.name}`, (note) => this.#balance(note, service));
-    await this.#step('Wait until all is healthy', (note) => this.#untilHealthy(serviceId, note));
+    const serviceId = await this.options.step(`Balance the service ${service.name}`, (note) =>
+      this.#balance(note, service),
+    );
+    await this.options.step('Wait until all is healthy', (note) => this.#untilHealthy(serviceId, note));
   }
 
   get #servers(): readonly Member[] {
     return this.options.wanted.filter(isServer);
-  }
-
-  async #step<T>(title: string, work: (note: (text: string) => void) => Promise<T>): Promise<T> {
-    this.options.signal.throwIfAborted();
-    return this.options.show.step(title, work);
   }
 
   async #setUpCluster(): Promise<void> {
@@ -94,7 +88,7 @@ export class ClusterSetup {
     const known = items.filter(({ status }) => status.membership !== 'joining');
     const strangers = this.options.wanted.filter((member) => !known.some(({ name }) => name === member.name));
     if (strangers.length === 0) return;
-    await this.#step(`Join ${strangers.map(({ name }) => name).join(', ')}`, async (note) => {
+    await this.options.step(`Join ${strangers.map(({ name }) => name).join(', ')}`, async (note) => {
       await Promise.all(strangers.map((member) => this.#join(member, note)));
     });
   }
@@ -136,21 +130,11 @@ export class ClusterSetup {
   }
 
   async #untilHealthy(serviceId: string, note: (text: string) => void): Promise<void> {
-    const deadline = Date.now() + HEALTHY_TIMEOUT_MS;
-    let last = '';
-    for (;;) {
+    const obstacle = async (): Promise<string | null> => {
       const { status } = await this.api.get<ObservedService>(`/virtual-services/${serviceId}`);
-      if (status.state === 'up' && status.servers.up === this.#servers.length) return;
-      // A reason that only counts seconds is no news.
-      const news = status.reason.replace(/\d+/g, '#');
-      if (news !== last) note(status.reason);
-      last = news;
-      if (Date.now() > deadline) {
-        throw new DomainError('command-timeout', `The virtual service is ${status.state}: ${status.reason}`);
-      }
-      this.options.signal.throwIfAborted();
-      await sleep(POLL_MS);
-    }
+      return status.state === 'up' && status.servers.up === this.#servers.length ? null : status.reason;
+    };
+    await until(obstacle, this.options.signal, note);
   }
 
   async #node(name: string): Promise<Named> {

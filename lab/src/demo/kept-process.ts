@@ -22,9 +22,9 @@ export class KeptProcess {
     this.#loop = this.#keep(this.#current);
   }
 
-  async stop(): Promise<void> {
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     this.#stopping.abort();
-    await this.#current?.kill('SIGTERM');
+    await this.#current?.kill(signal);
     const inTime = await Promise.race([this.#loop.then(() => true), sleep(STOP_PATIENCE_MS, false, { ref: false })]);
     if (inTime) return;
     await this.#current?.kill('SIGKILL');

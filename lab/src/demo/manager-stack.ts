@@ -1,13 +1,15 @@
 import { execFile } from 'node:child_process';
 import { chmod, chown, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { readPairOrder } from '#libs/config';
+import { type PairOrder, readPairOrder } from '#libs/config';
+import { messageOf } from '#libs/errors';
 import { changeSettings } from '#libs/installation';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
-import { reachPrefix } from './reach.js';
+import { reachPrefix, runtimeFolders } from './reach.js';
+import { until } from './until.js';
 
 export interface ManagerStackOptions {
   /** The checkout, with `dist` built. */
@@ -20,6 +22,8 @@ export interface ManagerStackOptions {
   readonly addresses: readonly string[];
   /** False for a cluster that is not started again: its database waits for no disk. Absent: true. */
   readonly isDurable?: boolean;
+  /** Of the demonstration's guide, for the panel to link to. */
+  readonly guidePath?: string;
   readonly onEvent?: (message: string) => void;
 }
 
@@ -32,6 +36,14 @@ const REDIS_TLS_PORT = 7379;
 const START_TIMEOUT_MS = 60_000;
 const STOP_TIMEOUT_MS = 10_000;
 const INIT_TIMEOUT_MS = 120_000;
+
+const settingsFile = (pairDir: string, machineName: string): string => join(pairDir, `${machineName}.env`);
+
+/** Of the agent beside a manager that may be in a pair. The user postgres must be able to reach the folder. */
+export const pairSettings = (pairDir: string, machineName: string): Record<string, string> => ({
+  DIRECTORATE_AGENT_PAIR_DIR: join(pairDir, machineName),
+  DIRECTORATE_AGENT_MANAGER_SETTINGS: settingsFile(pairDir, machineName),
+});
 
 /** The manager with a PostgreSQL and a Redis of its own: three supervised processes without rights, in one machine. */
 export class ManagerStack {
@@ -62,8 +74,7 @@ export class ManagerStack {
   /** Prepares the three without starting them. */
   static async create(options: ManagerStackOptions): Promise<ManagerStack> {
     await mkdir(options.dir, { recursive: true, mode: 0o755 });
-    const runtime = dirname(dirname(process.execPath));
-    const reach = await reachPrefix([options.projectDir, options.dir, ...(runtime === '/usr' ? [] : [runtime])]);
+    const reach = await reachPrefix([options.projectDir, options.dir, ...runtimeFolders()]);
     return new ManagerStack(options, [...options.prefix, ...reach], await findUser('postgres'));
   }
 
@@ -88,6 +99,15 @@ export class ManagerStack {
 
   get caFile(): string {
     return join(this.#stateDir, 'pki', 'ca.pem');
+  }
+
+  /** What its agent told it last; null: it is in no pair. */
+  get pairOrder(): PairOrder | null {
+    return readPairOrder(this.#stateDir);
+  }
+
+  isServing(): Promise<boolean> {
+    return isServing(this.httpSocket, '/readyz');
   }
 
   async startDatabase(): Promise<void> {
@@ -129,7 +149,8 @@ export class ManagerStack {
   async startManager(): Promise<void> {
     this.#manager ??= new SupervisedProcess({
       name: 'the manager',
-      command: this.#command('serve'),
+      // The database of a pair can be brought up to date only by the manager whose turn it is.
+      command: this.pairOrder === null ? this.#command('serve') : this.#command('serve', '--with-init'),
       user: MANAGER_USER,
       prefix: this.prefix,
       env: this.#environment(this.redis.url),
@@ -138,7 +159,7 @@ export class ManagerStack {
       stopSignal: 'SIGTERM',
       stopTimeoutMs: STOP_TIMEOUT_MS,
       startTimeoutMs: START_TIMEOUT_MS,
-      isReady: () => isServing(this.httpSocket, readPairOrder(this.#stateDir) === null ? '/readyz' : '/livez'),
+      isReady: () => isServing(this.httpSocket, this.pairOrder === null ? '/readyz' : '/livez'),
       ...onEvent(this.options),
     });
     await this.#manager.start();
@@ -152,8 +173,20 @@ export class ManagerStack {
     await this.startManager();
   }
 
-  /** As an installed manager has them for its agent to read. */
-  async writeSettings(file: string): Promise<void> {
+  /** As under systemd, the manager ends and is started again until the agent has told it what it is. */
+  async startInPair(signal: AbortSignal): Promise<void> {
+    await this.startQueue();
+    await until(() => this.startManager().then(() => null, messageOf), signal);
+  }
+
+  /** As a power cut would: all three stay down. */
+  async kill(): Promise<void> {
+    await Promise.all([this.manager, this.redis, this.postgres].map((one) => one.kill({ stayDown: true })));
+  }
+
+  /** As an installed manager has them, for an agent with `pairSettings` to read. */
+  async writeSettings(pairDir: string, machineName: string): Promise<void> {
+    const file = settingsFile(pairDir, machineName);
     await writeFile(file, changeSettings('', this.#environment(this.redis.url)), { mode: 0o600 });
   }
 
@@ -196,6 +229,7 @@ export class ManagerStack {
       DIRECTORATE_API_PORT: API_PORT.toString(),
       DIRECTORATE_REDIS_TLS_PORT: REDIS_TLS_PORT.toString(),
       DIRECTORATE_MANAGER_ADDRESSES: this.options.addresses.join(','),
+      ...(this.options.guidePath === undefined ? {} : { DIRECTORATE_GUIDE_PATH: this.options.guidePath }),
     };
   }
 }

@@ -14,27 +14,35 @@ export interface MembersOptions {
   readonly onEvent: (message: string) => void;
 }
 
+/** What one agent needs that the others do not. */
+export interface AgentExtras {
+  /** Argv before its own; it must exec. */
+  readonly prefix?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+}
+
 const SETUP_TIMEOUT_MS = 90_000;
 const JOIN_TIMEOUT_MS = 240_000;
 
 /** The agents of the demonstration's machines: started, joined with real keys through the public API, stopped. */
 export class Members {
-  readonly #agents: KeptProcess[] = [];
+  readonly #agents = new Map<string, KeptProcess>();
 
   constructor(private readonly options: MembersOptions) {}
 
   /** Starts the agent of one machine and keeps it running. */
-  async startAgent(member: Member): Promise<void> {
+  async startAgent(member: Member, { prefix = [], env }: AgentExtras): Promise<void> {
+    await this.killAgent(member.name);
     const { lab, onEvent } = this.options;
     const dir = join(this.options.machinesDir, member.name);
     await mkdir(join(dir, 'agent'), { recursive: true, mode: 0o700 });
     await this.#writeCatalogue(member);
-    const agent = new KeptProcess(lab.machine(member.name), this.#argv('run'), {
-      env: this.#environment(member),
+    const agent = new KeptProcess(lab.machine(member.name), [...prefix, ...this.#argv('run')], {
+      env: { ...this.#environment(member), ...env },
       logFile: join(dir, 'agent.log'),
       onEnd: (how) => onEvent(`the agent of ${member.name} ended (${how}); starting it again`),
     });
-    this.#agents.push(agent);
+    this.#agents.set(member.name, agent);
     await agent.start();
   }
 
@@ -55,9 +63,15 @@ export class Members {
     return describeTest(test.result);
   }
 
+  /** It stays dead until it is started again. */
+  async killAgent(name: string): Promise<void> {
+    await this.#agents.get(name)?.stop('SIGKILL');
+    this.#agents.delete(name);
+  }
+
   /** Stops all agents. What they run goes on, as it does when an agent is updated. */
   async stop(): Promise<void> {
-    await Promise.all(this.#agents.map((agent) => agent.stop()));
+    await Promise.all([...this.#agents.values()].map((agent) => agent.stop()));
   }
 
   async #joinKey(member: Member): Promise<string> {

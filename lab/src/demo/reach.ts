@@ -65,3 +65,9 @@ export async function reachPrefix(paths: readonly string[]): Promise<string[]> {
   const unshare = ['/usr/bin/unshare', '--mount', '--propagation', 'private', '--'];
   return [...unshare, '/bin/sh', '-c', SCRIPT, 'reach', packed(plan.covers), packed(plan.binds)];
 }
+
+/** Where Node.js is, unless that is the system's own place. */
+export function runtimeFolders(): string[] {
+  const runtime = dirname(dirname(process.execPath));
+  return runtime === '/usr' ? [] : [runtime];
+}

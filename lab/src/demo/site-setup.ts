@@ -1,22 +1,27 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { join } from 'node:path';
 import { DomainError } from '#libs/errors';
-import { HEALTH_PATH } from '#libs/sites';
+import { HEALTH_PATH, SITES_FOLDER } from '#libs/sites';
 import type { Lab } from '../lab.js';
-import { giveOwnFolders } from '../machines/own-folders.js';
+import { bindFolder, giveOwnFolders } from '../machines/own-folders.js';
+import { mustRun } from '../programs/runner.js';
 import type { DemoApi } from './api.js';
-import type { Show } from './show.js';
+import type { Step } from './show.js';
 import { isServer, type Member, VIRTUAL_IP } from './topology.js';
+import { until } from './until.js';
 
-export const SITE = { name: 'demo', domain: 'demo.example' } as const;
+const SITE = { name: 'demo', domain: 'demo.example' } as const;
 const STORE = 'main';
 const STORE_BYTES = 256 * 1024 ** 2;
-const POLL_MS = 1000;
+const KEEPER = 'filer';
+const WRITER = 'node-1';
 const LIMIT_MS = 300_000;
-/** Which of the nodes runs it; all of them read the same file. */
+/** Says which of the nodes runs it, and the headline that all of them read from the same file. */
 const PAGE = `<?php
+header('Content-Type: text/plain; charset=utf-8');
 foreach (net_get_interfaces() as $device)
   foreach ($device['unicast'] ?? [] as $own)
-    if (preg_match('/^10\\.80\\.0\\.3(\\d)$/', $own['address'] ?? '', $found)) exit("node-$found[1]\\n");
+    if (preg_match('/^10\\.80\\.0\\.3(\\d)$/', $own['address'] ?? '', $found)) echo "node-$found[1]\\n";
+@readfile(__DIR__ . '/headline.txt');
 `;
 
 interface Named {
@@ -25,17 +30,19 @@ interface Named {
 }
 interface Site extends Named {
   readonly uid: number;
-  readonly status: { readonly state: string; readonly reason: string };
 }
-interface Store extends Named {
-  readonly status: { readonly reason: string; readonly mounts: readonly { readonly state: string }[] };
+/** Of a site, or with mounts of a store. */
+interface Status {
+  readonly state: string;
+  readonly reason: string;
+  readonly mounts?: readonly { readonly state: string }[];
 }
 
 export interface SiteSetupOptions {
   readonly api: DemoApi;
   readonly lab: Lab;
   readonly wanted: readonly Member[];
-  readonly show: Show;
+  readonly step: Step;
   readonly signal: AbortSignal;
   readonly balance: (checks: readonly object[]) => Promise<void>;
 }
@@ -46,74 +53,68 @@ export class SiteSetup {
 
   constructor(private readonly options: SiteSetupOptions) {}
 
-  async serve(): Promise<void> {
-    const { api, lab, wanted } = this.options;
-    const servers = wanted.filter(isServer);
-    await this.#step('Give each node folders of its own', async () => {
-      await Promise.all(servers.map(({ name }) => giveOwnFolders(lab.machine(name))));
+  /** Before the agents start, because those of an earlier start go to work at once. */
+  async prepare(machinesDir: string): Promise<void> {
+    const { lab, wanted, step } = this.options;
+    await step('Give each machine folders of its own', async () => {
+      await Promise.all(wanted.filter(isServer).map(({ name }) => giveOwnFolders(lab.machine(name))));
+      // The guest's own disk is gone at its next boot.
+      await bindFolder(lab.machine(KEEPER), join(machinesDir, KEEPER, 'stores'), '/var/lib/directorate/stores');
     });
-    await this.#step('Make a store for the files of sites', () => this.#makeStore());
-    await this.#until<Store>('Mount it on every node', '/stores', STORE, ({ status }) => [
-      status.mounts.length > 0 && status.mounts.every(({ state }) => state === 'mounted'),
-      status.reason,
-    ]);
+  }
+
+  async serve(): Promise<void> {
+    const { api } = this.options;
+    await this.options.step('Make a store for the files of sites', () => this.#makeStore());
+    await this.#until(
+      'Mount it on every node',
+      '/stores',
+      STORE,
+      ({ mounts = [] }) => mounts.length > 0 && mounts.every(({ state }) => state === 'mounted'),
+    );
     // Each visit to the next node: a site that finds no service would bind each visitor to one.
     await this.options.balance([{ kind: 'http', target: HEALTH_PATH, statuses: [{ from: 200, to: 200 }] }]);
-    await this.#step('Make a site', async () => {
+    await this.options.step('Make a site', async () => {
       if ((await api.byName<Site>('/sites', SITE.name)) !== null) return;
       const spec = { domains: [SITE.domain], virtualIp: VIRTUAL_IP, php: true };
       await api.run('POST', '/sites', { body: { name: SITE.name, spec } });
     });
-    const site = await this.#until<Site>('Serve it from every node', '/sites', SITE.name, ({ status }) => [
-      status.state === 'up',
-      status.reason,
-    ]);
-    await this.#step('Write its page, once', () => this.#writePage(site));
+    await this.#until('Serve it from every node', '/sites', SITE.name, ({ state }) => state === 'up');
+    await this.options.step('Write its page, once', () => this.#write('index.php', PAGE));
   }
 
   async #makeStore(): Promise<void> {
-    const { api, wanted } = this.options;
+    const { api } = this.options;
     if ((await api.byName<Named>('/stores', STORE)) !== null) return;
-    const keeper = wanted.find(({ roles }) => roles.includes('storage'));
-    const node = await api.byName<Named>('/nodes', keeper?.name ?? '');
+    const node = await api.byName<Named>('/nodes', KEEPER);
     const spec = { nodeId: node?.id, sizeBytes: STORE_BYTES };
     await api.run('POST', '/stores', { body: { name: STORE, spec }, timeoutMs: LIMIT_MS });
   }
 
-  async #writePage({ uid, name }: Site): Promise<void> {
-    const { lab, wanted } = this.options;
-    const [first] = wanted.filter(isServer);
-    if (first === undefined) return;
-    const user = ['setpriv', '--reuid', String(uid), '--regid', String(uid), '--clear-groups'];
-    const script = `cat > /srv/www/${name}/html/index.php`;
-    const answer = await lab.machine(first.name).exec([...user, 'sh', '-c', script], { stdin: PAGE });
-    if (answer.exitCode !== 0) throw new DomainError('command-failed', `No page was written: ${answer.stderr.trim()}`);
+  /** Answers a sentence on what was done. */
+  async writeHeadline(text: string): Promise<string> {
+    return `Written to ${await this.#write('headline.txt', text)} on ${WRITER}.`;
   }
 
-  async #until<T extends Named>(
-    title: string,
-    path: string,
-    name: string,
-    look: (object: T) => readonly [isSo: boolean, reason: string],
-  ): Promise<T> {
-    return this.#step(title, async (note) => {
-      const endMs = Date.now() + LIMIT_MS;
-      let last = '';
-      for (;;) {
-        this.options.signal.throwIfAborted();
-        const object = await this.options.api.byName<T>(path, name);
-        const [isSo, reason] = object === null ? [false, `There is no ${name}.`] : look(object);
-        if (isSo && object !== null) return object;
-        if (reason !== last) note(reason);
-        last = reason;
-        if (Date.now() > endMs) throw new DomainError('command-timeout', `${title}: ${reason}`);
-        await sleep(POLL_MS);
-      }
-    });
+  /** As the site's own user; answers the path. */
+  async #write(name: string, stdin: string): Promise<string> {
+    const { api, lab } = this.options;
+    const site = await api.byName<Site>('/sites', SITE.name);
+    if (site === null)
+      throw new DomainError('not-found', `There is no site ${SITE.name}. The next start makes it again.`);
+    const path = `${SITES_FOLDER}/${SITE.name}/html/${name}`;
+    const user = ['setpriv', '--reuid', String(site.uid), '--regid', String(site.uid), '--clear-groups'];
+    await mustRun(lab.machine(WRITER), [...user, 'sh', '-c', 'cat > "$0"', path], { stdin, timeoutMs: LIMIT_MS });
+    return path;
   }
 
-  #step<T>(title: string, work: (note: (text: string) => void) => Promise<T>): Promise<T> {
-    this.options.signal.throwIfAborted();
-    return this.options.show.step(title, work);
+  #until(title: string, path: string, name: string, isSo: (status: Status) => boolean): Promise<void> {
+    const { api, step, signal } = this.options;
+    const obstacle = async (): Promise<string | null> => {
+      const object = await api.byName<Named & { readonly status: Status }>(path, name);
+      if (object === null) return `There is no ${name}.`;
+      return isSo(object.status) ? null : object.status.reason;
+    };
+    return step(title, (note) => until(obstacle, signal, note));
   }
 }

@@ -1,14 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { SMS_PORTS } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Lab } from '../lab.js';
 import type { DemoApi } from './api.js';
 import type { ClusterSetup } from './cluster-setup.js';
-import type { Show } from './show.js';
+import type { Step } from './show.js';
 import { CLIENT_NAME, isServer, type Member, VIRTUAL_IP } from './topology.js';
-import { countVisits, type Visit, type VisitCount } from './visits.js';
+import { countVisits, renderVisits, type Visit, type VisitCount } from './visits.js';
 
-export const SMS_PORT = SMS_PORTS.http;
+const SMS_URL = `http://${VIRTUAL_IP}:${SMS_PORTS.http}/messages`;
 /** No secret: only the machines of the demonstration reach the gateways. */
 const ACCOUNT = { name: 'demo', password: 'demonstration' } as const;
 const LINK = 'trial';
@@ -34,7 +35,7 @@ export interface SmsSetupOptions {
   readonly api: DemoApi;
   readonly lab: Lab;
   readonly wanted: readonly Member[];
-  readonly show: Show;
+  readonly step: Step;
   readonly signal: AbortSignal;
   readonly setup: Pick<ClusterSetup, 'balance'>;
 }
@@ -47,10 +48,14 @@ export class SmsSetup {
   async serve(): Promise<VisitCount> {
     const { setup } = this.options;
     // A gateway that starts with its whole configuration takes messages from the first moment on.
-    await this.#step('Make an SMS account, a link for trials and a route', () => this.#configure());
-    await this.#step('Start SMS gateways on the nodes', () => this.#startGateways());
-    await setup.balance({ name: 'sms', port: SMS_PORT, checks: [{ kind: 'http', target: '/health' }] });
-    return this.#step(`Send ${MESSAGES} SMS through the virtual IP`, () => this.#send());
+    await this.options.step('Make an SMS account, a link for trials and a route', () => this.#configure());
+    await this.options.step('Start SMS gateways on the nodes', () => this.#startGateways());
+    await setup.balance({ name: 'sms', port: SMS_PORTS.http, checks: [{ kind: 'http', target: '/health' }] });
+    return this.options.step(`Send ${MESSAGES} SMS through the virtual IP`, () => this.#send());
+  }
+
+  async sendAgain(): Promise<string> {
+    return renderTexts(await this.#send());
   }
 
   async #configure(): Promise<void> {
@@ -82,9 +87,8 @@ export class SmsSetup {
 
   async #send(): Promise<VisitCount> {
     const { api, lab } = this.options;
-    const texter = new URL('texter.js', import.meta.url).pathname;
-    const url = `http://${VIRTUAL_IP}:${SMS_PORT}/messages`;
-    const argv = [process.execPath, texter, url, `${ACCOUNT.name}:${ACCOUNT.password}`, MESSAGES.toString()];
+    const texter = fileURLToPath(new URL('texter.js', import.meta.url));
+    const argv = [process.execPath, texter, SMS_URL, `${ACCOUNT.name}:${ACCOUNT.password}`, MESSAGES.toString()];
     const answer = await lab.machine(CLIENT_NAME).exec(argv, { timeoutMs: LIMIT_MS });
     if (answer.exitCode !== 0) throw new DomainError('command-failed', `The client failed: ${answer.stderr.trim()}`);
     const visits: Visit[] = [];
@@ -106,12 +110,9 @@ export class SmsSetup {
       await sleep(POLL_MS);
     }
   }
-
-  #step<T>(title: string, work: () => Promise<T>): Promise<T> {
-    this.options.signal.throwIfAborted();
-    return this.options.show.step(title, work);
-  }
 }
+
+export const renderTexts = (texts: VisitCount): string => `${MESSAGES} SMS to ${SMS_URL}: ${renderVisits(texts)}`;
 
 /** The node that took a message which its phone has, or why the phone will not get it; null: it is on its way. */
 export function visitOf({ state, reason, timeline }: Story): Visit | null {

@@ -1,6 +1,9 @@
 import type { MachineRole } from '#libs/domain';
 import type { MachineSpec } from '../types.js';
 
+/** What is shown: a web service and SMS, a site on shared storage, or two directors and two managers. */
+export type Variant = 'plain' | 'sites' | 'pairs';
+
 /** A machine of the demonstration that an agent runs on. */
 export interface Member {
   readonly name: string;
@@ -11,40 +14,69 @@ export interface Member {
 
 const PREFIX_LENGTH = 24;
 
-export const MANAGER_NAME = 'manager';
-export const MANAGER_ADDRESS = '10.80.0.10';
-/** A second address of the manager, which becomes the quorum IP. */
+/** A second address of the first manager, which becomes the quorum IP. */
 export const QUORUM_IP = '10.80.0.11';
+/** The quorum IP from the moment that there are two managers. */
+export const PAIR_IP = '10.80.0.15';
 export const CLIENT_NAME = 'client';
 export const VIRTUAL_IP = '10.80.0.80';
 export const SERVICE_NAME = 'web';
 export const SERVICE_PORT = 80;
+export const SERVICE_URL = `http://${VIRTUAL_IP}/`;
 export const CLUSTER_NAME = 'demonstration';
 
-const director: Member = { name: 'director', address: '10.80.0.20', roles: ['director'], placement: 'guest' };
+function member(name: string, host: number, role: MachineRole, placement: Member['placement']): Member {
+  return { name, address: `10.80.0.${host}`, roles: [role], placement };
+}
 const nodes = (placement: Member['placement']): Member[] =>
-  [1, 2, 3].map((number) => ({
-    ...{ name: `node-${number}`, address: `10.80.0.3${number}`, roles: ['app-server'], placement },
-  }));
+  [1, 2, 3].map((number) => member(`node-${number}`, 30 + number, 'app-server', placement));
 
-/** Balancing by direct routing needs a kernel with IPVS only on the director; everything else stays on the host. */
-const PLAIN: readonly Member[] = [director, ...nodes('host')];
-/** Few kernels of hosts have NFS: who keeps and mounts the files of sites lives in the guest, where all takes longer. */
-const WITH_SITES: readonly Member[] = [
-  director,
-  { name: 'filer', address: '10.80.0.40', roles: ['storage'], placement: 'guest' },
-  ...nodes('guest'),
-];
-export const membersOf = (hasSites: boolean): readonly Member[] => (hasSites ? WITH_SITES : PLAIN);
+const DIRECTOR = member('director', 20, 'director', 'guest');
+const MANAGER_PAIR = [member('manager-1', 10, 'standby', 'host'), member('manager-2', 12, 'standby', 'host')] as const;
+
+export const MEMBERS: Readonly<Record<Variant, readonly Member[]>> = {
+  // Balancing by direct routing needs a kernel with IPVS only on the director; everything else stays on the host.
+  plain: [DIRECTOR, ...nodes('host')],
+  // Few kernels of hosts have NFS: who keeps and mounts the files of sites lives in the guest, where all takes longer.
+  sites: [DIRECTOR, member('filer', 40, 'storage', 'guest'), ...nodes('guest')],
+  pairs: [
+    member('director-1', 20, 'director', 'guest'),
+    member('director-2', 21, 'director', 'guest'),
+    ...MANAGER_PAIR,
+    member('witness', 13, 'witness', 'host'),
+    ...nodes('host'),
+  ],
+};
+
+export interface ManagerMachine {
+  readonly name: string;
+  readonly addresses: readonly string[];
+}
+
+/** The first one founds the cluster. */
+export function managersOf(variant: Variant): readonly [ManagerMachine, ...ManagerMachine[]] {
+  const [first, second] = MANAGER_PAIR;
+  const addresses = [first.address, QUORUM_IP];
+  if (variant !== 'pairs') return [{ name: 'manager', addresses }];
+  return [
+    { name: first.name, addresses },
+    { name: second.name, addresses: [second.address] },
+  ];
+}
 
 export const isServer = ({ roles }: Member): boolean => roles.includes('app-server');
 
 /** What the lab is asked to make. */
-export function labMachines(members: readonly Member[]): MachineSpec[] {
+export function labMachines(variant: Variant): MachineSpec[] {
   const cidr = (address: string): string => `${address}/${PREFIX_LENGTH}`;
+  const others = MEMBERS[variant].filter((one) => !MANAGER_PAIR.includes(one));
   return [
-    { name: MANAGER_NAME, placement: 'host', addresses: [cidr(MANAGER_ADDRESS), cidr(QUORUM_IP)] },
-    ...members.map(({ name, address, placement }) => ({ name, placement, addresses: [cidr(address)] })),
+    ...managersOf(variant).map(({ name, addresses }): MachineSpec => ({
+      name,
+      placement: 'host',
+      addresses: addresses.map(cidr),
+    })),
+    ...others.map(({ name, address, placement }) => ({ name, placement, addresses: [cidr(address)] })),
     { name: CLIENT_NAME, placement: 'host', addresses: [cidr('10.80.0.100')] },
   ];
 }

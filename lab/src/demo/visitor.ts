@@ -1,27 +1,33 @@
-/** The client of the demonstration: `node visitor.js URL COUNT HOST` makes requests one after the other and prints who answered. */
+/**
+ * The client of the demonstration: `node visitor.js URL COUNT HOST PAUSE_MS TIMEOUT_MS` makes requests one after the other, each
+ * on a new connection, and prints a line for each.
+ */
 import { get } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Visit } from './visits.js';
 
-const TIMEOUT_MS = 5_000;
-const [url = '', count = '1', host = ''] = process.argv.slice(2);
+const [url = '', count = '1', host = '', pauseMs = '0', timeoutMs = '5000'] = process.argv.slice(2);
 
 function visit(): Promise<Visit> {
   return new Promise((resolve) => {
     const fail = (failure: string): void => resolve({ answer: null, failure });
-    const call = get(url, { agent: false, timeout: TIMEOUT_MS, headers: { host } }, (response) => {
+    const call = get(url, { agent: false, timeout: Number(timeoutMs), headers: { host } }, (response) => {
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => (text += chunk));
+      response.on('error', (error) => fail(error.message));
       response.on('end', () => {
-        if (response.statusCode === 200) resolve({ answer: text.trim(), failure: null });
+        const [answer = '', ...rest] = text.trim().split('\n');
+        if (response.statusCode === 200) resolve({ answer, headline: rest.join(' '), failure: null });
         else fail(`status ${String(response.statusCode)}`);
       });
     });
-    call.on('timeout', () => call.destroy(new Error(`no answer within ${TIMEOUT_MS} ms`)));
+    call.on('timeout', () => call.destroy(new Error(`no answer within ${timeoutMs} ms`)));
     call.on('error', (error) => fail(error.message));
   });
 }
 
-const visits: Visit[] = [];
-for (let number = 0; number < Number(count); number += 1) visits.push(await visit());
-process.stdout.write(`${JSON.stringify(visits)}\n`);
+for (let number = 0; number < Number(count); number += 1) {
+  process.stdout.write(`${JSON.stringify(await visit())}\n`);
+  await sleep(Number(pauseMs));
+}

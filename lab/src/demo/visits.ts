@@ -1,6 +1,7 @@
 /** One request of the client: who answered, or why nobody did. */
 export type Visit =
-  { readonly answer: string; readonly failure: null } | { readonly answer: null; readonly failure: string };
+  | { readonly answer: string; readonly headline?: string; readonly failure: null }
+  | { readonly answer: null; readonly failure: string };
 
 export interface VisitCount {
   /** Answers per node, in the order of the names. */

@@ -1,4 +1,6 @@
+import { mkdir } from 'node:fs/promises';
 import { DomainError } from '#libs/errors';
+import { mustRun } from '../programs/runner.js';
 import type { LabMachine } from '../types.js';
 
 const LIMIT_MS = 240_000;
@@ -19,4 +21,11 @@ export async function giveOwnFolders(machine: LabMachine): Promise<void> {
   const { exitCode, stderr } = await machine.exec(['sh', '-ec', SCRIPT], { timeoutMs: LIMIT_MS });
   if (exitCode !== 0)
     throw new DomainError('command-failed', `${machine.name} got no folders of its own: ${stderr.trim()}`);
+}
+
+/** Shows a folder of the host at another path, in this machine only; may be called again. */
+export async function bindFolder(machine: LabMachine, folder: string, path: string): Promise<void> {
+  await mkdir(folder, { recursive: true, mode: 0o755 });
+  const script = 'mkdir -p "$1"; [ "$0" -ef "$1" ] || mount --bind "$0" "$1"';
+  await mustRun(machine, ['sh', '-ec', script, folder, path]);
 }

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { PAIR_DATABASE_PORT } from '#libs/contracts';
-import { ManagerStack } from '../../../lab/src/demo/manager-stack.js';
+import { ManagerStack, pairSettings } from '../../../lab/src/demo/manager-stack.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 import { Api } from '../support/api.js';
 import type { ClusterPlace } from '../support/cluster.js';
@@ -24,10 +24,7 @@ export interface Side {
 
 const memberIn = (dir: string, name: string, host: number, role: 'standby' | 'witness'): ScenarioMember => ({
   ...{ name, ipv4: `10.86.0.${host}`, ipv6: `fd86::${host}`, roles: [role], placement: 'host' },
-  settings: {
-    DIRECTORATE_AGENT_PAIR_DIR: join(dir, name),
-    DIRECTORATE_AGENT_MANAGER_SETTINGS: join(dir, `${name}.env`),
-  },
+  settings: pairSettings(dir, name),
 });
 
 /** Two machines that were each set up as a manager, and a witness; all three are members of the first one's cluster. */
@@ -137,15 +134,13 @@ export class PairCluster {
 
   async powerOff({ member, stack }: Side): Promise<void> {
     await this.roles.cut(member);
-    await Promise.all([stack.manager, stack.redis, stack.postgres].map((one) => one.kill({ stayDown: true })));
+    await stack.kill();
     await this.roles.powerOff(member);
   }
 
   async powerOn({ member, stack }: Side): Promise<void> {
     await this.roles.powerOn(member);
-    await stack.startQueue();
-    // As under systemd, it ends and is started again until the agent has told it what it is.
-    await eventually('the manager to start', LIMIT_MS, () => stack.startManager().then(() => true));
+    await stack.startInPair(AbortSignal.timeout(LIMIT_MS));
   }
 
   async down(): Promise<void> {
@@ -158,7 +153,7 @@ export class PairCluster {
     const [first, second] = this.sides;
     [this.#token] = await Promise.all([first.stack.issueToken('pair'), second.stack.start()]);
     second.api.useToken(this.#token);
-    for (const { member, stack } of this.sides) await stack.writeSettings(join(this.dir, `${member.name}.env`));
+    for (const { member, stack } of this.sides) await stack.writeSettings(this.dir, member.name);
     await first.api.finish(
       await first.api.change('PATCH', '/redundancy', { spec: { outageToleranceSeconds: TOLERANCE_SECONDS } }),
     );

@@ -2,6 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ManagerStack } from '../../../lab/src/demo/manager-stack.js';
 import { Lab, type LabMachine, type MachineSpec } from '../../../lab/src/index.js';
+import { resetNetwork } from '../../../lab/src/machines/power.js';
 import { ScenarioAgent } from '../support/agent.js';
 import { Api } from '../support/api.js';
 import type { ClusterPlace } from '../support/cluster.js';
@@ -122,11 +123,8 @@ export class RoleCluster {
     await this.machine(member).killAll();
   }
 
-  /** As after a boot: the kernel has no rules, and no addresses but the machine's own. */
   async powerOn(member: ScenarioMember): Promise<void> {
-    const script = `nft flush ruleset; ip addr flush dev eth0 scope global
-      ip addr add ${member.ipv4}/24 dev eth0; ip addr add ${member.ipv6}/64 dev eth0 nodad`;
-    await this.run(member, 'sh', '-ec', script);
+    await resetNetwork(this.machine(member));
     await this.mend(member);
     await this.agent(member).start();
   }

@@ -1,0 +1,43 @@
+import { fileURLToPath } from 'node:url';
+import { mustRun } from '../programs/runner.js';
+import type { LabMachine } from '../types.js';
+import { SERVICE_URL, VIRTUAL_IP } from './topology.js';
+import { countVisits, type Visit, type VisitCount } from './visits.js';
+
+export const VISITS = 30;
+const VISITS_TIMEOUT_MS = 180_000;
+const VISITOR = fileURLToPath(new URL('visitor.js', import.meta.url));
+
+/** The machine outside of the cluster that asks the web service through its virtual IP. */
+export class Client {
+  constructor(
+    private readonly machine: LabMachine,
+    /** Of the site, where the service is one. */
+    private readonly domain?: string,
+  ) {}
+
+  async visit(): Promise<VisitCount> {
+    const lines = await mustRun(this.machine, this.#argv(VISITS), { timeoutMs: VISITS_TIMEOUT_MS });
+    return countVisits(
+      lines
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line) as Visit),
+    );
+  }
+
+  /** Goes on until the lab is taken down. */
+  async keepVisiting(onVisit: (visit: Visit) => void): Promise<void> {
+    // The PHP of a site may run in a translated guest.
+    const [pauseMs, timeoutMs] = this.domain === undefined ? [100, 500] : [500, 5000];
+    await this.machine.spawn([...this.#argv(Infinity), String(pauseMs), String(timeoutMs)], {
+      onLine: (line, stream) => {
+        if (stream === 'stdout') onVisit(JSON.parse(line) as Visit);
+      },
+    });
+  }
+
+  #argv(count: number): string[] {
+    return [process.execPath, VISITOR, SERVICE_URL, String(count), this.domain ?? VIRTUAL_IP];
+  }
+}

@@ -1,0 +1,135 @@
+import { DomainError } from '#libs/errors';
+import type { Standing } from '../pair-setup.js';
+import { isServer, type Member, MEMBERS, SERVICE_URL, type Variant } from '../topology.js';
+import type { NodeTally, Tally, TallyView } from './tally.js';
+
+export interface Power {
+  off(member: Member): Promise<void>;
+  on(member: Member): Promise<void>;
+}
+
+export interface GuideParts {
+  readonly variant: Variant;
+  readonly tally: Tally;
+  readonly power: Power;
+  readonly sms: { sendAgain(): Promise<string> } | null;
+  readonly site: { writeHeadline(text: string): Promise<string> } | null;
+  readonly pairs: { standings(): Promise<readonly Standing[]> } | null;
+}
+
+type PowerState = 'running' | 'dying' | 'dead' | 'starting';
+
+export interface GuideView extends TallyView {
+  readonly variant: Variant;
+  readonly url: string;
+  readonly isManagerAway: boolean;
+  readonly machines: readonly {
+    readonly name: string;
+    readonly state: PowerState | Standing['state'];
+    readonly canBeKilled: boolean;
+    readonly visits: NodeTally | null;
+  }[];
+}
+
+const LOOK_EVERY_MS = 1000;
+
+/** What a visitor may do to the demonstration's machines. The manager can do none of it. */
+export class Guide {
+  readonly #power = new Map<string, PowerState>();
+  /** Null: no manager answered. */
+  #standings: readonly Standing[] | null = [];
+  #lookAgainAtMs = 0;
+
+  constructor(private readonly parts: GuideParts) {}
+
+  /** Never waits for a manager: the counter has to go on without one. */
+  view(): GuideView {
+    const { variant, tally } = this.parts;
+    if (performance.now() >= this.#lookAgainAtMs) void this.#look();
+    const machines = MEMBERS[variant].map((member) => {
+      const { name } = member;
+      const standing = this.#standings?.find((one) => one.name === name);
+      const power = this.#powerOf(name);
+      const state = power === 'running' ? (standing?.state ?? power) : power;
+      return {
+        name,
+        state,
+        canBeKilled: this.#mortals.includes(member),
+        visits: isServer(member) ? tally.of(name) : null,
+      };
+    });
+    return { ...tally.view(), variant, url: SERVICE_URL, isManagerAway: this.#standings === null, machines };
+  }
+
+  /** Answers a sentence on what was done. */
+  async act(action: string, text: string): Promise<string> {
+    const { sms, site } = this.parts;
+    const [verb, name = ''] = action.split('/');
+    if (verb === 'kill') return this.#kill(await this.#find(name));
+    if (verb === 'revive') return this.#revive(await this.#find(name));
+    if (action === 'sms' && sms !== null) return sms.sendAgain();
+    if (action === 'headline' && site !== null) return site.writeHeadline(text);
+    throw new DomainError('not-found', 'This demonstration has no such action.');
+  }
+
+  async #kill(member: Member): Promise<string> {
+    this.#assert(member, 'running');
+    this.parts.tally.forgetPauses();
+    await this.#switch(member, 'dying', 'dead', () => this.parts.power.off(member));
+    return `${member.name} is dead.`;
+  }
+
+  async #revive(member: Member): Promise<string> {
+    this.#assert(member, 'dead');
+    await this.#switch(member, 'starting', 'running', () => this.parts.power.on(member));
+    return `${member.name} runs again.`;
+  }
+
+  /** After a failure half way the opposite is offered, which puts the machine into a known state. */
+  async #switch({ name }: Member, during: PowerState, after: PowerState, work: () => Promise<void>): Promise<void> {
+    this.#power.set(name, during);
+    await work().finally(() => this.#power.set(name, after));
+  }
+
+  #assert({ name }: Member, wanted: PowerState): void {
+    const state = this.#powerOf(name);
+    if (state !== wanted) throw new DomainError('conflict', `${name} is ${state}, so nothing was done.`);
+  }
+
+  async #find(word: string): Promise<Member> {
+    const pair = this.parts.pairs === null ? undefined : /^active-(director|manager)$/.exec(word)?.[1];
+    const wanted = pair === undefined ? word : await this.#activeOf(pair);
+    const member = this.#mortals.find(({ name }) => name === wanted);
+    if (member !== undefined) return member;
+    const names = this.#mortals.map(({ name }) => name).join(', ');
+    throw new DomainError('not-found', `The machines that can be killed and brought back here: ${names || 'none'}.`);
+  }
+
+  async #activeOf(pair: string): Promise<string> {
+    await this.#look();
+    const active = this.#standings?.find(
+      (one) => one.pair === pair && one.state === 'active' && this.#powerOf(one.name) === 'running',
+    );
+    if (active !== undefined) return active.name;
+    throw new DomainError(
+      'conflict',
+      `No ${pair} is known to be active at the moment. Try again, or name the machine.`,
+    );
+  }
+
+  async #look(): Promise<void> {
+    if (this.parts.pairs === null) return;
+    this.#lookAgainAtMs = Infinity;
+    this.#standings = await this.parts.pairs.standings().catch(() => null);
+    this.#lookAgainAtMs = performance.now() + LOOK_EVERY_MS;
+  }
+
+  #powerOf(name: string): PowerState {
+    return this.#power.get(name) ?? 'running';
+  }
+
+  /** Those that the cluster can do without. The nodes of a site would leave their mounts in the kernel that they share. */
+  get #mortals(): readonly Member[] {
+    return { plain: MEMBERS.plain.filter(isServer), sites: [], pairs: MEMBERS.pairs }[this.parts.variant];
+  }
+}

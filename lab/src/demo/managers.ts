@@ -1,0 +1,97 @@
+import { join } from 'node:path';
+import type { Lab } from '../lab.js';
+import { bindFolder } from '../machines/own-folders.js';
+import type { Credentials } from './credentials.js';
+import { ManagerStack, pairSettings } from './manager-stack.js';
+import type { AgentExtras } from './members.js';
+import { reachPrefix, runtimeFolders } from './reach.js';
+import type { Step } from './show.js';
+import { type ManagerMachine, managersOf, type Variant } from './topology.js';
+
+/** Where the machines of a pair see its databases: PostgreSQL needs a short and plain path, which a checkout may lack. */
+export const PAIR_MOUNT = '/run/directorate-demonstration';
+
+export interface ManagersOptions {
+  readonly lab: Lab;
+  readonly variant: Variant;
+  readonly projectDir: string;
+  readonly stateDir: string;
+  readonly clusterDir: string;
+  readonly guidePath: string;
+  readonly signal: AbortSignal;
+  readonly onEvent: (message: string) => void;
+}
+
+interface Side {
+  readonly name: string;
+  readonly stack: ManagerStack;
+}
+
+/** The manager of the demonstration, or the two of its pair. */
+export class Managers {
+  private constructor(
+    private readonly options: ManagersOptions,
+    readonly sides: readonly [Side, ...Side[]],
+  ) {}
+
+  static async create(options: ManagersOptions): Promise<Managers> {
+    const { lab, projectDir, clusterDir, guidePath, onEvent } = options;
+    const side = async ({ name, addresses }: ManagerMachine, dir: string): Promise<Side> => {
+      const prefix = lab.machine(name).argvInside([]);
+      return { name, stack: await ManagerStack.create({ projectDir, dir, prefix, addresses, guidePath, onEvent }) };
+    };
+    const [first, ...others] = managersOf(options.variant);
+    const sides = [side(first, clusterDir), ...others.map((one) => side(one, join(clusterDir, '2')))] as const;
+    return new Managers(options, await Promise.all(sides));
+  }
+
+  /** The one that got the role last. One that died with it still has its order, but of an older epoch. */
+  get inCharge(): Side {
+    const epochOf = ({ stack: { pairOrder } }: Side): number =>
+      pairOrder === null || pairOrder.mode === 'standby' ? -1 : pairOrder.epoch;
+    return this.sides.reduce((best, side) => (epochOf(side) > epochOf(best) ? side : best));
+  }
+
+  stackOn(machineName: string): ManagerStack | undefined {
+    return this.sides.find(({ name }) => name === machineName)?.stack;
+  }
+
+  /** Gives an agent beside a manager what it needs to run the pair's database; others need nothing. */
+  async prepareAgent(machineName: string): Promise<AgentExtras> {
+    if (this.stackOn(machineName) === undefined) return {};
+    const { lab, projectDir, stateDir } = this.options;
+    await bindFolder(lab.machine(machineName), this.#pairDir, PAIR_MOUNT);
+    const prefix = await reachPrefix([projectDir, stateDir, ...runtimeFolders()]);
+    return { prefix, env: pairSettings(PAIR_MOUNT, machineName) };
+  }
+
+  async start(step: Step, credentials: Credentials): Promise<void> {
+    const isPair = this.sides.length > 1;
+    await step('Start PostgreSQL', () => this.#each(({ stack }) => stack.startDatabase()));
+    await step('Prepare certificates and schema', () =>
+      this.#each(async ({ stack }, index) => {
+        if (stack.pairOrder === null) await stack.init();
+        if (index === 0 && stack.adminPassword !== null) await credentials.keepPassword(stack.adminPassword);
+      }),
+    );
+    await step('Start Redis', () => this.#each(({ stack }) => stack.startQueue()));
+    await step(isPair ? 'Start the managers' : 'Start the manager', () =>
+      this.#each(async ({ name, stack }) => {
+        if (isPair) await stack.writeSettings(this.#pairDir, name);
+        await (stack.pairOrder === null ? stack.startManager() : stack.startInPair(this.options.signal));
+      }),
+    );
+  }
+
+  stop(): Promise<void> {
+    return this.#each(({ stack }) => stack.stop());
+  }
+
+  get #pairDir(): string {
+    return join(this.options.clusterDir, 'pair');
+  }
+
+  async #each(work: (side: Side, index: number) => Promise<void>): Promise<void> {
+    await Promise.all(this.sides.map(work));
+  }
+}

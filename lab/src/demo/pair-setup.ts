@@ -1,0 +1,112 @@
+import type { Schemas } from '#libs/api-client';
+import { messageOf } from '#libs/errors';
+import type { DemoApi } from './api.js';
+import type { Managers } from './managers.js';
+import type { Step } from './show.js';
+import { PAIR_IP, VIRTUAL_IP } from './topology.js';
+import { until } from './until.js';
+
+/** More than the product's default: all machines share the processors of one. */
+const TOLERANCE_SECONDS = 12;
+
+export interface PairSetupOptions {
+  readonly api: DemoApi;
+  readonly managers: Managers;
+  readonly step: Step;
+  readonly signal: AbortSignal;
+}
+
+/** What a director or a manager is to its pair at the moment. */
+export interface Standing {
+  readonly name: string;
+  readonly pair: 'director' | 'manager';
+  readonly state: 'active' | 'ready' | 'not-ready';
+}
+
+/** Two directors that share the virtual IP, and two managers that share the quorum IP. */
+export class PairSetup {
+  constructor(private readonly options: PairSetupOptions) {}
+
+  /** A pair of an earlier start has to choose who serves before anything can be asked. */
+  async resume(): Promise<void> {
+    const { managers } = this.options;
+    if (managers.sides.every(({ stack }) => stack.pairOrder === null)) return;
+    await this.#until('Wait for a manager to serve', async () =>
+      (await managers.inCharge.stack.isServing()) ? null : 'No manager serves yet.',
+    );
+  }
+
+  /** Where a start was cut off while it made the pair, the agents go on with that and take the manager away for it. */
+  async finishFounding(): Promise<void> {
+    const pair = await this.#managerPair().catch(() => null);
+    if (pair === null || pair.status.state === 'starting') await this.untilProtected();
+  }
+
+  async pairDirectors(): Promise<void> {
+    const { api, step } = this.options;
+    await step('Let the directors take over from each other', async () => {
+      if ((await api.get<Schemas['FailoverView']>('/failover')).isEnabled) return;
+      await api.run('PATCH', '/director-settings', { body: { spec: { failover: { isEnabled: true } } }, etag: '*' });
+    });
+  }
+
+  async pairManagers(): Promise<void> {
+    const { api, managers, step } = this.options;
+    await step('Make a pair of the managers', async () => {
+      if ((await this.#managerPair()).spec !== null) return;
+      await api.run('PATCH', '/redundancy', {
+        body: { spec: { outageToleranceSeconds: TOLERANCE_SECONDS } },
+        etag: '*',
+      });
+      const { inCharge, sides } = managers;
+      const [primary, secondary] = await Promise.all(
+        [inCharge, ...sides.filter((side) => side !== inCharge)].map(({ name }) =>
+          api.byName<{ readonly id: string; readonly name: string }>('/nodes', name),
+        ),
+      );
+      const spec = { primaryNodeId: primary?.id, secondaryNodeId: secondary?.id, quorumIp: PAIR_IP };
+      // Its operation is not followed: the manager is away while its data moves into the pair.
+      await api.send('PUT', '/manager-pair', { spec }, '*');
+    });
+  }
+
+  async untilProtected(): Promise<void> {
+    await this.#until('Wait until the other manager would take over', async () => {
+      const status = (await this.#managerPair().catch(() => null))?.status;
+      if (status === undefined) return 'No manager serves at the moment.';
+      if (status.state === 'protected') return null;
+      return status.members.map(({ name, state, trouble }) => `${name}: ${trouble ?? state}`).join(' · ');
+    });
+    await this.#until('Wait until the other director would take over', async () => {
+      const group = await this.#directorPair();
+      return group?.isProtected === true ? null : (group?.reason ?? `The directors do not share ${VIRTUAL_IP}.`);
+    });
+  }
+
+  /** As the manager sees them; rejects while none serves. */
+  async standings(): Promise<Standing[]> {
+    const [group, { status }] = await Promise.all([this.#directorPair(), this.#managerPair()]);
+    return [
+      ...(group?.directors ?? []).map(({ name, isCarrier, isReady }): Standing => {
+        return { name, pair: 'director', state: isCarrier ? 'active' : isReady ? 'ready' : 'not-ready' };
+      }),
+      ...status.members.map(({ name, state }): Standing => {
+        return { name, pair: 'manager', state: state === 'active' || state === 'ready' ? state : 'not-ready' };
+      }),
+    ];
+  }
+
+  #managerPair(): Promise<Schemas['ManagerPairView']> {
+    return this.options.api.get('/manager-pair');
+  }
+
+  async #directorPair(): Promise<Schemas['SharedVirtualIpsView'] | undefined> {
+    const { groups } = await this.options.api.get<Schemas['FailoverView']>('/failover');
+    return groups.find(({ addresses }) => addresses.includes(VIRTUAL_IP));
+  }
+
+  #until(title: string, obstacle: () => Promise<string | null>): Promise<void> {
+    const { step, signal } = this.options;
+    return step(title, (note) => until(() => obstacle().catch(messageOf), signal, note));
+  }
+}

@@ -1,0 +1,25 @@
+import { machineBatch } from '../host/ip-batch.js';
+import { mustRun } from '../programs/runner.js';
+import type { LabMachine } from '../types.js';
+
+/** A kernel without IPVS has no table to clear, and most machines have no sync daemon. */
+const RESET = `
+nft flush ruleset
+if [ -e /proc/net/ip_vs ]; then
+  ipvsadm --clear
+  for daemon in master backup; do ipvsadm --stop-daemon $daemon || true; done
+fi
+for device in lo eth0; do ip addr flush dev $device scope global; done
+ip -batch -`;
+
+/** The link goes first, so that no peer is told that its connections have ended. */
+export async function unplug(machine: LabMachine): Promise<void> {
+  await mustRun(machine, ['ip', 'link', 'set', 'eth0', 'down']);
+}
+
+/** As after a boot: `eth0` is up with the machine's own addresses only, and the kernel has no rules. */
+export async function resetNetwork(machine: LabMachine): Promise<void> {
+  const { spec, namespace } = machine;
+  const nics = [{ device: 'eth0', segment: 0, addresses: spec.addresses }];
+  await mustRun(machine, ['sh', '-ec', RESET], { stdin: machineBatch({ spec, namespace, nics }) });
+}
