@@ -45,6 +45,7 @@ import { SmsTally1798177578000 } from './1798177578000-sms-tally.js';
 import { SmsLinkTerms1798177969000 } from './1798177969000-sms-link-terms.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 import { FenceDevices1798180191000 } from './1798180191000-fence-devices.js';
+import { SmsStatistics1798180837000 } from './1798180837000-sms-statistics.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -95,4 +96,5 @@ export const MIGRATIONS = [
   SmsLinkTerms1798177969000,
   OpenFiles1798178192000,
   FenceDevices1798180191000,
+  SmsStatistics1798180837000,
 ];

@@ -1,6 +1,6 @@
 import type pg from 'pg';
 import { ulid } from 'ulid';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { AcceptedMessage, MessageStep } from '#libs/contracts';
 import { acceptMessages, EpochClosed, type Writer } from '../../../apps/manager/src/sms/journal/accept-messages.js';
 import { advanceMessages } from '../../../apps/manager/src/sms/journal/advance-messages.js';
@@ -113,6 +113,15 @@ describe('the journal of messages', () => {
     await expectBalance();
   });
 
+  it('stores a batch without keys once, also when it comes twice at the same time', async () => {
+    const [first, second] = [message(), message()];
+    const twice = await Promise.all([acceptMessages(pool, one, [first]), acceptMessages(pool, one, [first])]);
+    expect(twice).toEqual([[], []]);
+    expect(await acceptMessages(pool, one, [first, second])).toEqual([]);
+    expect([await steps(first.id), await steps(second.id)]).toEqual([['sending'], ['sending']]);
+    await expectBalance();
+  });
+
   it('gives each queued message to one gateway, the urgent ones first', async () => {
     const urgent = message({ state: 'queued', class: 'urgent' });
     const queued = Array.from({ length: 40 }, () => message({ state: 'queued', class: 'bulk' }));
@@ -221,6 +230,22 @@ describe('the journal of messages', () => {
     await removeOld(pool, ulid(Date.now() + DAY_MS));
     expect(await stateOf(late.id)).toBeUndefined();
     await expectBalance();
+  });
+
+  it('finds the messages of steps by their ids, also when statistics say that none is held', async () => {
+    const alone = journalPool({ connectionString: stores.postgres.url, max: 1 });
+    onTestFinished(() => alone.end());
+    const all = Array.from({ length: 2000 }, () => message());
+    await acceptMessages(alone, one, all);
+    await advanceMessages(
+      alone,
+      one,
+      all.map(({ id }) => step(id, 'sent')),
+    );
+    await alone.query('VACUUM ANALYZE sms.message');
+    const { rows } = await alone.query(`EXPLAIN EXECUTE "sms-advance" (${Array(9).fill('NULL').join()})`);
+    expect(JSON.stringify(rows)).toContain('Index Cond: (id = ');
+    expect(JSON.stringify(rows)).not.toContain('message_held');
   });
 });
 

@@ -1,4 +1,4 @@
-import type pg from 'pg';
+import pg from 'pg';
 import type { AcceptedMessage, JournalAnswer } from '#libs/contracts';
 import { sparse } from './message-rows.js';
 import { withArrayLiterals } from './array-literals.js';
@@ -25,7 +25,7 @@ const GIVEN = `given AS (
   AS one (id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells, key, route_id,
     link_id, due_ms, valid_ms))`;
 
-const STORE = `WITH ${GIVEN}, done AS (
+const storing = (onConflict: string): string => `WITH ${GIVEN}, done AS (
     INSERT INTO sms.message (id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
       key, route_id, link_id, epoch, attempts, due_at, expires_at, history)
     SELECT id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
@@ -35,7 +35,7 @@ const STORE = `WITH ${GIVEN}, done AS (
     FROM given
     WHERE EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)
       AND (via = 'keyword' OR NOT EXISTS (SELECT FROM sms.opt_out WHERE number = given.recipient))
-    ON CONFLICT DO NOTHING
+    ${onConflict}
     RETURNING id, account_id, parts),
   counted AS (
     INSERT INTO sms.count AS total (day, kind, subject, machine_id, messages, parts)
@@ -44,6 +44,10 @@ const STORE = `WITH ${GIVEN}, done AS (
     ON CONFLICT (day, kind, subject, machine_id)
       DO UPDATE SET messages = total.messages + excluded.messages, parts = total.parts + excluded.parts)
   SELECT count(*)::int AS stored, CASE WHEN count(*) < cardinality($3::text[]) THEN array_agg(id) END AS ids FROM done`;
+const STORE = { name: 'sms-accept', text: storing('ON CONFLICT DO NOTHING') };
+/** Saves a search and a record in the WAL for each row. Without keys, only a batch that comes again can conflict. */
+const STORE_NEW = { name: 'sms-accept-new', text: storing('') };
+const UNIQUE_VIOLATION = '23505';
 
 /** A key counts for a time; after it a message with the same one is another message. */
 const FREE_KEYS = `UPDATE sms.message SET key = NULL
@@ -73,7 +77,7 @@ export async function acceptMessages(
   writer: Writer,
   messages: readonly AcceptedMessage[],
 ): Promise<Exceptions> {
-  const left = await store(pool, writer, messages);
+  const left = await storeFirst(pool, writer, messages);
   if (left.length === 0) return [];
   const keyed = left.filter(({ key }) => key !== null);
   const { rowCount } = await pool.query({
@@ -89,11 +93,26 @@ export async function acceptMessages(
   return rest.length === 0 ? [] : explain(pool, writer, rest);
 }
 
+async function storeFirst(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessage[]): Promise<AcceptedMessage[]> {
+  if (all.some(({ key }) => key !== null)) return store(pool, writer, all);
+  try {
+    return await store(pool, writer, all, STORE_NEW);
+  } catch (error) {
+    if (error instanceof pg.DatabaseError && error.code === UNIQUE_VIOLATION) return store(pool, writer, all);
+    throw error;
+  }
+}
+
 /** Answers those that were not stored. */
-async function store(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessage[]): Promise<AcceptedMessage[]> {
+async function store(
+  pool: pg.Pool,
+  writer: Writer,
+  all: readonly AcceptedMessage[],
+  { name, text } = STORE,
+): Promise<AcceptedMessage[]> {
   const { rows } = await pool.query<{ stored: number; ids: string[] | null }>({
-    name: 'sms-accept',
-    text: STORE,
+    name,
+    text,
     values: withArrayLiterals([
       ...[writer.machineId, writer.epoch],
       ...[all.map((one) => one.id), all.map((one) => one.accountId), all.map((one) => one.class)],

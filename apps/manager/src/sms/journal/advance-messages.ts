@@ -16,6 +16,11 @@ const GIVEN = `given AS (
 const IS_RESENT = `(given.state = 'uncertain' AND message.doubt = 'resend')`;
 /** A gateway looked for a better way, and there was none. */
 const IS_PUT_BACK = `(given.state = 'queued' AND message.state = 'queued' AND given.link_id = message.link_id)`;
+/**
+ * With `=` the planner may go by the index of held messages. Statistics call it empty, but it has an entry for each
+ * message since the last vacuum.
+ */
+const IS_HELD = `message.epoch IS NOT DISTINCT FROM given.epoch`;
 
 const ADVANCE = `WITH ${GIVEN}, done AS (
     UPDATE sms.message SET
@@ -34,7 +39,7 @@ const ADVANCE = `WITH ${GIVEN}, done AS (
         || CASE WHEN ${IS_RESENT} THEN ARRAY[ROW('queued', now(), NULL, message.link_id, 'as its class asks for')::sms.transition]
           ELSE '{}' END
     FROM given
-    WHERE message.id = given.id AND message.epoch = given.epoch AND message.state IN ('sending', 'queued', 'uncertain')
+    WHERE message.id = given.id AND ${IS_HELD} AND message.state IN ('sending', 'queued', 'uncertain')
     RETURNING message.id, message.account_id, message.state, message.sender, message.recipient, message.tells,
       message.accepted_at, message.link_id, message.parts, given.reason),
   counted AS (
