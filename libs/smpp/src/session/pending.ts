@@ -22,11 +22,16 @@ export interface Asked {
 }
 
 const SPENT_PLACES = 1024;
+/**
+ * V8 links each outgrown table of a Map to the next one. Once one is in the old generation, all later ones survive the
+ * young collections with the requests that were in them. A copy after so many requests ends the chain.
+ */
+const COPY_AFTER = 1024;
 const LAST_SEQUENCE = 0x7fff_ffff;
 
 /** Requests that wait for their turn, and those that were sent and not answered, oldest first. Each is settled exactly once. */
 export class PendingRequests {
-  private readonly sent = new Map<number, Asked>();
+  private sent = new Map<number, Asked>();
   private queue: Asked[] = [];
   private next = 0;
   private sequence = 0;
@@ -69,6 +74,7 @@ export class PendingRequests {
 
   expect(sequence: number, asked: Asked, nowMs: number): void {
     asked.sentAtMs = nowMs;
+    if (sequence % COPY_AFTER === 0) this.sent = new Map(this.sent);
     this.sent.set(sequence, asked);
   }
 
