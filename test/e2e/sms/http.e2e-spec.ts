@@ -98,6 +98,7 @@ describe('the HTTP API of a gateway', () => {
     ['POST', '/messages', { to: '+447700900123', text: 'x', colour: 1 }, 400, '/colour'],
     ['POST', '/messages', { to: '+447700900123', text: 'x', from: 'much too long a name' }, 400, '/from'],
     ['GET', '/messages/01ARZ3NDEKTSV4RRFFQ69G5FAV', undefined, 404, undefined],
+    ['POST', '/messages', { messages: [{ to: '+447700900123' }] }, 400, '/messages/0/text'],
     ['GET', '/nothing', undefined, 404, undefined],
   ])('refuses %s %s %j', async (method, path, body, status, pointer) => {
     const answer = await call(method, path, body);

@@ -29,8 +29,10 @@ interface Held {
 }
 
 const BATCH = 500;
+/** Small enough that the journal stores one batch while the gateway reads or answers another. */
+const ACCEPTING = { most: 200, atATime: 2, leastBeside: 16 };
 /** So many unwritten steps come before new messages: they keep windows full, and what finds no room costs the journal a third write. */
-const BEHIND = 150;
+const BEHIND = 300;
 const UNROUTED = 200;
 /** A client that waits longer would ask again anyway. */
 const PATIENCE_MS = 8000;
@@ -67,15 +69,12 @@ export class Dispatcher {
 
   constructor(private readonly options: DispatcherOptions) {
     const { journal } = options;
-    this.accepting = new Batches(
-      async (messages) => {
-        if (this.steps.size + this.writing >= BEHIND) await this.written();
-        const { epoch, exceptions } = await journal.ask('accept', { messages: [...messages] });
-        const byId = new Map(exceptions.map((exception) => [exception.id, exception]));
-        return messages.map(({ id }) => byId.get(id) ?? { epoch });
-      },
-      { most: BATCH, atATime: 2 },
-    );
+    this.accepting = new Batches(async (messages) => {
+      if (this.steps.size + this.writing >= BEHIND) await this.written();
+      const { epoch, exceptions } = await journal.ask('accept', { messages: [...messages] });
+      const byId = new Map(exceptions.map((exception) => [exception.id, exception]));
+      return messages.map(({ id }) => byId.get(id) ?? { epoch });
+    }, ACCEPTING);
     this.steps = new Batches(
       (steps) => {
         this.writing = steps.length;
@@ -324,12 +323,12 @@ export class Dispatcher {
     return linkId !== null && linkId !== avoidLinkId;
   }
 
-  private async send(link: GatewayLink, { message, epoch, attempts }: Held): Promise<void> {
+  private async send(link: GatewayLink, held: Held): Promise<void> {
     this.underWay += 1;
     try {
-      const outcome = await link.send(message);
+      const outcome = await link.send(held.message);
       // Its place is free when this is written down: what a crash leaves in doubt is never more than the window.
-      await this.step({ id: message.id, epoch, ...stepOf(outcome, link.id, attempts) });
+      await this.steps.add(stepOf(outcome, held, link.id));
     } catch (error) {
       this.complain(error);
     } finally {
@@ -366,21 +365,18 @@ export class Dispatcher {
   }
 }
 
-function stepOf(
-  outcome: SendOutcome,
-  linkId: string,
-  attempts: number,
-): Pick<MessageStep, 'state' | 'linkId' | 'reason'> & Partial<MessageStep> {
+function stepOf(outcome: SendOutcome, { message: { id }, epoch, attempts }: Held, linkId: string): MessageStep {
   switch (outcome.kind) {
     case 'sent':
-      return { state: 'sent', linkId, providerId: outcome.providerId, reason: null };
+      return { id, epoch, state: 'sent', linkId, providerId: outcome.providerId, reason: null, dueInMs: 0 };
     case 'refused':
-      return { state: 'failed', linkId, reason: oneLine(outcome.reason) };
+      return { id, epoch, state: 'failed', linkId, providerId: null, reason: oneLine(outcome.reason), dueInMs: 0 };
     case 'uncertain':
-      return { state: 'uncertain', linkId, reason: oneLine(outcome.reason) };
+      return { id, epoch, state: 'uncertain', linkId, providerId: null, reason: oneLine(outcome.reason), dueInMs: 0 };
     case 'postponed': {
       const dueInMs = outcome.isThrottled ? THROTTLED_MS : waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS);
-      return { state: 'queued', linkId: null, reason: oneLine(outcome.reason), dueInMs: Math.round(dueInMs) };
+      const reason = oneLine(outcome.reason);
+      return { id, epoch, state: 'queued', linkId: null, providerId: null, reason, dueInMs: Math.round(dueInMs) };
     }
   }
 }

@@ -1,16 +1,16 @@
 import { type DynamicModule, type LoggerService, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { randomUUID } from 'node:crypto';
 import { Credentials } from '../accounts/credentials.js';
 import { Configuration } from '../configuration/configuration.js';
-import { Intake } from '../intake/intake.js';
+import type { Intake } from '../intake/intake.js';
 import { JournalClient } from '../journal/journal-client.js';
 import { Received } from '../received/received.js';
 import { HEALTH, type Health, HealthController } from './health.controller.js';
 import { MessagesController } from './messages.controller.js';
 import { ProblemFilter } from './problem.filter.js';
 import { ReceiptsController } from './receipts.controller.js';
+import { routeSending } from './send-messages.js';
 
 export interface HttpParts {
   readonly credentials: Credentials;
@@ -27,13 +27,12 @@ const KEEP_ALIVE_MS = 65_000;
 
 @Module({})
 class HttpModule {
-  static with({ credentials, intake, journal, configuration, received, health }: HttpParts): DynamicModule {
+  static with({ credentials, journal, configuration, received, health }: HttpParts): DynamicModule {
     return {
       module: HttpModule,
       controllers: [MessagesController, ReceiptsController, HealthController],
       providers: [
         { provide: Credentials, useValue: credentials },
-        { provide: Intake, useValue: intake },
         { provide: JournalClient, useValue: journal },
         { provide: Configuration, useValue: configuration },
         { provide: Received, useValue: received },
@@ -50,17 +49,16 @@ export async function openHttp(
   logger: LoggerService | false,
 ): Promise<NestFastifyApplication> {
   const adapter = new FastifyAdapter({
-    ...{
-      skipMiddie: true,
-      bodyLimit: BODY_LIMIT_BYTES,
-      keepAliveTimeout: KEEP_ALIVE_MS,
-      genReqId: () => randomUUID().replaceAll('-', ''),
-    },
+    skipMiddie: true,
+    bodyLimit: BODY_LIMIT_BYTES,
+    keepAliveTimeout: KEEP_ALIVE_MS,
   });
   const app = await NestFactory.create<NestFastifyApplication>(HttpModule.with(parts), adapter, {
     ...{ logger, abortOnError: false },
   });
   app.useGlobalFilters(new ProblemFilter());
+  await app.init();
+  routeSending(adapter.getInstance(), parts.credentials, parts.intake);
   await app.listen(port, '::');
   return app;
 }

@@ -15,13 +15,14 @@ const message = z.strictObject({
   validMinutes: z.int().min(1).max(10_080).optional(),
 });
 const batch = z.strictObject({ messages: z.array(message).min(1).max(MESSAGES_MAX) });
+const [compiledMessage, compiledBatch] = [z.compile(message), z.compile(batch)];
 type Message = z.infer<typeof message>;
 
 /** What a body asks for: one message, or a list of them. */
-export function readBody(body: unknown): { readonly isBatch: boolean; readonly messages: readonly Message[] } {
+export function readBody(body: unknown): Message | { readonly messages: readonly Message[] } {
   const isBatch = typeof body === 'object' && body !== null && 'messages' in body;
-  const read = isBatch ? batch.safeParse(body) : message.safeParse(body);
-  if (read.success) return { isBatch, messages: 'messages' in read.data ? read.data.messages : [read.data] };
+  const read = isBatch ? compiledBatch.safeParse(body) : compiledMessage.safeParse(body);
+  if (read.success) return read.data;
   const faults = schemaFaults(read.error.issues, '', body);
   const [first] = faults;
   throw new DomainError('invalid-input', `${first?.pointer || 'The body'} ${first?.message ?? 'is not valid'}.`, {

@@ -1,5 +1,6 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Logger } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { randomUUID } from 'node:crypto';
 import { DomainError, type ErrorCode, messageOf } from '#libs/errors';
 import { problemOf } from '#libs/nest-kit';
 import { JournalAway } from '../journal/journal-client.js';
@@ -10,6 +11,9 @@ const CODES: Readonly<Record<number, ErrorCode>> = {
   ...{ 400: 'malformed-json', 404: 'not-found', 413: 'payload-too-large', 415: 'unsupported-media-type' },
 };
 
+/** Only problems show it, so other requests get none. */
+export const newRequestId = (): string => randomUUID().replaceAll('-', '');
+
 /** Everything that is thrown becomes a problem document (RFC 9457). */
 @Catch()
 export class ProblemFilter implements ExceptionFilter {
@@ -19,7 +23,7 @@ export class ProblemFilter implements ExceptionFilter {
     const http = host.switchToHttp();
     const [request, reply] = [http.getRequest<FastifyRequest>(), http.getResponse<FastifyReply>()];
     const refusal = refusalOf(thrown);
-    const problem = problemOf(refusal, request.url.slice(0, 2000), request.id);
+    const problem = problemOf(refusal, request.url.slice(0, 2000), newRequestId());
     if (refusal.code === 'internal') this.logger.error(`${request.method} ${request.url}: ${messageOf(thrown)}`);
     if (reply.sent) return;
     if (problem.status === 401) void reply.header('www-authenticate', 'Basic realm="directorate-sms", charset="UTF-8"');
