@@ -8,7 +8,7 @@ import { SmsPlace, withProvider } from './sms-place.js';
 
 const SECONDS = 3;
 /** A count, not a time: V8 compiles what has run often enough, however slow the machine is. */
-const WARM_MESSAGES = 10_000;
+const WARM_MESSAGES = 30_000;
 const P99_MS = 20;
 /** A server that waits for a timer when its client's window is full takes a second, as Kannel's opensmppbox does. */
 const STALL_MS = 100;
@@ -44,13 +44,13 @@ async function measure({ projectDir, say }: BenchPlace, provider: number, script
   const place = await SmsPlace.start(projectDir, provider);
   try {
     await place.send({ connections: 4, window: 100, messages: WARM_MESSAGES });
+    const http = await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]);
+    await place.drain();
     const wide = { connections: 4, window: 100, warmSeconds: 1, seconds: SECONDS };
     const { perSecond: smpp } = await place.send(wide);
     const behindMs = await place.drain();
-    const { p99Ms } = await place.send({ ...wide, perSecond: smpp / 2 });
-    await place.drain();
     const { perSecond: narrow, longestMs } = await place.send({ connections: 1, window: 10, seconds: 1 });
-    const http = await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]);
+    const { p99Ms } = await place.send({ ...wide, perSecond: smpp / 2 });
     await place.drain();
     const bySmpp = `${smpp} by SMPP (all sent ${behindMs} ms later; at half of it 99 % in ${p99Ms.toFixed(1)} ms)`;
     say(`${bySmpp}, ${narrow} with a window of 10, ${Math.round(http)} by HTTP; Kannel ${Math.round(kannel)}`);

@@ -1,18 +1,22 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import pg from 'pg';
 import { findUser } from '#libs/host';
 import { EmbeddedPostgres } from '#libs/stores';
-import type { Load, Measured } from './sender.js';
+import { type Load, type Measured, sendLoad } from './sender.js';
 
 const READY = /by HTTP on port (\d+), by SMPP on (\d+)/;
 const DRAIN_MS = 120_000;
+/** As Debian sets it up. */
+const SHARED_BUFFERS_MB = 128;
+/** More than a round of `sms-in` writes. */
+const WAL_MB = 384;
+const FILL_WAL = `SELECT pg_logical_emit_message(true, '', repeat('x', 1 << 20)) FROM generate_series(1, $1)`;
 const UNSENT = `SELECT sum(CASE kind WHEN 'accepted' THEN messages WHEN 'sent' THEN -messages END)::int AS count FROM sms.count`;
 const programOf = (name: string): string => fileURLToPath(new URL(`${name}.js`, import.meta.url));
 
@@ -26,6 +30,18 @@ async function lineOf(child: ChildProcess, pattern: RegExp): Promise<RegExpExecA
     return found;
   }
   throw new Error('The program ended before it was ready');
+}
+
+/**
+ * A PostgreSQL under lasting load reuses its WAL files. A new one makes each of them first, and commits wait for that.
+ * The checkpoint of a shutdown puts the used files up for reuse.
+ */
+async function useWalOnce(postgres: EmbeddedPostgres): Promise<void> {
+  const client = new pg.Client({ connectionString: postgres.url });
+  await client.connect();
+  await client.query(FILL_WAL, [WAL_MB]).finally(() => client.end());
+  await postgres.stop();
+  await postgres.start();
 }
 
 /** Runs work beside a provider that answers at once. */
@@ -56,8 +72,9 @@ export class SmsPlace {
     const dir = await mkdtemp(join(tmpdir(), 'dbench-sms-'));
     await chmod(dir, 0o711);
     const user = userInfo().uid === 0 ? { user: await findUser('postgres') } : {};
-    const postgres = new EmbeddedPostgres({ dir: join(dir, 'pg'), ...user });
+    const postgres = new EmbeddedPostgres({ dir: join(dir, 'pg'), sharedBuffersMb: SHARED_BUFFERS_MB, ...user });
     await postgres.start();
+    await useWalOnce(postgres);
     const run = (program: string, ...args: string[]): ChildProcess =>
       spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
     const journal = run(programOf('journal'), postgres.url, dir, String(provider));
@@ -83,9 +100,8 @@ export class SmsPlace {
     return place;
   }
 
-  async send(load: Load): Promise<Measured> {
-    const args = [programOf('sender'), String(this.smpp), JSON.stringify(load)];
-    return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout) as Measured;
+  send(load: Load): Promise<Measured> {
+    return sendLoad(this.smpp, load);
   }
 
   /** Waits until the provider has all that was accepted, and gives the milliseconds that it took. */

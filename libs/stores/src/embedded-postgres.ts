@@ -14,6 +14,7 @@ export interface EmbeddedPostgresOptions {
   /** Put before each command, for instance `ip netns exec NAME`. */
   readonly prefix?: readonly string[];
   readonly maxConnections?: number;
+  readonly sharedBuffersMb?: number;
   /** False for data that nobody wants after a power cut: nothing waits for the disk then. Absent: true. */
   readonly isDurable?: boolean;
   readonly startTimeoutMs?: number;
@@ -161,7 +162,7 @@ export class EmbeddedPostgres {
       fsync: durable,
       synchronous_commit: 'on',
       full_page_writes: durable,
-      shared_buffers: '32MB',
+      shared_buffers: `${this.options.sharedBuffersMb ?? 32}MB`,
       timezone: 'UTC',
       log_timezone: 'UTC',
       log_line_prefix: '%m [%p] ',
