@@ -11,6 +11,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateFolder } from '../shared/state-folder.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
+import { SMPP_KEEPALIVE } from './heartbeats/gateway-ways.js';
 import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
 import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
@@ -55,6 +56,7 @@ function heartbeatWays({ dialer, member }: RedundancyContext): HeartbeatWay[] {
   const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
   return [
     { kind: 'icmp', everyMs: 1000, ask: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
+    SMPP_KEEPALIVE,
     // Each costs a TLS handshake.
     {
       kind: 'http',

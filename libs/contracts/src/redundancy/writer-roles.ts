@@ -14,6 +14,8 @@ export const roleCandidate = z.object({
   addresses: z.array(ip).min(1).max(16),
   /** Where its agent answers heartbeats by HTTPS; absent: it is not asked. */
   agentPort: port.optional(),
+  /** It runs an SMS gateway, which answers keepalives by SMPP. */
+  isGateway: z.boolean().optional(),
   /** A `standby` holds one role of a group at a time; a `survivor` takes one beside its own when no standby can. */
   rank: z.enum(['regular', 'standby', 'survivor']),
   /** It hands its roles over, and takes one only when no other machine can. */

@@ -2,7 +2,7 @@ import type { ObservedArbiter, RoleCandidate } from '#libs/contracts';
 import type { Clock } from '../../shared/clock.js';
 
 export type Heartbeat = ObservedArbiter['heartbeats'][number];
-type Peer = Pick<RoleCandidate, 'machineId' | 'addresses' | 'agentPort'>;
+type Peer = Pick<RoleCandidate, 'machineId' | 'addresses' | 'agentPort' | 'isGateway'>;
 type Path = Omit<Peer, 'addresses'> & { readonly address: string };
 
 /** One way to ask another machine whether it is there. */
@@ -39,8 +39,8 @@ export class Heartbeats {
 
   /** Asks what is due, and forgets machines that are not among these. Never rejects. */
   async beat(machines: readonly Peer[]): Promise<void> {
-    const paths = machines.flatMap(({ machineId, addresses, agentPort }) =>
-      addresses.map((address) => [`${machineId} ${address}`, { machineId, address, agentPort }] as const),
+    const paths = machines.flatMap(({ machineId, addresses, agentPort, isGateway }) =>
+      addresses.map((address) => [`${machineId} ${address}`, { machineId, address, agentPort, isGateway }] as const),
     );
     const former = this.lines;
     this.lines = new Map();

@@ -38,6 +38,7 @@ export function sectionOf(
             agentPort: machine.agentPort,
             rank,
             ...resting,
+            ...(machine.roles.includes('sms') ? { isGateway: true } : {}),
           },
         ];
   };
