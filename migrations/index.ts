@@ -43,6 +43,7 @@ import { AlarmWays1798165277000 } from './1798165277000-alarm-ways.js';
 import { SmsClaims1798177577000 } from './1798177577000-sms-claims.js';
 import { SmsTally1798177578000 } from './1798177578000-sms-tally.js';
 import { SmsLinkTerms1798177969000 } from './1798177969000-sms-link-terms.js';
+import { SmsPairs1798177970000 } from './1798177970000-sms-pairs.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 import { FenceDevices1798180191000 } from './1798180191000-fence-devices.js';
 import { SmsStatistics1798180837000 } from './1798180837000-sms-statistics.js';
@@ -94,6 +95,7 @@ export const MIGRATIONS = [
   SmsClaims1798177577000,
   SmsTally1798177578000,
   SmsLinkTerms1798177969000,
+  SmsPairs1798177970000,
   OpenFiles1798178192000,
   FenceDevices1798180191000,
   SmsStatistics1798180837000,

@@ -204,6 +204,30 @@ describe('SMS dispatch', () => {
     expect(link.body).toMatchObject({ spec: { transport: { receipts: { idField: 'id' }, receiptKey: null } } });
   });
 
+  it('pairs two gateways, and changes their mode', async () => {
+    await page.getByRole('link', { name: 'Pairs', exact: true }).click();
+    await button('Add pair').click();
+    await field('Name').fill('gateways');
+    await field('Server A').selectOption('sms-1');
+    await field('Server B').selectOption('sms-2');
+    await field('Address').first().fill('10.99.0.5');
+    await dialog().getByRole('button', { name: 'Save' }).click();
+    await dialog().getByText('is in no network of sms-1').first().waitFor();
+    await expectFit(page, 'sms-pair-dialog');
+    await field('Mode of A').selectOption('Full Data Sync');
+    await save();
+    await page.getByText('sms-2: Full Data Sync').waitFor();
+    await expectFit(page, 'sms-pairs');
+    await page
+      .getByRole('button', { name: / gateways$/ })
+      .and(page.locator('td button'))
+      .first()
+      .press('Enter');
+    await field('Mode of A').selectOption('Standalone');
+    await save();
+    await page.getByText('sms-1: Standalone').waitFor();
+  });
+
   it('tells of alarms by SMS, when somebody wants that', async () => {
     await page.goto('/panel/alarms');
     await button('Notifications').click();

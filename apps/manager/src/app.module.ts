@@ -23,6 +23,7 @@ import { LoadBalancingModule } from './load-balancing/services/load-balancing.mo
 import { OperationsModule } from './records/operations/operations.module.js';
 import { PoliciesModule } from './load-balancing/policies/policies.module.js';
 import { RedundancyGroupsModule } from './redundancy/groups/groups.module.js';
+import { SmsPairsModule } from './redundancy/sms-pairs/sms-pairs.module.js';
 import { ProbesModule } from './monitoring/probes/probes.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
 import { ArbiterModule } from './redundancy/arbiter/arbiter.module.js';
@@ -52,6 +53,7 @@ export class AppModule {
         ArbiterModule,
         ImportsModule,
         RedundancyGroupsModule,
+        SmsPairsModule,
         FleetModule,
         ProbesModule,
         RevisionsModule,

@@ -212,6 +212,8 @@ export const machineReport = z.object({
   arbiter: observedArbiter.optional(),
   managerPair: observedManagerPair.optional(),
   writerRoles: z.array(observedWriterRole).max(256).optional(),
+  /** What it hears of the other gateway of its SMS pair, if they monitor each other. */
+  smsPartner: observedArbiter.shape.heartbeats.optional(),
   /** Only directors know; empty elsewhere. */
   schedulers: z.array(line(20)).max(50),
   /** What the kernel's IPVS can do and how it is set; null on machines that direct nothing. */

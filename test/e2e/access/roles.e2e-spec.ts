@@ -39,6 +39,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   },
   ...{ health: 'health', manager: 'cluster', stores: 'storage', sites: 'sites', sms: 'sms' },
   'redundancy-groups': 'cluster',
+  'sms-pairs': 'cluster',
   ...{ commands: 'commands', events: 'events', alarms: 'alarms', statistics: 'statistics', webhooks: 'webhooks' },
   ...{ 'virtual-services': 'services', connections: 'services', schedulers: 'services', capabilities: 'services' },
   ...{

@@ -24,6 +24,7 @@ interface Route extends Operation {
 }
 
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
+const PAIR = '01J9Z3N8Q4W7Y2T5R6V0X1B3PA';
 const GROUP = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
 const NOBODY = '01J9Z3N8Q4W7Y2T5R6V0X1B3C9';
 const STALE = { 'if-match': '"999999"' };
@@ -116,6 +117,10 @@ beforeAll(async () => {
     GROUP,
     JSON.stringify(DEFAULT_SPEC),
   ]);
+  await database.rows(`INSERT INTO sms_pair (id, revision, name, spec) VALUES ($1, 1, 'gateways', $2)`, [
+    PAIR,
+    { mode: 'standalone', nodeAId: GROUP, nodeBId: PAIR, address: null, stableSeconds: 60 },
+  ]);
   await eventually('the drain to begin', 15_000, async () => {
     const now = (await admin.get(`/drains/${drain}`)).body as { state: string };
     return now.state !== 'waiting';
@@ -187,6 +192,8 @@ beforeAll(async () => {
     'DELETE /sms/links/{id}': [`/sms/links/${smsLink}`],
     'PATCH /sms/routes/{id}': [`/sms/routes/${smsRoute}`, { tags: ['a'] }],
     'DELETE /sms/routes/{id}': [`/sms/routes/${smsRoute}`],
+    'PATCH /sms-pairs/{id}': [`/sms-pairs/${PAIR}`, { tags: ['a'] }],
+    'DELETE /sms-pairs/{id}': [`/sms-pairs/${PAIR}`],
     'PATCH /sms/keywords/{id}': [`/sms/keywords/${smsKeyword}`, { tags: ['a'] }],
     'DELETE /sms/keywords/{id}': [`/sms/keywords/${smsKeyword}`],
     'PATCH /sms/block-lists/{id}': [`/sms/block-lists/${smsBlockList}`, { tags: ['a'] }],

@@ -9,6 +9,7 @@ import { run } from '../../../apps/cli/src/run.js';
 import { ClusterViewReader } from '../../../apps/manager/src/fleet/machine-documents/cluster-view.reader.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
+import { SmsSectionReader } from '../../../apps/manager/src/sms/configuration/documents/sms-section.reader.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
@@ -190,5 +191,87 @@ describe('a redundancy group', () => {
     await database.rows(`UPDATE machine SET state = 'leaving' WHERE id = $1`, [node(1)]);
     expect(await roles()).toMatchObject([{ candidates: [{ machineId: node(3), rank: 'regular' }] }]);
     expect(await cli('redundancy-groups show office')).toContain('has left the cluster');
+  });
+});
+
+describe('an SMS pair', () => {
+  const [A, B] = [node(4), node(5)];
+
+  /** Who may hold each link, who may have the address, and whether they monitor each other. */
+  async function effects(): Promise<object> {
+    const { reader } = manager.app.get(Transactor, { strict: false });
+    const context = await manager.app.get(ClusterViewReader, { strict: false }).context(reader);
+    const { links, monitoredPairs } = await manager.app
+      .get(SmsSectionReader, { strict: false })
+      .section(reader, context);
+    const role = (await roles()).find(({ name }) => name === 'gateways');
+    return {
+      ...Object.fromEntries(links.map(({ name, nodeIds }) => [name, nodeIds])),
+      address: role?.candidates.map(({ machineId }) => machineId) ?? [],
+      isMonitored: monitoredPairs !== undefined,
+    };
+  }
+
+  beforeAll(async () => {
+    await database.rows(`UPDATE machine SET roles = '{sms}' WHERE id = ANY($1)`, [[A, B, node(3), node(FAR)]]);
+    const transport = { kind: 'smpp', host: 'smsc.example', systemId: 'me' };
+    await admin.post('/sms/links', { name: 'provider', spec: { transport, nodeIds: [B] } });
+    await cli('sms links add sims --modem /dev/ttyUSB0 --nodes node-4');
+  });
+
+  it.each([
+    [{ nodeAId: node(2) }, '/spec/nodeAId', 'role sms'],
+    [{ nodeBId: A }, '/spec/nodeBId', 'another node'],
+    [{ nodeBId: node(3), mode: 'secondary' }, '/spec/nodeBId', 'the group office'],
+    [{ address: null }, '/spec/address', 'is missing'],
+    [{ address: '10.77.0.300' }, '/spec/address', 'an IP address'],
+    [{ address: '10.77.0.80' }, '/spec/address', 'a virtual IP'],
+    [{ nodeBId: node(FAR) }, '/spec/address', 'in no network'],
+  ])('is refused with %j', async (change, pointer, words) => {
+    const spec = { nodeAId: A, nodeBId: B, address: '10.77.0.60', ...change };
+    const { errors } = problemOf(await admin.post('/sms-pairs', { name: 'gateways', spec }));
+    expect(errors).toMatchObject([{ pointer }]);
+    expect(JSON.stringify(errors)).toContain(words);
+  });
+
+  it('spans networks only by Data Sync, and keeps its nodes to itself', async () => {
+    await database.rows(`UPDATE machine SET addresses = addresses - 1 WHERE id = $1`, [node(FAR)]);
+    const add = 'sms pairs add gateways --server-a node-4 --server-b node-6 --mode';
+    expect(await cli(`${add} full-data-sync`, 1)).toContain('needs a network that node-4 and node-6 share');
+    await cli(`${add} data-sync`);
+    const other = await admin.post('/sms-pairs', {
+      name: 'other',
+      spec: { mode: 'data-sync', nodeAId: B, nodeBId: A },
+    });
+    expect(problemOf(other).detail).toContain('gateways and other');
+  });
+
+  it.each([
+    ['standalone', 'standalone', { provider: [B], sims: [A], address: [], isMonitored: false }],
+    ['data-sync', 'data-sync', { provider: [B, A], sims: [A], address: [], isMonitored: false }],
+    ['full-data-sync', 'full-data-sync', { provider: [B, A], sims: [A], address: [], isMonitored: true }],
+    ['secondary', 'primary', { provider: [B, A], sims: [A], address: [B, A], isMonitored: true }],
+    ['primary', 'secondary', { provider: [A, B], sims: [A, B], address: [A, B], isMonitored: true }],
+  ])('with A as %s has B as %s', async (mode, ofB, expected) => {
+    await cli(`sms pairs update gateways --server-b node-5 --address 10.77.0.60 --mode ${mode}`);
+    expect(await effects()).toEqual(expected);
+    expect(await cli('sms pairs list')).toContain(`B: node-5 (${ofB})`);
+  });
+
+  it('gives no modem to two links, and its address to nothing else', async () => {
+    await cli('sms links add own --modem /dev/ttyUSB0 --nodes node-5');
+    expect(await effects()).toMatchObject({ sims: [A], own: [B] });
+    expect(problemOf(await admin.post('/addresses', { spec: { address: '10.77.0.60' } })).code).toBe('address-in-use');
+  });
+
+  it('is a document with the names of its nodes', async () => {
+    const [file, before] = [join(stores.dir, 'pair.yaml'), await effects()];
+    const document = await cli('export --kinds sms-pair');
+    expect(document).toContain('nodeAId: node-4');
+    await writeFile(file, document);
+    await cli('sms pairs remove gateways');
+    expect(await effects()).toMatchObject({ provider: [B], address: [] });
+    await cli(`apply -f ${file} --yes`);
+    expect(await effects()).toEqual(before);
   });
 });

@@ -15,6 +15,7 @@ export const KINDS = [
   'sms-block-list',
   'redundancy',
   'redundancy-group',
+  'sms-pair',
   'webhook',
   'user',
 ] as const;

@@ -22,6 +22,7 @@ export function settledNodes(
   if (kind === 'store') return mapped(body, 'nodeId', settle);
   if (kind === 'address') return mapped(body, 'preferredDirectorId', settle);
   if (kind === 'sms-link') return mapped(mapped(body, 'heldBy', settle), 'nodeIds', settle);
+  if (kind === 'sms-pair') return mapped(mapped(body, 'nodeAId', settle), 'nodeBId', settle);
   if (kind === 'redundancy-group') return withGroupNodes(body, settle);
   if (kind !== 'virtual-service') return body;
   const servers = body['realServers'];

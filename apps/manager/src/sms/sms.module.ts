@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ChangesModule } from '../changes/changes.module.js';
 import { MachinesModule } from '../fleet/machines/machines.module.js';
+import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SmsConfigurationModule } from './configuration/sms-configuration.module.js';
@@ -19,7 +20,7 @@ import { SmsTrialsController } from './trials/trials.controller.js';
 
 /** What admins see and do of SMS dispatch. */
 @Module({
-  imports: [DatabaseModule, ChangesModule, MachinesModule, AlarmsModule, SmsConfigurationModule],
+  imports: [DatabaseModule, ChangesModule, MachinesModule, ObservationsModule, AlarmsModule, SmsConfigurationModule],
   controllers: [MessagesController, SmsStatusController, SmsTrialsController],
   providers: [
     ...[MessageSearch, ReceivedSearch, MessagesService, OutgoingMessages],

@@ -13,6 +13,7 @@ import type { StateFolder } from '../shared/state-folder.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
 import { SMPP_KEEPALIVE } from './heartbeats/gateway-ways.js';
 import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
+import { SmsPartnerPart } from './heartbeats/sms-partner.part.js';
 import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
@@ -51,7 +52,7 @@ export interface Redundancy {
   report(): Partial<MachineReport>;
 }
 
-function heartbeatWays({ dialer, member }: RedundancyContext): HeartbeatWay[] {
+function heartbeatWays({ dialer, member }: RedundancyContext): [ping: HeartbeatWay, ...HeartbeatWay[]] {
   const agents = new LoadClient(member, 3000);
   const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
   return [
@@ -76,14 +77,19 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const gate = new KernelGate(host.network, context.device);
   const baseAddresses = (): OwnAddress[] =>
     context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));
-  const heartbeats = new Heartbeats(heartbeatWays(context), clock, onChange);
+  const ways = heartbeatWays(context);
+  const heartbeats = new Heartbeats(ways, clock, onChange);
+  const smsPartner = new SmsPartnerPart(ways[0], clock, onChange);
   const gaps = new GapMeter(baseAddresses, clock);
   const checks = new SegmentChecks({
     ...{ network: host.network, baseAddresses, machineId },
     heartbeats: () => heartbeats.report(),
   });
   const identities = new IdentityDriver({ services, machineId, roles: () => roles.roles() });
-  const drivers = { identity: checks.around(identities), manager: checks.around(managerPair.driver) };
+  const drivers = {
+    identity: checks.around(smsPartner.around(identities)),
+    manager: checks.around(managerPair.driver),
+  };
   const roles: WriterRolesPart = new WriterRolesPart({
     ...{ folder, gate, heartbeats, gaps },
     leadElsewhere: (holderIds) => arbiter.leadElsewhere(holderIds),
@@ -100,7 +106,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       }),
   });
   return {
-    parts: [arbiter.part, partnership, managerPair.part, roles],
+    parts: [arbiter.part, partnership, managerPair.part, smsPartner, roles],
     gate,
     identities,
     load: async () => {
@@ -119,6 +125,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
             }),
         ...(writerRoles === undefined ? {} : { writerRoles }),
         ...managerPair.report(),
+        ...smsPartner.report(),
       };
     },
   };

@@ -41,6 +41,11 @@ export const smsKeywordsQuery = queryOptions({
   queryKey: ['sms', 'keywords'],
   queryFn: () => answerOf(api.GET('/api/v1/sms/keywords', ALL)),
 });
+export const smsPairsQuery = queryOptions({
+  queryKey: ['sms', 'pairs'],
+  queryFn: () => answerOf(api.GET('/api/v1/sms-pairs', ALL)),
+  refetchInterval: LOOK_MS,
+});
 export const smsBlockListsQuery = queryOptions({
   queryKey: ['sms', 'block-lists'],
   queryFn: () => answerOf(api.GET('/api/v1/sms/block-lists', ALL)),

@@ -52,6 +52,7 @@ export const NAVIGATION: readonly Group[] = [
       { to: '/sms/routes', text: texts.smsRoutes.nav },
       { to: '/sms/keywords', text: texts.smsKeywords.nav },
       { to: '/sms/block-lists', text: texts.smsBlocked.nav },
+      { to: '/sms/pairs', text: texts.smsPairs.nav },
     ],
   },
   {

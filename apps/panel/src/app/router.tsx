@@ -118,6 +118,10 @@ const sms = [
     lazyRouteComponent(() => import('../pages/sms/keywords.js'), 'SmsKeywordsPage'),
   ),
   page(
+    '/sms/pairs',
+    lazyRouteComponent(() => import('../pages/sms/pairs.js'), 'SmsPairsPage'),
+  ),
+  page(
     '/sms/block-lists',
     lazyRouteComponent(() => import('../pages/sms/block-lists.js'), 'SmsBlockListsPage'),
   ),

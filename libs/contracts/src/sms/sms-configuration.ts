@@ -5,6 +5,8 @@ import { id, instant, ip, line, name, port } from '../values.js';
 export const SMS_CLASSES = ['urgent', 'normal', 'bulk'] as const;
 /** What is done with a message that was perhaps delivered when its gateway died: send it again, wait for its receipt, or ask an admin. */
 export const SMS_DOUBT_RULES = ['resend', 'await-receipt', 'ask'] as const;
+/** What server A of a pair of gateways is. B is the secondary of a primary, the primary of a secondary, and else the same. */
+export const SMS_PAIR_MODES = ['standalone', 'primary', 'secondary', 'data-sync', 'full-data-sync'] as const;
 
 const smsClass = z.enum(SMS_CLASSES);
 /** Digits of a number in its international form, without a plus sign. */
@@ -191,6 +193,11 @@ export const smsSection = z.object({
   gateways: z.array(z.object({ machineId: id, name })).max(1000),
   /** Those of them that take nothing new and end their binds, as a node in maintenance does. Absent: none. */
   draining: z.array(id).max(1000).optional(),
+  /** Pairs of them that monitor each other. The writer role of a pair's address has the id of the pair. */
+  monitoredPairs: z
+    .array(z.object({ id, servers: z.array(z.object({ machineId: id, addresses: z.array(ip).max(16) })).max(2) }))
+    .max(500)
+    .optional(),
   settings: smsSettings,
   accounts: z.array(smsAccount).max(10_000),
   links: z.array(smsLink).max(1000),
@@ -235,6 +242,7 @@ export const observedSmsGateway = z.object({
 });
 
 export type SmsClass = (typeof SMS_CLASSES)[number];
+export type SmsPairMode = (typeof SMS_PAIR_MODES)[number];
 export type SmsDoubtRule = (typeof SMS_DOUBT_RULES)[number];
 export type SmsAccount = z.infer<typeof smsAccount>;
 export type SmsTransport = z.infer<typeof smsTransport>;

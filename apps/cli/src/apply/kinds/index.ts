@@ -7,7 +7,7 @@ import { policy } from './policy.js';
 import { redundancyGroup } from './redundancy-group.js';
 import { redundancy } from './redundancy.js';
 import { site } from './site.js';
-import { smsAccount, smsBlockList, smsKeyword, smsLink, smsRoute, smsSettings } from './sms.js';
+import { smsAccount, smsBlockList, smsKeyword, smsLink, smsPair, smsRoute, smsSettings } from './sms.js';
 import { store } from './store.js';
 import { user } from './user.js';
 import { virtualService } from './virtual-service.js';
@@ -30,6 +30,7 @@ export const APPLY_KINDS: Readonly<Record<Kind, ApplyKind>> = {
   'sms-block-list': smsBlockList,
   redundancy,
   'redundancy-group': redundancyGroup,
+  'sms-pair': smsPair,
   webhook,
   user,
 };

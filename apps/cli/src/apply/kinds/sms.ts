@@ -40,6 +40,14 @@ export const smsLink: ApplyKind = {
   },
 };
 
+export const smsPair: ApplyKind = {
+  ...namedKind(listed('sms-pair', (session) => (query) => session.api.GET('/api/v1/sms-pairs', { params: { query } }))),
+  documentOf: (identity, object, present) => {
+    const [nodeAId, nodeBId] = ['nodeAId', 'nodeBId'].map((field) => namedNode(object.spec[field], present));
+    return documentOf(identity, { ...object, spec: { ...object.spec, nodeAId, nodeBId } }, present);
+  },
+};
+
 export const smsRoute: ApplyKind = {
   ...namedKind(
     listed('sms-route', (session) => (query) => session.api.GET('/api/v1/sms/routes', { params: { query } })),

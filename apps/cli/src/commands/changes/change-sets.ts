@@ -126,6 +126,7 @@ const resourceOption = (): Option =>
       ...['sms-account', 'sms-link', 'sms-route', 'sms-keyword', 'sms-block-list', 'sms-settings'],
       'redundancy',
       'redundancy-group',
+      'sms-pair',
     ])
     .makeOptionMandatory();
 

@@ -6,6 +6,7 @@ import { addSmsBlocked } from './blocked.js';
 import { addSmsKeywords } from './keywords.js';
 import { addSmsLinks } from './links.js';
 import { addSmsMessages } from './messages.js';
+import { addSmsPairs } from './pairs.js';
 import { addSmsRoutes } from './routes.js';
 import { addSmsStatus } from './status.js';
 
@@ -19,4 +20,5 @@ export function addSms(program: Command, sessionOf: SessionOf, prompt: Prompt): 
   addSmsRoutes(sms, sessionOf);
   addSmsKeywords(sms, sessionOf, prompt);
   addSmsBlocked(sms, sessionOf);
+  addSmsPairs(sms, sessionOf);
 }

@@ -105,6 +105,7 @@ const OWN_SCOPES = [
   ['store', 'stores', 'storage:write'],
   ['site', 'sites', 'sites:write'],
   ['redundancy', 'the redundancy settings', 'cluster:write'],
+  ['sms-pair', 'SMS pairs', 'cluster:write'],
   ['redundancy-group', 'redundancy groups', 'cluster:write'],
   ...(['account', 'link', 'route', 'keyword', 'block-list', 'settings'] as const).map(
     (part) => [`sms-${part}`, 'SMS dispatch', 'sms:write'] as const,

@@ -17,6 +17,7 @@ export const CONFIGURATION_TYPES = [
   'sms-settings',
   'redundancy',
   'redundancy-group',
+  'sms-pair',
 ] as const;
 export type ConfigurationType = (typeof CONFIGURATION_TYPES)[number];
 

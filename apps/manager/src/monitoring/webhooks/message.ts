@@ -15,6 +15,7 @@ const PATHS: Readonly<Record<RecordedEvent['subject']['type'], string | null>> =
   'sms-account': '/api/v1/sms/accounts',
   'sms-link': '/api/v1/sms/links',
   'sms-route': '/api/v1/sms/routes',
+  'sms-pair': '/api/v1/sms-pairs',
   'sms-keyword': '/api/v1/sms/keywords',
   'sms-block-list': '/api/v1/sms/block-lists',
   'sms-settings': null,

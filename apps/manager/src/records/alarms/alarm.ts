@@ -24,6 +24,7 @@ export const ALARM_CODES = [
   'sms-doubt',
   'sms-gateways',
   'sms-link',
+  'sms-partner',
   'sms-queue',
   'standby-unready',
   'store-backup',

@@ -209,6 +209,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Give its routes another link meanwhile: "directorate sms routes update ROUTE --links OTHER".',
     ],
   },
+  'sms-partner': {
+    meaning: 'One gateway of an SMS pair hears the other one neither by ping, nor by HTTP, nor by SMPP.',
+    effect: 'If it is dead, its partner takes over what the pair shares. If only their way is cut, both go on.',
+    steps: [
+      'See what each of them hears: "directorate sms pairs list".',
+      'If "directorate sms status" shows both as serving, look at the cables and firewalls between them.',
+    ],
+  },
   'sms-queue': {
     meaning: 'Messages wait for longer than a minute.',
     effect: 'They arrive late. Codes may have ended before they arrive.',

@@ -43,6 +43,7 @@ export const EVENT_SUBJECT_TYPES = [
   ...(['node', 'virtual-service', 'manager', 'writer-role', 'redundancy'] as const),
   ...(['address', 'policy', 'director-settings', 'store', 'site'] as const),
   'redundancy-group',
+  'sms-pair',
   ...(['sms-account', 'sms-link', 'sms-route', 'sms-keyword', 'sms-block-list', 'sms-settings'] as const),
 ] as const;
 

@@ -27,6 +27,7 @@ import { SmsLinksController } from './links/links.controller.js';
 import { SmsLinks } from './links/links.service.js';
 import { SmsChangeParts } from './objects/sms-change-parts.js';
 import { smsKind } from './objects/sms-kind.js';
+import { SmsPairEntity } from './pairs/pair.entity.js';
 import { CreateSmsRoute, PatchSmsRoute } from './routes/route.dto.js';
 import { SmsRouteEntity } from './routes/route.entity.js';
 import { SmsRoutesController } from './routes/routes.controller.js';
@@ -38,7 +39,7 @@ import { SmsSettingsService } from './settings/settings.service.js';
 
 const ENTITIES = [
   ...[SmsAccountEntity, SmsLinkEntity, SmsRouteEntity],
-  ...[SmsKeywordEntity, SmsBlockListEntity, SmsSettingsEntity],
+  ...[SmsKeywordEntity, SmsBlockListEntity, SmsSettingsEntity, SmsPairEntity],
 ];
 
 /** What SMS gateways shall do. */
@@ -55,7 +56,7 @@ const ENTITIES = [
     ...[SmsChangeParts, SmsSectionReader, SmsAccounts, SmsLinks, SmsRoutes, SmsKeywords, SmsBlockLists],
     SmsSettingsService,
   ],
-  exports: [SmsSectionReader],
+  exports: [SmsSectionReader, SmsChangeParts],
 })
 export class SmsConfigurationModule {
   constructor(

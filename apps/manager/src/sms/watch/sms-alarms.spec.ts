@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SmsGatewayState, SmsLinkStatusView } from '../status/status.dto.js';
-import { gatewaysDown, linkDown, messagesInDoubt, queueOld } from './sms-alarms.js';
+import { gatewaysDown, linkDown, messagesInDoubt, partnerSilent, queueOld } from './sms-alarms.js';
 
 const gateway = (name: string, state: SmsGatewayState) => ({
   ...{ id: name, name, state, reason: 'Nothing was heard of it for 9 s.', binds: 0, acceptedPerSecond: 0 },
@@ -17,6 +17,21 @@ describe(gatewaysDown.name, () => {
     const gateways = states.map((state, index) => gateway(`sms-${index + 1}`, state));
     const alarm = gatewaysDown({ gateways });
     expect(alarm === null ? null : `${alarm.severity}: ${alarm.message}`).toBe(said);
+  });
+});
+
+describe(partnerSilent.name, () => {
+  it.each([
+    [true, false, undefined],
+    [false, true, undefined],
+    [false, false, 'a hears nothing of its SMS partner b.'],
+  ])('ping %s, HTTP %s: %s', (ping, http, said) => {
+    const path = { machineId: 'b', address: '10.0.0.2', since: '' };
+    const smsPartner = [
+      { ...path, kind: 'icmp' as const, isHeard: ping },
+      { ...path, kind: 'http' as const, isHeard: http },
+    ];
+    expect(partnerSilent('a', { smsPartner }, [gateway('b', 'serving')])?.message).toBe(said);
   });
 });
 

@@ -1,4 +1,4 @@
-import type { SmsSettings } from '#libs/contracts';
+import type { MachineReport, SmsSettings } from '#libs/contracts';
 import { statusOfCertificate } from '../../hosting/sites/certificate.js';
 import { endOfCertificate } from '../../hosting/watch/storage-alarms.js';
 import { durationText } from '../../platform/common/duration.js';
@@ -22,6 +22,23 @@ export function gatewaysDown({ gateways }: Pick<SmsStatusView, 'gateways'>): New
     ...{ code: 'sms-gateways', severity: isAll ? 'error' : 'warning', subject: DISPATCH },
     message: isAll ? `No SMS gateway takes messages: ${first.reason}` : `${names} takes no SMS: ${first.reason}`,
     hint: 'On the node "directorate-agent doctor" says what is wrong.',
+  };
+}
+
+/** Tells when every way fails by which the gateway `watcher` monitors its partner. */
+export function partnerSilent(
+  watcher: string,
+  { smsPartner = [] }: Pick<MachineReport, 'smsPartner'>,
+  gateways: SmsStatusView['gateways'],
+): NewAlarm | null {
+  const partner = gateways.find(({ id }) => id === smsPartner[0]?.machineId);
+  if (partner === undefined || smsPartner.some(({ isHeard }) => isHeard)) return null;
+  return {
+    code: 'sms-partner',
+    severity: 'warning',
+    subject: { type: 'node', id: partner.id, name: partner.name },
+    message: `${watcher} hears nothing of its SMS partner ${partner.name}.`,
+    hint: 'Look at that node, and at the network between the two.',
   };
 }
 

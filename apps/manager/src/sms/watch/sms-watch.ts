@@ -1,4 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { isFresh } from '../../fleet/observations/freshness.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { tellAlarm } from '../../hosting/watch/tell-alarm.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -10,12 +12,12 @@ import { readSmsSettings } from '../configuration/settings/read-settings.js';
 import { extendTally } from '../status/balance.js';
 import { SmsStatus } from '../status/sms-status.js';
 import type { SmsLinkStatusView, SmsStatusView } from '../status/status.dto.js';
-import { certificateEnding, gatewaysDown, linkDown, messagesInDoubt, queueOld } from './sms-alarms.js';
+import { certificateEnding, gatewaysDown, linkDown, messagesInDoubt, partnerSilent, queueOld } from './sms-alarms.js';
 
 const INTERVAL_MS = 10_000;
 /** Gateways come back to a manager that has just begun within seconds: that is not news. */
 const SETTLING_MS = 20_000;
-const CODES = ['sms-gateways', 'sms-link', 'sms-queue', 'sms-doubt', 'sms-certificate'] as const;
+const CODES = ['sms-gateways', 'sms-link', 'sms-queue', 'sms-doubt', 'sms-certificate', 'sms-partner'] as const;
 
 /** Those that wait for an admin, and those for which no receipt came within an hour. */
 const UNDECIDED = `SELECT count(*)::int AS count FROM sms.message WHERE doubted_in IS NOT NULL AND state = 'uncertain'
@@ -31,6 +33,7 @@ export class SmsWatch extends BackgroundLoop {
     private readonly status: SmsStatus,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    private readonly observations: ObservationStore,
     private readonly clock: Clock,
   ) {
     super(INTERVAL_MS, SETTLING_MS);
@@ -62,6 +65,10 @@ export class SmsWatch extends BackgroundLoop {
     const isServed = gateways.some(({ state }) => state !== 'down');
     const alarms = [
       gatewaysDown({ gateways }),
+      ...gateways.map(({ id, name }) => {
+        const seen = this.observations.of(id);
+        return isFresh(seen, this.clock.now()) ? partnerSilent(name, seen.report, gateways) : null;
+      }),
       queueOld(queue),
       certificateEnding(await readSmsSettings(this.transactor.reader), this.clock.now()),
       messagesInDoubt(undecided?.count ?? 0),

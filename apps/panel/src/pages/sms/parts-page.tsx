@@ -1,6 +1,7 @@
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useState, type ComponentType, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import type { Scope } from '../../api/right.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -46,6 +47,7 @@ interface PartsPageProps<Row extends Part> {
   }) => Promise<{ readonly operation: Schemas['OperationView'] | null }>;
   /** Why none can be added yet. */
   readonly blocked?: string | null;
+  readonly scope?: Scope;
   readonly children?: ReactNode;
 }
 
@@ -53,13 +55,13 @@ type Asked<Row> = { readonly what: 'add' } | { readonly what: 'edit' | 'remove';
 
 /** A page of the SMS configuration: a table of its parts, and what can be done with each. */
 export function PartsPage<Row extends Part>(props: PartsPageProps<Row>): ReactElement {
-  const { words, icon, parts, columns, form, remove, blocked = null, children } = props;
+  const { words, icon, parts, columns, form, remove, blocked = null, scope = 'sms:write', children } = props;
   const [asked, setAsked] = useState<Asked<Row> | null>(null);
   const follow = useFollow();
   const close = (): void => setAsked(null);
   const isEmpty = parts.data?.items.length === 0;
   const add = (
-    <ActionButton scope="sms:write" blocked={blocked} onClick={() => setAsked({ what: 'add' })}>
+    <ActionButton scope={scope} blocked={blocked} onClick={() => setAsked({ what: 'add' })}>
       {words.add}
     </ActionButton>
   );
@@ -94,7 +96,7 @@ export function PartsPage<Row extends Part>(props: PartsPageProps<Row>): ReactEl
                       {(['edit', 'remove'] as const).map((what) => (
                         <ActionButton
                           key={what}
-                          scope="sms:write"
+                          scope={scope}
                           variant="link"
                           size="sm"
                           isDanger={what === 'remove'}

@@ -144,6 +144,7 @@ export const changes = {
       'sms-account': 'SMS account',
       'sms-link': 'SMS link',
       'sms-route': 'SMS route',
+      'sms-pair': 'SMS pair',
       'sms-keyword': 'SMS keyword',
       'sms-block-list': 'SMS block list',
       'sms-settings': 'SMS settings',

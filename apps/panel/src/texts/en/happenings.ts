@@ -28,6 +28,7 @@ export const happenings = {
       'sms-account': 'SMS accounts',
       'sms-link': 'SMS links',
       'sms-route': 'SMS routes',
+      'sms-pair': 'SMS pairs',
       'sms-keyword': 'SMS keywords',
       'sms-block-list': 'SMS block lists',
       'sms-settings': 'SMS settings',

@@ -10,6 +10,7 @@ import { SmsAccountEntity } from '../accounts/account.entity.js';
 import { SmsBlockListEntity } from '../block-lists/block-list.entity.js';
 import { SmsKeywordEntity } from '../keywords/keyword.entity.js';
 import { SmsLinkEntity } from '../links/link.entity.js';
+import { SmsPairEntity } from '../pairs/pair.entity.js';
 import { SmsRouteEntity } from '../routes/route.entity.js';
 import { readSmsSettings } from '../settings/read-settings.js';
 import { isGateway, smsSection, type SmsView } from './sms-section.js';
@@ -49,6 +50,7 @@ export class SmsSectionReader {
       links: await readEntities(tx, SmsLinkEntity, 'ORDER BY id'),
       routes: await readEntities(tx, SmsRouteEntity, 'ORDER BY "order", id'),
       keywords: await readEntities(tx, SmsKeywordEntity, 'ORDER BY "order", id'),
+      pairs: await readEntities(tx, SmsPairEntity, 'ORDER BY id'),
       blockLists: await readEntities(tx, SmsBlockListEntity, 'ORDER BY id'),
     });
   }

@@ -5,11 +5,13 @@ import type { SmsBlockListEntity } from '../block-lists/block-list.entity.js';
 import type { SmsKeywordEntity } from '../keywords/keyword.entity.js';
 import type { SmsLinkEntity } from '../links/link.entity.js';
 import type { SmsObjectEntity } from '../objects/sms-object.entity.js';
+import { isMonitored, nodesOfPair, withPartners } from '../pairs/pair-modes.js';
+import type { SmsPairEntity } from '../pairs/pair.entity.js';
 import type { SmsRouteEntity } from '../routes/route.entity.js';
 
 /** All desired state of SMS dispatch. */
 export interface SmsView {
-  readonly machines: readonly Pick<ViewedMachine, 'id' | 'name' | 'roles' | 'isInMaintenance'>[];
+  readonly machines: readonly Pick<ViewedMachine, 'id' | 'name' | 'roles' | 'addresses' | 'isInMaintenance'>[];
   readonly journal: SmsSection['journal'];
   readonly settings: SmsSettings;
   readonly accounts: readonly SmsAccountEntity[];
@@ -17,7 +19,10 @@ export interface SmsView {
   readonly routes: readonly SmsRouteEntity[];
   readonly keywords: readonly SmsKeywordEntity[];
   readonly blockLists: readonly SmsBlockListEntity[];
+  readonly pairs: readonly SmsPairEntity[];
 }
+
+const PATHS_MAX = 16;
 
 export const isGateway = ({ roles }: Pick<ViewedMachine, 'roles'>): boolean => roles.includes('sms');
 
@@ -32,12 +37,14 @@ export function smsSection(view: SmsView): SmsSection {
     return (id) => ids.has(id);
   };
   const [isAccount, isLink] = [isIn(accounts), isIn(links)];
+  const [linkSpecs, pairs] = [links.map(({ spec }) => spec), view.pairs.map(({ spec }) => spec)];
   return {
     ...{ journal: view.journal, gateways, settings: view.settings },
     draining: view.machines.filter((one) => isGateway(one) && one.isInMaintenance).map(({ id }) => id),
+    ...(pairs.some(isMonitored) ? { monitoredPairs: monitoredPairs(view) } : {}),
     accounts: accounts.map(({ id, name, spec: { enabled: _enabled, ...rest } }) => ({ id, name, ...rest })),
     links: links.flatMap(({ id, name, spec: { enabled: _enabled, ...rest } }) => {
-      const nodeIds = rest.nodeIds.filter((node) => nodes.has(node));
+      const nodeIds = withPartners(rest, linkSpecs, pairs).filter((node) => nodes.has(node));
       const heldBy = rest.heldBy !== null && nodes.has(rest.heldBy) ? rest.heldBy : null;
       // Without its nodes it would be everybody's.
       return nodeIds.length === 0 && rest.nodeIds.length > 0 ? [] : [{ id, name, ...rest, nodeIds, heldBy }];
@@ -52,3 +59,16 @@ export function smsSection(view: SmsView): SmsSection {
     blockLists: view.blockLists.map(({ id, name, spec }) => ({ id, name, ...spec })),
   };
 }
+
+const monitoredPairs = ({ pairs, machines }: SmsView): SmsSection['monitoredPairs'] =>
+  pairs
+    .filter(({ spec }) => isMonitored(spec))
+    .map(({ id, spec }) => ({
+      id,
+      servers: machines
+        .filter((machine) => isGateway(machine) && nodesOfPair(spec).includes(machine.id))
+        .map((machine) => ({
+          machineId: machine.id,
+          addresses: machine.addresses.slice(0, PATHS_MAX).map(({ address }) => address),
+        })),
+    }));

@@ -1,0 +1,42 @@
+import { DomainError } from '#libs/errors';
+import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import { isGateway } from '../../sms/configuration/documents/sms-section.js';
+import { hasPrimary, nodesOfPair } from '../../sms/configuration/pairs/pair-modes.js';
+import type { SmsPairEntity } from '../../sms/configuration/pairs/pair.entity.js';
+import { completeSpec } from '../groups/completion.js';
+import { rolesOf } from '../groups/group-roles.js';
+import { DEFAULT_SPEC, type Group } from '../groups/group.js';
+import type { RoleDefinition } from '../sources/role-sources.js';
+
+type Pair = Pick<SmsPairEntity, 'id' | 'name' | 'spec'>;
+
+/** A primary and its secondary are a redundancy group of one identity. Gateways always run, so it has no services. */
+export function groupOf({ id, name, spec }: Pair, { machines }: SectionContext): Group[] {
+  if (!hasPrimary(spec) || spec.address === null) return [];
+  const [nodeId, secondaryId] = nodesOfPair(spec);
+  const written = {
+    identities: [{ name, nodeId, addresses: [spec.address] }],
+    standbyIds: [secondaryId],
+    fallback: 'automatic' as const,
+    stableSeconds: spec.stableSeconds,
+    minimumHoldSeconds: 0,
+  };
+  return [{ id, name, spec: completeSpec(written, DEFAULT_SPEC, machines, () => id) }];
+}
+
+/** Every change comes by here, an undo too: no address or node of a pair can be given to a group or to another pair. */
+export function pairRoles(pairs: readonly Pair[], groups: readonly Group[], context: SectionContext): RoleDefinition[] {
+  if (pairs.some(({ name }) => name === 'manager')) {
+    throw new DomainError('name-taken', 'The name manager is kept for the role of the manager pair.');
+  }
+  for (const { id, name } of context.machines) {
+    const own = pairs.filter(({ spec }) => nodesOfPair(spec).includes(id)).map((pair) => pair.name);
+    if (own.length < 2) continue;
+    throw new DomainError('conflict', `${name} would be in the SMS pairs ${own.join(' and ')}.`, {
+      hint: 'Take it out of its present pair first.',
+    });
+  }
+  const all = [...groups, ...pairs.flatMap((pair) => groupOf(pair, context))];
+  const roles = rolesOf(all, { ...context, machines: context.machines.filter(isGateway) });
+  return roles.filter((role) => pairs.some(({ id }) => id === role.id));
+}

@@ -1,0 +1,104 @@
+import { Injectable } from '@nestjs/common';
+import { canonicalAddress } from '#libs/domain';
+import type { FieldFault } from '#libs/errors';
+import type { EntityManager } from 'typeorm';
+import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
+import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { readEntities } from '../../platform/database/prepared.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { isGateway } from '../../sms/configuration/documents/sms-section.js';
+import { SmsChangeParts } from '../../sms/configuration/objects/sms-change-parts.js';
+import { SmsObjects } from '../../sms/configuration/objects/sms-objects.js';
+import { given } from '../../sms/configuration/objects/written.js';
+import { hasPrimary, type SmsPairSpec } from '../../sms/configuration/pairs/pair-modes.js';
+import { SmsPairEntity } from '../../sms/configuration/pairs/pair.entity.js';
+import { Voters } from '../arbiter/voters.js';
+import { RedundancyGroupEntity } from '../groups/group.entity.js';
+import { networkOf } from '../groups/networks.js';
+import { specFaults } from '../groups/spec-faults.js';
+import type { RoleDefinition } from '../sources/role-sources.js';
+import { groupOf, pairRoles } from './pair-roles.js';
+import type { WrittenPair } from './sms-pair.dto.js';
+
+const DEFAULTS: SmsPairSpec = { mode: 'primary', nodeAId: '', nodeBId: '', address: null, stableSeconds: 60 };
+
+/** Pairs of gateways, and the changes that make them. */
+@Injectable()
+export class SmsPairs extends SmsObjects<SmsPairSpec, WrittenPair, SmsPairEntity> {
+  constructor(
+    parts: SmsChangeParts,
+    private readonly cluster: ClusterViewReader,
+    private readonly manager: ManagerAddresses,
+    private readonly voters: Voters,
+  ) {
+    super(parts, {
+      type: 'sms-pair',
+      noun: 'SMS pair',
+      rules: {
+        entity: SmsPairEntity,
+        sortable: { name: 'name', createdAt: 'id' },
+        defaultSort: 'name:asc',
+        search: 'name',
+        hasTags: true,
+      },
+    });
+  }
+
+  async roles(tx: EntityManager, context: SectionContext): Promise<RoleDefinition[]> {
+    const pairs = await readEntities(tx, SmsPairEntity, 'ORDER BY id');
+    return pairs.length === 0 ? [] : pairRoles(pairs, await readEntities(tx, RedundancyGroupEntity, ''), context);
+  }
+
+  protected async complete(
+    tx: EntityManager,
+    written: WrittenPair,
+    present: SmsPairEntity | null,
+  ): Promise<SmsPairSpec> {
+    const spec = { ...DEFAULTS, ...present?.spec, ...given(written) };
+    spec.address &&= canonicalAddress(spec.address);
+    const context = await this.cluster.context(tx);
+    refuse(nodeFaults(spec, context));
+    if (!hasPrimary(spec)) return spec;
+    if (spec.address === null)
+      refuse([{ pointer: '/spec/address', message: 'is missing: the secondary takes it over' }]);
+    const others = await readEntities(tx, RedundancyGroupEntity, '');
+    // The manager's machine may be the primary.
+    const managerAddresses = this.manager.list().filter(({ address }) => address !== present?.spec.address);
+    for (const group of groupOf({ id: '', name: '', spec }, context)) {
+      refuse(specFaults(group.spec, { ...context, managerAddresses, others }).map((fault) => inPair(fault, spec)));
+    }
+    await this.voters.assertPossible(tx);
+    return spec;
+  }
+
+  /** Both gateways go on by themselves. */
+  protected assertUnneeded(): Promise<void> {
+    return Promise.resolve();
+  }
+}
+
+function refuse(faults: FieldFault[]): void {
+  if (faults.length > 0) throw invalidInput(faults);
+}
+
+function nodeFaults({ mode, nodeAId, nodeBId }: SmsPairSpec, { machines }: SectionContext): FieldFault[] {
+  const [a, b] = [nodeAId, nodeBId].map((id) => machines.find((one) => one.id === id && isGateway(one)));
+  if (a === undefined || b === undefined) {
+    return [
+      { pointer: a === undefined ? '/spec/nodeAId' : '/spec/nodeBId', message: 'must be a node with the role sms' },
+    ];
+  }
+  if (a === b) return [{ pointer: '/spec/nodeBId', message: 'must be another node than A' }];
+  if (mode !== 'full-data-sync' || a.addresses.some(({ address }) => networkOf(address, b.addresses) !== undefined))
+    return [];
+  const message = `needs a network that ${a.name} and ${b.name} share`;
+  return [{ pointer: '/spec/mode', message, hint: 'Data Sync is for gateways in different networks.' }];
+}
+
+/** A fault of the pair's group, at the field of the pair. */
+function inPair(fault: FieldFault, { mode }: SmsPairSpec): FieldFault {
+  if (fault.pointer.includes('/addresses/')) return { ...fault, pointer: '/spec/address' };
+  const isOfA = fault.pointer.startsWith('/spec/identities') === (mode === 'primary');
+  return { ...fault, pointer: isOfA ? '/spec/nodeAId' : '/spec/nodeBId' };
+}

@@ -1,0 +1,96 @@
+import { CloneIcon } from '@patternfly/react-icons';
+import { useQuery } from '@tanstack/react-query';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { smsPairsQuery, smsStatusQuery } from '../../api/sms.js';
+import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { paramsOf, PartForm } from './part-form.js';
+import { PartsPage, type PartColumn } from './parts-page.js';
+
+type Pair = Schemas['SmsPairView'];
+const t = texts.smsPairs;
+const MODES = (['standalone', 'primary', 'secondary', 'data-sync', 'full-data-sync'] as const).map(
+  (mode) => [mode, t.modes[mode]] as const,
+);
+const NEW_PAIR: Pair['spec'] = { mode: 'primary', nodeAId: '', nodeBId: '', address: null, stableSeconds: 60 };
+
+function Server({ pair, server }: { pair: Pair; server: string }): ReactElement | null {
+  const seen = pair.status.servers.find((one) => one.server === server);
+  if (seen === undefined) return null;
+  const kinds = new Set(
+    seen.heartbeats.filter(({ isHeard }) => isHeard).map(({ kind }) => texts.heartbeats.kinds[kind]),
+  );
+  return (
+    <div>
+      {seen.name}: {t.modes[seen.mode]}
+      {seen.hasAddress && <div>{t.has(pair.spec.address ?? '')}</div>}
+      {seen.heartbeats.length > 0 && <div className="soft">{t.hears([...kinds].join(', '))}</div>}
+    </div>
+  );
+}
+
+const COLUMNS: readonly PartColumn<Pair>[] = [
+  { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.server('A'), cell: (pair) => <Server pair={pair} server="A" /> },
+  { heading: t.server('B'), cell: (pair) => <Server pair={pair} server="B" /> },
+];
+
+function PairForm({ present, onClose }: { present: Pair | null; onClose: () => void }): ReactElement {
+  const before = present?.spec ?? NEW_PAIR;
+  const [name, setName] = useState(present?.name ?? '');
+  const [draft, setDraft] = useState({
+    ...before,
+    address: before.address ?? '',
+    stableSeconds: String(before.stableSeconds),
+  });
+  const gateways = useQuery(smsStatusQuery).data?.gateways ?? [];
+  const nodes = [['', texts.redundancyGroups.choose] as const, ...gateways.map((one) => [one.id, one.name] as const)];
+  const field = (key: keyof typeof draft) => ({
+    value: draft[key],
+    pointer: `/spec/${key}`,
+    onChange: (value: string) => setDraft({ ...draft, [key]: value }),
+  });
+  const { mode, nodeAId, nodeBId, address, stableSeconds } = draft;
+  const hasPrimary = mode === 'primary' || mode === 'secondary';
+  const shared = { address: address.trim() || null, stableSeconds: Number(stableSeconds || before.stableSeconds) };
+  const body = { name: name.trim(), spec: { mode, nodeAId, nodeBId, ...(hasPrimary ? shared : {}) } };
+  return (
+    <PartForm
+      title={present === null ? t.add : t.editTitle(present.name)}
+      nameLabel={t.name}
+      name={name}
+      onName={setName}
+      isFit={nodeAId !== '' && nodeBId !== ''}
+      send={() =>
+        present === null
+          ? answerOf(api.POST('/api/v1/sms-pairs', { body }))
+          : answerOf(api.PATCH('/api/v1/sms-pairs/{id}', { params: paramsOf(present), body }))
+      }
+      onClose={onClose}
+    >
+      <Choice label={t.server('A')} options={nodes} {...field('nodeAId')} />
+      <Choice label={t.server('B')} options={nodes} {...field('nodeBId')} />
+      <Choice label={t.mode} help={t.modeHelp[mode]} options={MODES} {...field('mode')} />
+      {hasPrimary && <TextField label={t.address} help={t.addressHelp} isRequired {...field('address')} />}
+      {hasPrimary && <TextField label={t.stable} type="number" min={0} {...field('stableSeconds')} />}
+    </PartForm>
+  );
+}
+
+/** SMS → Pairs. */
+export function SmsPairsPage(): ReactElement {
+  return (
+    <PartsPage
+      words={t}
+      icon={CloneIcon}
+      scope="cluster:write"
+      parts={useQuery(smsPairsQuery)}
+      columns={COLUMNS}
+      form={(present, onClose) => <PairForm present={present} onClose={onClose} />}
+      remove={(params) => answerOf(api.DELETE('/api/v1/sms-pairs/{id}', { params }))}
+    />
+  );
+}
