@@ -9,6 +9,7 @@ import { demonstrations } from './demonstration/demonstration-suite.js';
 import { managerPair } from './manager-pair/pair-suite.js';
 import { twoMachines } from './manager-pair/two-machines.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
+import { smsPairs } from './redundancy/sms-suite.js';
 import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
 import { checks } from './scenarios/checks.js';
@@ -99,7 +100,14 @@ const BALANCING: Suite<ScenarioCluster> = {
   traces,
   down: (cluster) => cluster.down(),
 };
-const SUITES: readonly Suite<unknown>[] = [BALANCING, demonstrations, redundancyGroups, managerPair, twoMachines];
+const SUITES: readonly Suite<unknown>[] = [
+  BALANCING,
+  demonstrations,
+  redundancyGroups,
+  smsPairs,
+  managerPair,
+  twoMachines,
+];
 const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
 
 function choose(names: readonly string[]): readonly Scenario<unknown>[] {

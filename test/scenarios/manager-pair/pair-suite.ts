@@ -3,6 +3,7 @@ import type { ApiAnswer } from '../support/api.js';
 import { MANAGER, type ScenarioMember } from '../support/machines.js';
 import { eventually, expect, expectEqual, type Scenario, type Suite } from '../support/scenario.js';
 import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
+import { smsOneBind } from './sms-one-bind.js';
 
 const command = ({ roles }: PairCluster, { api }: Side, member: ScenarioMember): Promise<ApiAnswer> =>
   api.call('POST', '/commands', {
@@ -150,7 +151,7 @@ const loneManager: Scenario<PairCluster> = {
 };
 
 export const managerPair: Suite<PairCluster> = {
-  scenarios: [managerPreflight, managerFailover, databaseRewind, managerRemoval, loneManager],
+  scenarios: [managerPreflight, managerFailover, databaseRewind, managerRemoval, loneManager, smsOneBind],
   up: (place) => PairCluster.up(place),
   traces: ({ roles }) => roles.traces(),
   down: (cluster) => cluster.down(),

@@ -18,7 +18,7 @@ createServer((socket) => {
   const session = new Session(socket, {
     onRequest: (request, own) => {
       if (request.command === 'bind_transceiver') {
-        say({ bind, event: 'bound' });
+        say({ bind, event: 'bound', from: socket.remoteAddress });
         own.respond(request, { body: { systemId: 'provider' } });
       } else if (request.command === 'submit_sm') {
         messages += 1;

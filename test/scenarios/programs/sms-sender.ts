@@ -1,11 +1,13 @@
 /**
- * Sends messages by the HTTP API of SMS gateways, each again until it is accepted; prints how that went when all are.
+ * Sends messages by the HTTP API of SMS gateways, each again until it is accepted. After SIGTERM it begins no more, and prints how
+ * that went when all are.
  *
- * usage: node sms-sender.js <url> <account:password> <word> <count> <milliseconds between two>
+ * usage: node sms-sender.js <url> <account:password> <word> <most> <milliseconds between two>
  */
 const [url = '', credentials = '', word = '', count = '1', gapMs = '0'] = process.argv.slice(2);
 const TRY_MS = 3000;
 const PAUSE_MS = 250;
+const AT_A_TIME = 20;
 
 const headers = {
   'content-type': 'application/json',
@@ -14,7 +16,8 @@ const headers = {
   connection: 'close',
 };
 
-let tries = 0;
+/** Attempts that got "try again", and those that got nothing. */
+const failed = { refused: 0, unanswered: 0 };
 let longestMs = 0;
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -22,7 +25,6 @@ async function send(place: number): Promise<void> {
   const beganMs = performance.now();
   const body = JSON.stringify({ to: '+447700900123', from: 'Shop', text: `${word} ${place}` });
   for (;;) {
-    tries += 1;
     const status = await fetch(url, {
       ...{ method: 'POST', body, headers: { ...headers, 'idempotency-key': `${word}-${place}` } },
       signal: AbortSignal.timeout(TRY_MS),
@@ -32,15 +34,20 @@ async function send(place: number): Promise<void> {
     );
     if (status === 202) break;
     if (status !== 0 && status !== 503) throw new Error(`${word} ${place} was refused with ${status}`);
+    failed[status === 0 ? 'unanswered' : 'refused'] += 1;
     await pause(PAUSE_MS);
   }
   longestMs = Math.max(longestMs, performance.now() - beganMs);
 }
 
-const sending: Promise<void>[] = [];
-for (let place = 0; place < Number(count); place += 1) {
-  sending.push(send(place));
+const ending = new AbortController();
+process.once('SIGTERM', () => ending.abort());
+const sending = new Set<Promise<void>>();
+let begun = 0;
+for (; begun < Number(count) && !ending.signal.aborted; begun += 1) {
+  const one = send(begun).finally(() => sending.delete(one));
+  if (sending.add(one).size >= AT_A_TIME) await Promise.race(sending);
   await pause(Number(gapMs));
 }
 await Promise.all(sending);
-console.log(JSON.stringify({ accepted: sending.length, tries, longestMs: Math.round(longestMs) }));
+console.log(JSON.stringify({ accepted: begun, ...failed, longestMs: Math.round(longestMs) }));

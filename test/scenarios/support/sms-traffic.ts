@@ -1,0 +1,145 @@
+import { fileURLToPath } from 'node:url';
+import type { Schemas } from '#libs/api-client';
+import { SMS_PORTS } from '#libs/contracts';
+import type { LabMachine, LabProcess } from '../../../lab/src/index.js';
+import type { Api } from './api.js';
+import { CLIENT, type ScenarioMember } from './machines.js';
+import { eventually, expect, expectEqual } from './scenario.js';
+
+const PROVIDER_PORT = 2776;
+const PASSWORD = 'a-secret';
+const LIMIT_MS = 120_000;
+/** So many reach the provider before something happens, and so many more afterwards. */
+const ROUND = 50;
+
+interface Line {
+  readonly at: number;
+  readonly event: 'listening' | 'bound' | 'ended' | 'message';
+  readonly bind: number;
+  readonly from?: string;
+  readonly text?: string;
+}
+
+interface Sending {
+  readonly accepted: number;
+  readonly refused: number;
+  readonly unanswered: number;
+  readonly longestMs: number;
+}
+
+const until = (what: string, isSo: () => boolean): Promise<unknown> =>
+  eventually(what, LIMIT_MS, () => Promise.resolve(isSo()));
+
+/** A client that sends SMS and a provider that allows one bind, both outside of the cluster. */
+export class SmsTraffic {
+  readonly #lines: Line[] = [];
+  readonly #made: string[] = [];
+  #provider: LabProcess | null = null;
+  #rounds = 0;
+
+  constructor(
+    private readonly client: LabMachine,
+    /** Of the manager that serves. */
+    public api: Api,
+  ) {}
+
+  /** Starts the provider, and gives these nodes a link to it. */
+  async start(nodeIds: readonly string[]): Promise<void> {
+    this.#provider = await this.#spawn('sms-provider', [CLIENT.ipv4, String(PROVIDER_PORT), '50'], this.#lines);
+    await until('the provider to listen', () => this.#lines.length > 0);
+    await this.api.finish(await this.api.change('PATCH', '/sms/settings', { spec: { doubt: { normal: 'resend' } } }));
+    const transport = {
+      kind: 'smpp',
+      host: CLIENT.ipv4,
+      port: PROVIDER_PORT,
+      systemId: 'us',
+      password: 'pw',
+      window: 10,
+    };
+    await this.#make('/sms/links', 'provider', { transport, nodeIds });
+    await this.#make('/sms/routes', 'all', { links: [{ link: 'provider' }] });
+    await this.#make('/sms/accounts', 'shop', { password: PASSWORD });
+  }
+
+  async stop(): Promise<void> {
+    for (const path of this.#made) await this.api.finish(await this.api.change('DELETE', path));
+    await this.#provider?.kill('SIGKILL');
+    await this.#provider?.exited;
+  }
+
+  async untilBoundBy({ name, ipv4 }: ScenarioMember): Promise<void> {
+    await until(`a bind by ${name}`, () => {
+      const last = this.#of('bound').at(-1);
+      return last?.from === ipv4 && this.#of('ended').every(({ bind }) => bind !== last.bind);
+    });
+  }
+
+  /** Each bind had ended before the next began. Only a node that is cut off cannot say so to the provider. */
+  expectOneBind(): void {
+    const open = new Set<number>();
+    for (const { event, bind } of this.#lines) {
+      if (event === 'ended') open.delete(bind);
+      if (event === 'bound') expectEqual(open.add(bind).size, 1, 'binds at the provider');
+    }
+  }
+
+  /** Sends while something happens. No message may be lost, doubled in secret, or sent by a bind whose time was over. */
+  async during(address: string, happen: () => Promise<unknown>): Promise<Sending & { doubled: number; text: string }> {
+    this.#rounds += 1;
+    const word = `round${this.#rounds}`;
+    const arrived = (): Line[] => this.#of('message').filter(({ text = '' }) => text.startsWith(`${word} `));
+    const told: Sending[] = [];
+    const url = `http://${address}:${SMS_PORTS.http}/messages`;
+    const sender = await this.#spawn('sms-sender', [url, `shop:${PASSWORD}`, word, '10000', '50'], told);
+    try {
+      await until('traffic', () => arrived().length > ROUND);
+      await happen();
+      const before = arrived().length;
+      await until('traffic afterwards', () => arrived().length > before + ROUND);
+      await sender.kill('SIGTERM');
+      const { value: sent } = await eventually('all to be accepted', LIMIT_MS, () => Promise.resolve(told[0]));
+      await until('all at the provider', () => new Set(arrived().map(({ text }) => text)).size === sent.accepted);
+      const doubled = await this.#checkDoubles(arrived());
+      const pauseMs = Math.max(...arrived().map(({ at }, place, all) => at - (all[place - 1]?.at ?? at)));
+      const text =
+        `${sent.accepted} accepted within ${sent.longestMs} ms (attempts: ${sent.refused} refused, ${sent.unanswered} unanswered), ` +
+        `none lost, ${doubled} doubled and listed; the provider waited ${pauseMs} ms at most`;
+      return { ...sent, doubled, text };
+    } finally {
+      if (told.length === 0) await sender.kill('SIGKILL');
+    }
+  }
+
+  async #checkDoubles(arrived: readonly Line[]): Promise<number> {
+    const late = this.#of('message').filter(({ bind }, place, all) => bind < (all[place - 1]?.bind ?? 0));
+    expectEqual(late.length, 0, 'messages by a bind whose time was over');
+    const doubled = arrived.map(({ text = '' }) => text).filter((text, place, all) => all.indexOf(text) !== place);
+    for (const text of doubled) {
+      const path = `/sms/messages?limit=200&text=${encodeURIComponent(text)}`;
+      const { items } = await this.api.get<{ items: { id: string; text: string }[] }>(path);
+      const story = JSON.stringify(
+        await this.api.get(`/sms/messages/${items.find((one) => one.text === text)?.id ?? 'none'}`),
+      );
+      expect(story.includes('"state":"uncertain"'), `doubled in secret: ${story}`);
+    }
+    expect((await this.api.get<Schemas['SmsBalanceView']>('/sms/balance')).balanced, 'the balance is wrong');
+    return doubled.length;
+  }
+
+  #of(event: Line['event']): Line[] {
+    return this.#lines.filter((line) => line.event === event);
+  }
+
+  #spawn(program: string, args: readonly string[], lines: unknown[]): Promise<LabProcess> {
+    const path = fileURLToPath(new URL(`../programs/${program}.js`, import.meta.url));
+    return this.client.spawn([process.execPath, path, ...args], {
+      onLine: (text, stream) => (stream === 'stdout' ? void lines.push(JSON.parse(text)) : console.error(text)),
+    });
+  }
+
+  async #make(path: string, name: string, spec: object): Promise<void> {
+    const answer = await this.api.call<{ object: { id: string } }>('POST', path, { name, spec });
+    await this.api.finish(answer);
+    this.#made.unshift(`${path}/${answer.body.object.id}`);
+  }
+}
