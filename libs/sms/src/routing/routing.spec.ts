@@ -51,6 +51,16 @@ describe(SmsRouter.name, () => {
   });
 
   it.each([
+    [{ senders: ['Shop'] }, 'own'],
+    [{ senders: ['Other'] }, 'rest'],
+    [{ accountIds: ['one'] }, 'own'],
+    [{ accountIds: ['two'] }, 'rest'],
+  ])('with a route for %j takes %s', (limits, expected) => {
+    const router = new SmsRouter({ links: [link('a')], routes: [route('own', 1, limits), route('rest', 2)] });
+    expect(router.choose(message, new Map([['a', working()]])).route?.id).toBe(expected);
+  });
+
+  it.each([
     ['weighted', 0.2, 'a'],
     ['weighted', 0.3, 'b'],
     ['least-outstanding', 0, 'b'],
