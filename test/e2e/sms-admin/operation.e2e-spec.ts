@@ -44,6 +44,8 @@ beforeAll(async () => {
     { id: FIRST, name: 'sms-1', role: 'sms', address: '10.77.0.51' },
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);
+  // It remembers its last look, so only the spec may make it look.
+  await cluster.manager.app.get(SmsWatch, { strict: false }).onApplicationShutdown();
   account = await idOf('accounts', 'shop', { password: 'a secret', senders: ['SHOP'] });
   const [provider, spare] = [
     await idOf('links', 'provider', { transport: SMPP }),
