@@ -44,11 +44,11 @@ async function measure({ projectDir, say }: BenchPlace, provider: number, script
   const place = await SmsPlace.start(projectDir, provider);
   try {
     await place.send({ connections: 4, window: 100, messages: WARM_MESSAGES });
-    const http = await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]);
-    await place.drain();
     const wide = { connections: 4, window: 100, warmSeconds: 1, seconds: SECONDS };
     const { perSecond: smpp } = await place.send(wide);
     const behindMs = await place.drain();
+    const http = await requests(`http://127.0.0.1:${place.http}/messages`, ['--script', script]);
+    await place.drain();
     const { perSecond: narrow, longestMs } = await place.send({ connections: 1, window: 10, seconds: 1 });
     const { p99Ms } = await place.send({ ...wide, perSecond: smpp / 2 });
     await place.drain();

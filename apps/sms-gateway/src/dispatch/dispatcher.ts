@@ -29,8 +29,11 @@ interface Held {
 }
 
 const BATCH = 500;
-/** Small enough that the journal stores one batch while the gateway reads or answers another. */
-const ACCEPTING = { most: 200, atATime: 2, leastBeside: 16 };
+/**
+ * Small enough that the journal stores one batch while the gateway reads or answers another. Two at a time would outrun
+ * the steps, and wait for the same row of counts.
+ */
+const ACCEPTING = { most: 200, atATime: 1 };
 /** So many unwritten steps come before new messages: they keep windows full, and what finds no room costs the journal a third write. */
 const BEHIND = 300;
 const UNROUTED = 200;

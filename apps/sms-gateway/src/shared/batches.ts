@@ -8,8 +8,6 @@ export interface BatchLimits {
   readonly most: number;
   /** Batches under way at a time; with one, everything is done in the order in which it came. */
   readonly atATime: number;
-  /** Fewer items are not worth a batch beside another one: they wait for its end. */
-  readonly leastBeside?: number;
 }
 
 /** Gathers what comes while former batches are under way: the more there is to do, the less each one costs. */
@@ -41,17 +39,12 @@ export class Batches<Item, Result> {
     await this.last.catch(() => undefined);
   }
 
-  private get mayRun(): boolean {
-    const { atATime, leastBeside = 1 } = this.limits;
-    return this.running < atATime && this.waiting.length >= (this.running === 0 ? 1 : leastBeside);
-  }
-
   private soon(): void {
-    if (this.isCalled || !this.mayRun) return;
+    if (this.isCalled || this.running >= this.limits.atATime) return;
     this.isCalled = true;
     setImmediate(() => {
       this.isCalled = false;
-      while (this.mayRun) void this.run();
+      while (this.waiting.length > 0 && this.running < this.limits.atATime) void this.run();
     });
   }
 
@@ -65,7 +58,7 @@ export class Batches<Item, Result> {
       for (const { reject } of batch) reject(error);
     } finally {
       this.running -= 1;
-      this.soon();
+      if (this.waiting.length > 0) this.soon();
     }
   }
 }

@@ -42,27 +42,6 @@ describe(Batches.name, () => {
     );
   });
 
-  it('begins a batch beside another only for enough items, and leaves none behind', async () => {
-    const begun: (readonly number[])[] = [];
-    let open = (): void => undefined;
-    const gate = new Promise<void>((resolve) => (open = resolve));
-    const batches = new Batches<number, number>(
-      (items) => {
-        begun.push(items);
-        return gate.then(() => items);
-      },
-      { most: 10, atATime: 3, leastBeside: 2 },
-    );
-    for (const item of [1, 2, 3, 4]) {
-      void batches.add(item);
-      await soon();
-    }
-    expect(begun).toEqual([[1], [2, 3]]);
-    open();
-    await batches.settled();
-    expect(begun).toEqual([[1], [2, 3], [4]]);
-  });
-
   it('fails the items of a batch that fails, and goes on', async () => {
     const batches = new Batches<string, string>(
       (items) => (items.includes('bad') ? Promise.reject(new Error('no')) : Promise.resolve(items)),
