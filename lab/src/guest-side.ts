@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { tapName } from './host/ip-batch.js';
+import { ownTapName, tapName } from './host/ip-batch.js';
 import { networkScript } from './host/network-script.js';
 import type { GuestKernel } from './kernel/guest-kernel.js';
 import { guestInitramfs } from './kernel/initramfs.js';
@@ -28,11 +28,12 @@ export interface GuestPlan {
   readonly signal: AbortSignal | undefined;
 }
 
-/** Boots the guest on the switch's taps, and sets its clock by this host's. */
-export async function bootGuest(plan: GuestPlan): Promise<Guest> {
+/** Boots the guest on the switch's taps, and sets its clock by this host's. `own`: the machine that has it for itself. */
+export async function bootGuest(plan: GuestPlan, own?: MachineLayout): Promise<Guest> {
+  const prefix = own === undefined ? '' : `${own.spec.name}-`;
   for (const path of plan.writablePaths) await mkdir(path, { recursive: true });
   const writableShares = plan.writablePaths.map((path, index) => ({ tag: `writable${index}`, path }));
-  const initramfs = join(runFolder(plan.stateDir), 'initramfs.cpio');
+  const initramfs = join(runFolder(plan.stateDir), `${prefix}initramfs.cpio`);
   const archive = await guestInitramfs({
     kernelRelease: plan.kernel.release,
     modulesPath: plan.kernel.modulesPath,
@@ -40,13 +41,16 @@ export async function bootGuest(plan: GuestPlan): Promise<Guest> {
     runner: [process.execPath, RUNNER_FILE],
   });
   await writeFile(initramfs, archive);
-  const consoleLog = join(plan.stateDir, 'guest-console.log');
+  const consoleLog = join(plan.stateDir, `${prefix}guest-console.log`);
   await rm(consoleLog, { force: true });
   const argv = guestArgv(
     { accelerator: plan.accelerator, kernelImage: plan.kernel.image, initramfs, memoryMb: plan.memoryMb },
     {
       writableShares,
-      taps: plan.layout.segments.map((_name, segment) => tapName(segment)),
+      disk: own?.spec.disk?.file,
+      taps:
+        own?.nics.map((_nic, card) => ownTapName(plan.layout.machines.indexOf(own), card)) ??
+        plan.layout.segments.map((_name, segment) => tapName(segment)),
       controlFd: CONTROL_FD,
       consoleLog,
     },

@@ -40,7 +40,9 @@ export class Lab {
       wrap: (argv) => argv,
     };
     this.machines = layout.machines.map(
-      (machine) => new Machine(machine, machine.spec.placement === 'guest' ? (inGuest ?? host) : host),
+      (machine) =>
+        running.ownGuests.find(({ spec }) => spec === machine.spec) ??
+        new Machine(machine, machine.spec.placement === 'guest' ? (inGuest ?? host) : host),
     );
   }
 
@@ -55,10 +57,18 @@ export class Lab {
     return machine;
   }
 
+  /** Boots a machine with a guest of its own again, after its `killAll`. */
+  async powerOn(name: string): Promise<void> {
+    const machine = this.running.ownGuests.find((one) => one.name === name);
+    if (machine === undefined) throw new LabError('lab-bad-option', `${name} has no guest of its own.`);
+    await machine.powerOn();
+  }
+
   /** Removes everything but the files in the state folder; may be called again. */
   down(): Promise<void> {
     this.takingDown ??= this.steps.run('Take the lab down', async () => {
       await this.running.guest?.guest.powerOff();
+      await Promise.all(this.running.ownGuests.map((one) => one.killAll()));
       await takeDown(this.running.stateDir, this.running.record);
     });
     return this.takingDown;

@@ -1,5 +1,8 @@
-/** Where a machine lives: in a namespace of this host, or in one of the guest kernel (of this host too, in native mode). */
-export type Placement = 'host' | 'guest';
+/**
+ * Where a machine lives: in a namespace of this host, in one of the guest kernel (of this host too, in native mode), or alone in a
+ * guest of its own, for what knows no namespaces.
+ */
+export type Placement = 'host' | 'guest' | 'own-guest';
 
 /** Which kernel forwards: the running one, or a guest's under KVM or under QEMU's own translator. */
 export type LabKernelMode = 'native' | 'guest-kvm' | 'guest-tcg';
@@ -22,6 +25,8 @@ export interface MachineSpec {
   readonly extraNics?: readonly ExtraNic[];
   /** Gateway address, IPv4 or IPv6. */
   readonly defaultRouteVia?: string;
+  /** In a guest of its own: a file of the host with an ext4 in it, which outlasts a power cut. */
+  readonly disk?: { readonly file: string; readonly mountPoint: string };
 }
 
 /** One step of bringing the lab up or down, for whoever shows progress. */

@@ -8,6 +8,9 @@ export function tapName(segment: number): string {
   return `tap${segment}`;
 }
 
+/** The same for a card of a machine that has a guest of its own. */
+export const ownTapName = (machine: number, card: number): string => `g${machine}n${card}`;
+
 /** Lines for `ip -batch` that make the namespaces. */
 export function namespaceBatch(namespaces: readonly string[]): string {
   return lines(namespaces.map((namespace) => `netns add ${namespace}`));
@@ -24,6 +27,10 @@ export function switchBatch(layout: LabLayout, machines: readonly MachineLayout[
     ...machines.flatMap((machine, index) =>
       machine.nics.flatMap((nic, nicIndex) => {
         const port = `m${index}n${nicIndex}`;
+        if (machine.spec.placement === 'own-guest') {
+          const tap = ownTapName(layout.machines.indexOf(machine), nicIndex);
+          return [`tuntap add dev ${tap} mode tap`, ...portLines(tap, nic.segment)];
+        }
         return [
           `link add ${port} type veth peer name ${nic.device} netns ${machine.namespace}`,
           ...portLines(port, nic.segment),

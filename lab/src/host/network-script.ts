@@ -30,7 +30,8 @@ export interface NetworkSide {
  * runner starts in a translated guest costs tens of milliseconds, and busybox's shell starts its own applets in few.
  */
 export function networkScript(layout: LabLayout, side: NetworkSide): string {
-  const { machines, switchNamespace, namespaceFolder } = side;
+  const { switchNamespace, namespaceFolder } = side;
+  const machines = side.machines.filter(({ spec }) => spec.placement !== 'own-guest');
   const namespaces = [...(switchNamespace === undefined ? [] : [switchNamespace]), ...machines.map((m) => m.namespace)];
   const inSwitch = (argv: string[]) => (switchNamespace === undefined ? argv : argvInNetwork(switchNamespace, argv));
   return [
@@ -42,10 +43,30 @@ export function networkScript(layout: LabLayout, side: NetworkSide): string {
     commandLine(['mount', '--make-private', namespaceFolder]),
     commandLine(inSwitch(sysctl(SWITCH_SYSCTLS))),
     ...machines.flatMap((machine) => machineLines(namespaceFolder, machine)),
-    withInput(inSwitch(['ip', '-batch', '-']), switchBatch(layout, machines, side.uplink)),
+    withInput(inSwitch(['ip', '-batch', '-']), switchBatch(layout, side.machines, side.uplink)),
     ...machines.map((machine) => withInput(['ip', '-netns', machine.namespace, '-batch', '-'], machineBatch(machine))),
   ].join('\n');
 }
+
+/** The script for a machine that is alone in its guest. QEMU gives the cards of all guests the same addresses. */
+export function ownGuestScript(machine: MachineLayout, index: number): string {
+  const { disk } = machine.spec;
+  const cards = machine.nics.map(
+    ({ device }, card) => `link set ${device} address 52:54:01:00:${index.toString(16)}:${card}\n`,
+  );
+  return [
+    'set -e',
+    commandLine(sysctl([`kernel.hostname=${machine.spec.name}`, ...MACHINE_SYSCTLS])),
+    withInput(['ip', '-batch', '-'], cards.join('') + machineBatch(machine)),
+    ...(disk === undefined ? [] : diskCommands(disk.mountPoint).map((argv) => commandLine(withProgramPath(argv)))),
+  ].join('\n');
+}
+
+const diskCommands = (mountPoint: string): string[][] => [
+  ['modprobe', '-a', 'virtio_blk', 'ext4'],
+  ['mkdir', '-p', mountPoint],
+  ['mount', '/dev/vda', mountPoint],
+];
 
 function machineLines(folder: string, machine: MachineLayout): string[] {
   const files = machineNamespaces(folder, machine.namespace);

@@ -16,6 +16,7 @@ export interface GuestDevices {
   /** Open file descriptor of the control channel's socket in QEMU. */
   readonly controlFd: number;
   readonly consoleLog: string;
+  readonly disk?: string | undefined;
 }
 
 const KERNEL_ARGUMENTS = [
@@ -52,6 +53,10 @@ export function guestArgv(hardware: GuestHardware, devices: GuestDevices): strin
       ...['-netdev', `tap,id=net${index},ifname=${tap},script=no,downscript=no`],
       ...['-device', `virtio-net-pci,netdev=net${index},romfile=`],
     ]),
+    // Only the guest loses its power, so the host need not flush.
+    ...(devices.disk === undefined
+      ? []
+      : ['-drive', `file=${escaped(devices.disk)},format=raw,if=virtio,cache=unsafe`]),
     ...['-device', 'virtio-serial-pci', '-chardev', `socket,id=control,fd=${devices.controlFd}`],
     ...['-device', `virtserialport,chardev=control,name=${CONTROL_PORT_NAME}`],
   ];

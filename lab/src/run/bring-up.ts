@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { bootGuest, makeGuestNetwork } from '../guest-side.js';
+import { bootGuest, type GuestPlan, makeGuestNetwork } from '../guest-side.js';
+import { OwnGuest } from '../own-guest.js';
 import { networkScript } from '../host/network-script.js';
 import { cachedGuestKernel, installGuestKernel, type GuestKernel } from '../kernel/guest-kernel.js';
 import { hasNativeIpvs } from '../kernel/native.js';
@@ -27,6 +28,7 @@ export interface RunningLab {
   readonly record: RunRecord;
   readonly stateDir: string;
   readonly guest: RunningGuest | undefined;
+  readonly ownGuests: readonly OwnGuest[];
 }
 
 export interface RunningGuest {
@@ -49,9 +51,11 @@ export async function bringUp(options: LabOptions): Promise<RunningLab> {
   );
   const record = await recordRun(stateDir, layout);
   try {
-    const kernel = needsGuest ? (cached ?? (await installKernel(steps, kernelDirOf(options)))) : undefined;
+    const own = layout.machines.filter(({ spec }) => spec.placement === 'own-guest');
+    const kernel =
+      needsGuest || own.length > 0 ? (cached ?? (await installKernel(steps, kernelDirOf(options)))) : undefined;
     const script = networkScript(layout, {
-      machines: layout.machines.filter(({ spec }) => !needsGuest || spec.placement === 'host'),
+      machines: layout.machines.filter(({ spec }) => !needsGuest || spec.placement !== 'guest'),
       namespaceFolder: namespaceFolder(stateDir),
       switchNamespace: layout.switchNamespace,
       uplink: needsGuest ? 'tap' : 'none',
@@ -59,8 +63,11 @@ export async function bringUp(options: LabOptions): Promise<RunningLab> {
     await steps.run('Make the switch and the machines of this host', () =>
       mustRun(localRunner(), [BUSYBOX, 'sh'], { stdin: script }),
     );
-    const guest = kernel ? await startGuest(options, steps, stateDir, layout, kernel) : undefined;
-    return { layout, record, stateDir, guest };
+    const plan = kernel && (await planGuests(options, steps, stateDir, layout, kernel));
+    const guest = plan && needsGuest ? await startGuest(steps, plan) : undefined;
+    const ownGuests = plan ? own.map((machine) => new OwnGuest(plan, machine)) : [];
+    await Promise.all(ownGuests.map((one) => steps.run(`Boot ${one.name}`, () => one.powerOn())));
+    return { layout, record, stateDir, guest, ownGuests };
   } catch (error) {
     // What cannot be removed now stays on record, and the next start removes it.
     await takeDown(stateDir, record).catch(() => undefined);
@@ -83,8 +90,9 @@ async function lookAtMachine(
   }
   const needsGuest = !isNative && layout.machines.some(({ spec }) => spec.placement === 'guest');
   const cached = await cachedGuestKernel(kernelDirOf(options));
-  await checkMachine({ stateDir, layout, needsGuest, needsDownload: cached === undefined });
-  if (needsGuest) await guestMemoryMb(options.guestMemoryMb);
+  const needsQemu = needsGuest || layout.machines.some(({ spec }) => spec.placement === 'own-guest');
+  await checkMachine({ stateDir, layout, needsGuest: needsQemu, needsDownload: cached === undefined });
+  if (needsQemu) await guestMemoryMb(options.guestMemoryMb);
   return { needsGuest, cached };
 }
 
@@ -112,19 +120,19 @@ function installKernel(steps: Steps, kernelDir: string): Promise<GuestKernel> {
   );
 }
 
-async function startGuest(
+async function planGuests(
   options: LabOptions,
   steps: Steps,
   stateDir: string,
   layout: LabLayout,
   kernel: GuestKernel,
-): Promise<RunningGuest> {
+): Promise<GuestPlan> {
   const hasKvm = await steps.run(
     'Try KVM',
     () => kvmWorks(localRunner(), kernel, stateDir),
     (works) => (works ? 'works' : 'does not work here; the guest is translated'),
   );
-  const plan = {
+  return {
     stateDir,
     layout,
     kernel,
@@ -132,7 +140,11 @@ async function startGuest(
     memoryMb: await guestMemoryMb(options.guestMemoryMb),
     writablePaths: [join(stateDir, 'machines'), ...(options.writablePaths ?? []).map((path) => resolve(path))],
     signal: options.signal,
-  } as const;
+  };
+}
+
+async function startGuest(steps: Steps, plan: GuestPlan): Promise<RunningGuest> {
+  const { layout, accelerator } = plan;
   const guest = await steps.run(
     'Boot the guest',
     () => bootGuest(plan),
@@ -140,7 +152,7 @@ async function startGuest(
   );
   const machines = layout.machines.filter(({ spec }) => spec.placement === 'guest');
   await steps.run('Make the machines of the guest', () => makeGuestNetwork(guest, layout, machines));
-  return { guest, mode: hasKvm ? 'guest-kvm' : 'guest-tcg' };
+  return { guest, mode: accelerator === 'kvm' ? 'guest-kvm' : 'guest-tcg' };
 }
 
 function localRunner(): Runner {
