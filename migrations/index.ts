@@ -47,6 +47,7 @@ import { SmsPairs1798177970000 } from './1798177970000-sms-pairs.js';
 import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 import { FenceDevices1798180191000 } from './1798180191000-fence-devices.js';
 import { SmsStatistics1798180837000 } from './1798180837000-sms-statistics.js';
+import { StoreReplica1798181952000 } from './1798181952000-store-replica.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -99,4 +100,5 @@ export const MIGRATIONS = [
   OpenFiles1798178192000,
   FenceDevices1798180191000,
   SmsStatistics1798180837000,
+  StoreReplica1798181952000,
 ];

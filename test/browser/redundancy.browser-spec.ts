@@ -195,6 +195,38 @@ describe('redundancy in the panel', () => {
     await page.getByText('No redundancy group yet').waitFor();
   });
 
+  it('gives a store a replica after its preflight, shows how far the copy is, and takes it away', async () => {
+    await manager.query(`UPDATE machine SET roles = '{storage}' WHERE name IN ('node-1', 'node-2')`);
+    const admin = await manager.logIn();
+    await admin.post('/stores', { name: 'main', spec: { nodeId: regular.machine.id, sizeBytes: 2 ** 30 } });
+    const choose = async (name: string): Promise<void> => {
+      await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
+      await page.getByRole('menuitem', { name }).press('Enter');
+    };
+    await page.goto('/panel/storage');
+    await choose('Add replica');
+    await dialog().getByLabel('Second node').selectOption({ label: 'node-2' });
+    await dialog().getByLabel('Address of the store').fill('10.77.0.35');
+    await press('Preflight');
+    await dialog().getByText('node-2 has no DRBD').waitFor();
+    for (const node of [regular, standby]) node.more = { hasDrbd: true };
+    await expectFit(page, 'replica-dialog');
+    await submit('Add replica');
+    await expect.poll(() => regular.state?.sections?.storeReplica, { timeout: PATIENCE_MS }).toBeDefined();
+    const { id = '' } = regular.state?.sections?.storeReplica ?? {};
+    const storeReplica = { id, isWhole: true, isInSync: false, syncPercent: 40, isHeir: false };
+    regular.more = { storeReplica };
+    await page.getByText('40%').waitFor();
+    await page.getByText('Copying').waitFor();
+    await expectFit(page, 'replica');
+    await choose('Remove replica');
+    await submit('Remove replica');
+    await page.getByText('Being removed').waitFor();
+    regular.more = { storeReplica: { ...storeReplica, isHeir: true } };
+    await page.getByText('Being removed').waitFor({ state: 'detached' });
+    await page.goto('/panel/redundancy/groups');
+  });
+
   it('examines two nodes for a manager pair, orders it, changes it and calls it off', async () => {
     const fit = { obstacles: [], manager: null, postgres: '15', freeBytes: 1e12 };
     regular.results.set('manager-pair.examine', fit);

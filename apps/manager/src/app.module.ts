@@ -7,6 +7,7 @@ import { AuthApiModule } from './access/access.module.js';
 import { AuthModule } from './access/authentication/auth.module.js';
 import { ChangeSetsModule } from './changes/change-sets/change-sets.module.js';
 import { ManagerPairModule } from './redundancy/manager-pair/manager-pair.module.js';
+import { StoreReplicasModule } from './redundancy/store-replicas/store-replicas.module.js';
 import { ClusterApiModule } from './membership/set-up/cluster-api.module.js';
 import { ClusterModule } from './fleet/cluster/cluster.module.js';
 import { DatabaseModule } from './platform/database/database.module.js';
@@ -46,6 +47,7 @@ export class AppModule {
         ClusterModule,
         ClusterApiModule,
         ManagerPairModule,
+        StoreReplicasModule,
         AddressesModule,
         LoadBalancingModule,
         HostingModule,

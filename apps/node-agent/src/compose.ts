@@ -179,6 +179,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
   const redundancy: Redundancy = composeRedundancy({
     ...{ host, dialer: tools.dialer, folder, bootId: machine.bootId },
     ...{ services, managerPair, device, ownAddresses, clock, log, random },
+    storeDriver: storage.driver,
     member: () => identity.member(),
     onService: tellService,
     onChange: () => reporter.wake(),

@@ -5258,6 +5258,25 @@ export interface components {
         StoreKind: "machine" | "external";
         /** @enum {string} */
         NfsVersion: "4.2" | "4.1" | "4.0" | "3";
+        StoreReplicaSpec: {
+            /**
+             * @description A free address in a network of both nodes. The store is mounted from there, and it moves with the store.
+             * @example 10.77.0.35
+             */
+            address: string;
+            /**
+             * @description For a store on a device: an empty one of the second node that is at least as large.
+             * @example /dev/vdb
+             */
+            device?: string | null;
+            /**
+             * @description The second node's address in the network that carries the replication; absent: that of `address` does.
+             * @example 10.78.0.31
+             */
+            linkAddress?: string;
+            /** @description The second node: one with the role storage or manager. Neither of the two may keep another store or serve sites. */
+            nodeId: string;
+        };
         StoreSpecView: {
             kind: components["schemas"]["StoreKind"];
             /** @description The node that keeps it; null for an external one, and for one whose node was removed. */
@@ -5270,6 +5289,7 @@ export interface components {
             nfsVersion: components["schemas"]["NfsVersion"] | null;
             /** @description By which clients know the file system again; it never changes. */
             fsid: number | null;
+            replica: components["schemas"]["StoreReplicaSpec"] | null;
             description: string;
             isDefault: boolean;
         };
@@ -5295,6 +5315,22 @@ export interface components {
              * @description When the last good one began; null: there is none.
              */
             lastAt: string | null;
+        };
+        /**
+         * @description Only `in-sync` outlasts the loss of the node that serves it.
+         * @enum {string}
+         */
+        StoreReplicaState: "starting" | "syncing" | "in-sync" | "degraded" | "ending";
+        StoreReplicaView: {
+            /** @description Only `in-sync` outlasts the loss of the node that serves it. */
+            state: components["schemas"]["StoreReplicaState"];
+            /** @description Null: nothing is being copied. */
+            syncPercent: number | null;
+            reason: string;
+            /** @description The node that serves it, or did last. */
+            holderNodeId: string;
+            /** @description Its writer role, for a handover, a lock or a drill. */
+            roleId: string;
         };
         /** @enum {string} */
         StoreMountState: "mounted" | "waiting" | "hung" | "stale" | "failed" | "unknown";
@@ -5322,6 +5358,7 @@ export interface components {
             forecast: components["schemas"]["StoreForecastView"] | null;
             /** @description How the machine that keeps it backs it up; null: it does not. */
             backup: components["schemas"]["StoreBackupView"] | null;
+            replica: components["schemas"]["StoreReplicaView"] | null;
             /** @description Each node that serves sites. */
             mounts: components["schemas"]["StoreMountView"][];
             /** @description Sites on it, archived ones included. */
@@ -5391,6 +5428,8 @@ export interface components {
             nfsVersion?: components["schemas"]["NfsVersion"] | null;
             /** @description Of an external one, if its server has a fixed one: another file system behind the same path is noticed then. The manager gives it to all others. */
             fsid?: number | null;
+            /** @description A second node that has every write and takes over. Null takes it away: the store stays on the node that serves it then. */
+            replica?: components["schemas"]["StoreReplicaSpec"] | null;
             /** @description True: new sites come here unless they name another store. The first store is it until another one is. */
             isDefault?: boolean;
         };
@@ -7281,7 +7320,7 @@ export interface components {
         };
         WriterRoleView: {
             /** @enum {string} */
-            kind: "manager" | "identity";
+            kind: "manager" | "identity" | "store";
             addresses: string[];
             /** @enum {string} */
             fallback: "manual" | "automatic";
@@ -8021,7 +8060,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-state" | "unknown-script";
+        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script";
         RunbookView: {
             /** @description What to do, in this order. */
             steps: string[];

@@ -9,7 +9,7 @@ import { observedWriterRole } from './redundancy/writer-roles.js';
 import { nodeLoad } from './node-load.js';
 import { observedSite } from './sites.js';
 import { statisticsReport } from './statistics.js';
-import { observedCopy, observedMount, observedStore } from './storage.js';
+import { observedCopy, observedMount, observedReplica, observedStore } from './storage.js';
 import {
   device,
   id,
@@ -197,10 +197,13 @@ export const machineReport = z.object({
   hasIpvs: z.boolean().optional(),
   /** Whether it has the program that voters run. Absent: not known. */
   hasEtcd: z.boolean().optional(),
+  /** Whether drbd-utils is installed. */
+  hasDrbd: z.boolean().optional(),
   /** Sections of the machine document that its agent knows. Only to managers that read messages of version 2; absent: none. */
   sections: z.array(line(40)).max(64).optional(),
   /** Stores that it keeps, and stores and sites that it uses. Only to managers that read messages of version 2; absent: none. */
   stores: z.array(observedStore).max(64).optional(),
+  storeReplica: observedReplica.optional(),
   mounts: z.array(observedMount).max(64).optional(),
   copies: z.array(observedCopy).max(64).optional(),
   sites: z.array(observedSite).max(10_000).optional(),

@@ -6,7 +6,7 @@ import { partnershipSection } from './redundancy/partnership.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { smsSection } from './sms/sms-configuration.js';
-import { keptStore, mountedStore, outsideCopy, siteCopy } from './storage.js';
+import { keptStore, mountedStore, outsideCopy, siteCopy, storeReplicaSection } from './storage.js';
 
 /**
  * Parts of the machine document that came after version 2 of the messages, by name. An agent reports the names that it knows and is sent
@@ -15,6 +15,8 @@ import { keptStore, mountedStore, outsideCopy, siteCopy } from './storage.js';
 export const documentSections = z.object({
   /** Stores that this machine keeps for others. */
   stores: z.array(keptStore).max(64).optional(),
+  /** The store that it keeps in turns with another machine. */
+  storeReplica: storeReplicaSection.optional(),
   /** Stores that it uses. */
   mounts: z.array(mountedStore).max(64).optional(),
   /** Sites that it serves. */
@@ -41,6 +43,7 @@ export type DocumentSections = z.infer<typeof documentSections>;
 /** What an admin calls each section: "firewall rules". */
 export const SECTION_TITLES: Readonly<Record<string, string>> = {
   stores: 'stores that it keeps',
+  storeReplica: 'replicated store',
   mounts: 'shared storage',
   sites: 'sites',
   copies: 'moves of sites',

@@ -1,6 +1,6 @@
 import { SITE_UIDS } from '#libs/domain';
 import { z } from 'zod';
-import { id, instant, ip, line, port } from './values.js';
+import { id, instant, ip, line, name, port } from './values.js';
 
 /** A name that is a folder, an export and a part of paths: short, lower case, nothing that could leave the folder above. */
 export const folderName = z.string().regex(/^[a-z]([a-z0-9-]{0,30}[a-z0-9])?$/, 'is not a name of a folder');
@@ -74,6 +74,38 @@ export const keptStore = z.object({
     .array(z.object({ name: folderName, uid: siteUid }))
     .max(10_000)
     .optional(),
+  /** Of a replicated one: the only address at which it is served. */
+  floatingAddress: ip.optional(),
+  /** The replication that has ended and left the store to this machine's copy. */
+  heirOf: id.optional(),
+});
+
+/** One of the `stores` is on another machine, too. Only the holder of the writer role with this `id` mounts it. */
+export const storeReplicaSection = z.object({
+  id,
+  storeId: id,
+  /** This machine's end of the replication link. */
+  address: ip,
+  partner: z.object({ machineId: id, name, address: ip }),
+  /** The store is here, and is not known to have been replicated yet. */
+  isFounder: z.boolean(),
+  /** The holder shall make sure that the store stays with it. */
+  isEnding: z.boolean(),
+});
+
+/** What a machine says of its copy of a replicated store. */
+export const observedReplica = z.object({
+  id,
+  /** Its file system could be mounted, if only as it was some time ago. */
+  isWhole: z.boolean(),
+  /** Both copies have every write, and the arbiter knows it. */
+  isInSync: z.boolean(),
+  /** Null: nothing is being copied. */
+  syncPercent: z.int().min(0).max(100).nullable(),
+  /** The other machine can never serve the store again. */
+  isHeir: z.boolean(),
+  /** Why it is not as large as it shall be. */
+  growthFault: line(300).optional(),
 });
 
 /** A store that this machine uses, as `/srv/stores/<name>`. */
@@ -91,6 +123,10 @@ export const mountedStore = z.object({
       version: z.enum(['4.2', '4.1', '4.0', '3']),
       /** Null: whatever the server says; of a store of our own its `fsid`. */
       fsid: z.int().nullable(),
+      /** Its server is whichever of two machines has the address. */
+      isFloating: z.boolean().optional(),
+      /** Where the very same file system was served before it got a replica; absent: it never had one. */
+      formerServers: z.array(ip).max(64).optional(),
     }),
   ]),
 });
@@ -147,6 +183,8 @@ export const observedCopy = z.object({
 });
 
 export type KeptStore = z.infer<typeof keptStore>;
+export type StoreReplicaSection = z.infer<typeof storeReplicaSection>;
+export type ObservedReplica = z.infer<typeof observedReplica>;
 export type StoreBacking = z.infer<typeof storeBacking>;
 export type StoreFolder = z.infer<typeof storeFolder>;
 export type MountedStore = z.infer<typeof mountedStore>;

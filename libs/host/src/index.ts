@@ -32,4 +32,7 @@ export type {
   MountAnswer,
   MountPort,
   Room,
+  ReplicaCopy,
+  ReplicaPort,
 } from './storage/storage-ports.js';
+export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';

@@ -7,6 +7,16 @@ export {
   type Comparison,
 } from './copy-round.js';
 export {
+  DRBD,
+  type DrbdLink,
+  type DrbdStatus,
+  FENCE_SCRIPT,
+  metadataBytes,
+  parseDrbdStatus,
+  renderResource,
+  replicaIdIn,
+} from './drbd.js';
+export {
   describeKeeperStep,
   type Backing,
   type KeeperStep,
@@ -16,7 +26,7 @@ export {
 } from './keeper.js';
 export { asWeName, mountAt, parseMounts, type Mount } from './mount-table.js';
 export { COPYING_PROGRAMS, KEEPING_PROGRAMS, missingPackagesText, USING_PROGRAMS } from './packages.js';
-export { ARCHIVE, EXPORT_ROOT, fileSystemUuid, keptAt, sourceOf, USE_ROOT, usedAt } from './places.js';
+export { ARCHIVE, EXPORT_ROOT, fileSystemUuid, IMAGES, keptAt, sourceOf, USE_ROOT, usedAt } from './places.js';
 export { planKeeper, type KeeperAim, type KeeperPlan } from './plan-keeper.js';
 export {
   describeMountStep,

@@ -44,7 +44,9 @@ export interface ObservedKeeper {
 
 /** One thing that is done to the machine; `store` is absent where all of them are concerned. */
 export type KeeperStep = { readonly store?: string; readonly reason: string } & (
-  | { readonly kind: 'make-root' | 'remove-root' | 'serve' | 'stop-serving' }
+  | { readonly kind: 'make-root' | 'remove-root' | 'stop-serving' }
+  /** `name`: by which clients know the server; absent: that of the machine. */
+  | { readonly kind: 'serve'; readonly name?: string }
   | { readonly kind: 'make-image' | 'grow-image'; readonly path: string; readonly sizeBytes: number }
   | { readonly kind: 'make-file-system'; readonly source: string; readonly uuid: string }
   | { readonly kind: 'mount-file-system'; readonly source: string; readonly isImage: boolean; readonly target: string }

@@ -4,7 +4,7 @@ import type { KeptStore } from '#libs/contracts';
 export const EXPORT_ROOT = '/srv/exported-stores';
 /** Where stores are used, on every machine. */
 export const USE_ROOT = '/srv/stores';
-const IMAGES = '/var/lib/directorate/stores';
+export const IMAGES = '/var/lib/directorate/stores';
 /** What is put aside inside a store. */
 export const ARCHIVE = '.archived';
 

@@ -3,7 +3,7 @@ import type { KeeperStep, ObservedFileSystem, ObservedKeeper } from './keeper.js
 import { missingPackagesText } from './packages.js';
 import { ARCHIVE, exportPath, fileSystemUuid, keptAt, sourceOf } from './places.js';
 import { quotaOf } from './quotas.js';
-import { renderExports, SERVER_SETTINGS } from './server-files.js';
+import { renderExports, serverSettings } from './server-files.js';
 
 /** Why nothing is done for a store. */
 export interface StoreRefusal {
@@ -70,6 +70,7 @@ function refusalOf(store: KeptStore, found: ObservedFileSystem | undefined): str
   if (backing.kind === 'foreign') {
     return `${path} is not empty and not this store, so it is left as it is. There is: ${backing.what}`;
   }
+  if (backing.kind === 'empty' && store.floatingAddress !== undefined) return `${path} has lost its file system.`;
   if (backing.kind === 'absent' && store.backing.kind === 'device') return `This machine has no device ${path}.`;
   return null;
 }
@@ -175,8 +176,10 @@ function freeName(name: string, taken: ReadonlySet<string>): string {
 function planServing(mounted: readonly KeptStore[], observed: ObservedKeeper): KeeperStep[] {
   if (mounted.length === 0 && observed.exports === null) return [];
   const steps: KeeperStep[] = [];
-  const isNew = observed.settings !== SERVER_SETTINGS;
-  if (isNew) steps.push({ kind: 'write-settings', text: SERVER_SETTINGS, reason: 'the server shall run so' });
+  const floating = mounted.find(({ floatingAddress }) => floatingAddress !== undefined);
+  const settings = serverSettings(floating);
+  const isNew = observed.settings !== settings;
+  if (isNew) steps.push({ kind: 'write-settings', text: settings, reason: 'the server shall run so' });
   const text = renderExports(mounted);
   const inForce = new Set(observed.exported);
   const exported = mounted.flatMap(({ name, clients }) =>
@@ -185,7 +188,8 @@ function planServing(mounted: readonly KeptStore[], observed: ObservedKeeper): K
   const isExported = observed.exports === text && exported.every((one) => inForce.has(one));
   if (!isExported) steps.push({ kind: 'write-exports', text, reason: 'exactly these clients may mount' });
   if (mounted.length > 0 && (isNew || !observed.isServing)) {
-    steps.push({ kind: 'serve', reason: isNew ? 'its settings have changed' : 'it does not run' });
+    const named = floating === undefined ? {} : { name: `store-${floating.fsid}` };
+    steps.push({ kind: 'serve', ...named, reason: isNew ? 'its settings have changed' : 'it does not run' });
   }
   return steps;
 }

@@ -82,7 +82,9 @@ export const serverOf = (source: string): string => source.replace(/:\/.*$/, '')
 function isMountOf(source: MountedStore['source'], mount: Mount, kept: Mount | undefined): boolean {
   if (source.kind === 'own') return mount.device === kept?.device;
   const isVersion = mount.options.some((option) => option === `vers=${source.version}`);
-  return isVersion && source.servers.some((server) => nfsSource(server, source.path) === mount.source);
+  // While a file of an earlier mount is open, the kernel shows a new one under the former name.
+  const servers = [...source.servers, ...(source.formerServers ?? [])];
+  return isVersion && servers.some((server) => nfsSource(server, source.path) === mount.source);
 }
 
 /**

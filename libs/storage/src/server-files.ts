@@ -1,5 +1,5 @@
 import type { KeptStore } from '#libs/contracts';
-import { EXPORT_ROOT, exportPath } from './places.js';
+import { EXPORT_ROOT, exportPath, keptAt } from './places.js';
 
 export const EXPORTS_FILE = '/etc/exports.d/directorate.exports';
 export const SETTINGS_FILE = '/etc/nfs.conf.d/directorate.conf';
@@ -21,6 +21,12 @@ threads=16
 grace-time=15
 lease-time=15
 `;
+
+/** A replicated store answers only behind its gate, and takes along the list of the clients that may reclaim their locks. */
+export const serverSettings = (store: KeptStore | undefined): string =>
+  store?.floatingAddress === undefined
+    ? SERVER_SETTINGS
+    : `${SERVER_SETTINGS}host=${store.floatingAddress}\n[nfsdcld]\nstoragedir=${keptAt(store.name)}/.nfs-clients\n`;
 
 /** Stores that copy whole sites keep the rights of root here; of all others root is nobody. */
 const optionsOf = (store: KeptStore, isStore: boolean): string =>

@@ -1,11 +1,8 @@
 import { writeFile } from 'node:fs/promises';
-import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { KNOWN_SECTIONS } from '#libs/contracts';
-import { run } from '../../../apps/cli/src/run.js';
 import { ClusterViewReader } from '../../../apps/manager/src/fleet/machine-documents/cluster-view.reader.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
@@ -15,6 +12,7 @@ import { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
 import { TestManager } from '../harness/manager.js';
 import { Stores } from '../harness/stores.js';
+import { runCli } from './command-line.js';
 
 const PATH = '/redundancy-groups';
 const [FAR, OLD, NOBODY] = [6, 7, 9];
@@ -41,23 +39,7 @@ async function addNode(number: number): Promise<void> {
   await database.rows('UPDATE machine SET facts = $2 WHERE id = $1', [node(number), JSON.stringify(facts)]);
 }
 
-async function cli(line: string, expected = 0): Promise<string> {
-  let printed = '';
-  const print = (text: string): void => void (printed += text);
-  const { port } = manager.server.address() as AddressInfo;
-  const status = await run(line.split(' '), {
-    environment: { DIRECTORATE_URL: `http://127.0.0.1:${port}`, DIRECTORATE_CLI_CONFIG: join(stores.dir, 'cli.yaml') },
-    streams: { out: print, err: print },
-    prompt: {
-      isInteractive: false,
-      secret: () => Promise.resolve('a password for tests only'),
-      confirm: () => Promise.resolve(false),
-    },
-    sleep: async (ms) => sleep(ms),
-  });
-  expect(status, `${line}\n${printed}`).toBe(expected);
-  return printed;
-}
+const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
 
 async function roles(): Promise<RoleDefinition[]> {
   const { reader } = manager.app.get(Transactor, { strict: false });

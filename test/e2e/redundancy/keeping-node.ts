@@ -1,5 +1,11 @@
 import type { Redis } from 'ioredis';
-import { KNOWN_SECTIONS, type MachineResources, type MachineState, type ObservedArbiter } from '#libs/contracts';
+import {
+  KNOWN_SECTIONS,
+  type MachineReport,
+  type MachineResources,
+  type MachineState,
+  type ObservedArbiter,
+} from '#libs/contracts';
 import {
   type Condition,
   type Entry,
@@ -67,6 +73,8 @@ export class KeepingNode {
   readonly strangers = new Map<string, string>();
   /** What it answers to other commands, by their type. */
   readonly results = new Map<string, object>();
+  /** What it reports besides. */
+  more: Partial<MachineReport> = {};
   state: MachineState | null = null;
   readonly keeper: RoleKeeper;
   private carried: readonly RoleAddress[] = [];
@@ -83,10 +91,11 @@ export class KeepingNode {
       this.carried = addresses;
       return done();
     };
+    const driver = { standBy: ask, serve: ask, activate: done, deactivate: done, forget: done };
     this.keeper = new RoleKeeper({
       ...{ machineId: machine.id, store, clock: systemClock },
       gate: { guard: done, carry, open: () => undefined, shut: () => undefined, announce: done },
-      drivers: { identity: { standBy: ask, serve: ask, activate: done, deactivate: done, forget: done } },
+      drivers: { identity: driver, store: driver },
       gapMs: (_role, from) => (from === null ? null : 120),
     });
   }
@@ -121,6 +130,7 @@ export class KeepingNode {
     if (!this.isStuck) await this.keeper.follow(writerRoles);
     const own = { device: 'eth0', address: this.address, prefixLength: 24, mac: '02:00:00:00:00:01', managed: false };
     const report = this.machine.machineReport({
+      ...this.more,
       ...AGENT,
       addresses: [own, ...this.carried.map((alias) => ({ ...own, ...alias, managed: true }))],
       resources: this.resources,

@@ -19,7 +19,7 @@ export function settledNodes(
     faults.push({ place: place(pointer), pointer, message: `there is no node ${value}`, hint });
     return value;
   };
-  if (kind === 'store') return mapped(body, 'nodeId', settle);
+  if (kind === 'store') return withStoreNodes(body, settle);
   if (kind === 'address') return mapped(body, 'preferredDirectorId', settle);
   if (kind === 'sms-link') return mapped(mapped(body, 'heldBy', settle), 'nodeIds', settle);
   if (kind === 'sms-pair') return mapped(mapped(body, 'nodeAId', settle), 'nodeBId', settle);
@@ -32,6 +32,13 @@ export function settledNodes(
       ? { realServers: servers.map((server: unknown, index) => settledServer(server, index, settle)) }
       : {}),
   };
+}
+
+/** A store with what `settle` makes of its node, and of that of its replica. */
+export function withStoreNodes(body: Json, settle: Settle): Json {
+  return mapped(mapped(body, 'nodeId', settle), 'replica', (replica, pointer) =>
+    isJson(replica) ? { ...replica, nodeId: settle(replica['nodeId'], `${pointer}/nodeId`) } : replica,
+  );
 }
 
 /** A redundancy group with what `settle` makes of each of its nodes. */

@@ -74,7 +74,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     ...[FilerExaminationsController, StoresController, StoreMovesController],
     ...[SiteMovesController, SitesController, SiteProofsController, SiteImportsController],
   ],
-  exports: [HostingMeasures],
+  exports: [HostingMeasures, Reports, StoresService],
   providers: [
     FilerExaminations,
     SiteProofs,

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { AgentConfig, StoreBackupConfig } from '#libs/config';
 import type { KeptStore } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -12,7 +13,12 @@ import { restoreSite } from '../storage/backup/restore-site.js';
 async function keptStores(config: AgentConfig, log: Log): Promise<readonly KeptStore[]> {
   const documents = new DocumentStore(new StateFolder(config.stateDir), log);
   await documents.load();
-  return documents.current()?.sections?.stores ?? [];
+  const stores = documents.current()?.sections?.stores ?? [];
+  const away = stores.find(({ name, floatingAddress }) => floatingAddress !== undefined && !existsSync(keptAt(name)));
+  if (away === undefined) return stores;
+  throw new DomainError('conflict', `This machine does not serve the store ${away.name} now.`, {
+    hint: `Do it on the one that does: "directorate stores show ${away.name}" names it.`,
+  });
 }
 
 function backupOf({ backup }: AgentConfig): StoreBackupConfig {

@@ -1,7 +1,7 @@
 import type { Dialer } from '#libs/checks';
 import type { MachineReport } from '#libs/contracts';
 import { type Host, KernelGate } from '#libs/host';
-import { RoleKeeper } from '#libs/redundancy';
+import { type RoleDriver, RoleKeeper } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
 import { LoadClient } from '../load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
@@ -29,6 +29,7 @@ export interface RedundancyContext {
   readonly bootId: string;
   readonly member: () => Membership | null;
   readonly managerPair: ManagerPair;
+  readonly storeDriver: RoleDriver;
   readonly services: ServiceSupervisor;
   /** The device of the cluster's segment. */
   readonly device: () => string;
@@ -89,6 +90,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const drivers = {
     identity: checks.around(smsPartner.around(identities)),
     manager: checks.around(managerPair.driver),
+    store: checks.around(context.storeDriver),
   };
   const roles: WriterRolesPart = new WriterRolesPart({
     ...{ folder, gate, heartbeats, gaps },

@@ -5,6 +5,7 @@ import {
   type MachineReport,
   type MachineResources,
 } from '#libs/contracts';
+import { hasDrbd } from '#libs/host';
 import { messageOf } from '#libs/errors';
 import type { Director } from '../director/director.js';
 import type { AddressWatch } from '../network/address-watch.js';
@@ -173,7 +174,9 @@ export class Reporter {
       ...(resources === null ? {} : { resources }),
       ...(tunnelModules === null ? {} : { tunnelModules: [...tunnelModules] }),
       ...(ipvsModule === null ? {} : { hasIpvs: ipvsModule.length > 0 }),
-      ...(isKnown ? { sections: [...KNOWN_SECTIONS], hasEtcd: hasEtcd(), ...this.options.storage.report() } : {}),
+      ...(isKnown
+        ? { sections: [...KNOWN_SECTIONS], hasEtcd: hasEtcd(), hasDrbd: hasDrbd(), ...this.options.storage.report() }
+        : {}),
       ...(document?.sections?.sites === undefined ? {} : this.options.sites.report()),
       ...(shared === undefined ? {} : { failover: shared }),
       ...redundancy.report(),

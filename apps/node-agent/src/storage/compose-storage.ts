@@ -1,6 +1,7 @@
 import type { StoreBackupConfig } from '#libs/config';
 import type { MachineReport, MachineState } from '#libs/contracts';
-import type { Host } from '#libs/host';
+import { type Host, LinuxReplica } from '#libs/host';
+import type { RoleDriver } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
@@ -14,6 +15,9 @@ import { connectToReceiver } from './copies/copy-connection.js';
 import { MountWatch } from './mount-watch.js';
 import { MountsPart } from './mounts.part.js';
 import { PatientPart } from './patient-part.js';
+import { ReplicatedStoresPart } from './replica/replicated-stores.part.js';
+import { StoreDriver } from './replica/store-driver.js';
+import { StoreService } from './replica/store-service.js';
 import type { StoreStates } from './store-states.js';
 import { UsedStores, type UsedStore } from './used-stores.js';
 import { StoresPart } from './stores.part.js';
@@ -21,7 +25,7 @@ import { StoresPart } from './stores.part.js';
 const LOOK_EVERY_MS = 10_000;
 
 export interface StorageContext {
-  readonly host: Pick<Host, 'keeper' | 'mounts' | 'copier'>;
+  readonly host: Pick<Host, 'keeper' | 'mounts' | 'copier' | 'commands' | 'modules' | 'files'>;
   readonly folder: StateFolder;
   readonly stateDir: string;
   /** Null: the stores are not backed up here. */
@@ -40,11 +44,13 @@ export interface Storage {
   /** In this order: nothing is written any more to what the next part puts aside, and what the machine keeps itself can then be used. */
   readonly parts: readonly MachinePart[];
   readonly states: StoreStates;
+  /** Of the writer role of a replicated store. */
+  readonly driver: RoleDriver;
   load(): Promise<void>;
   start(): void;
   stop(): Promise<void>;
   /** Nothing of what there is none of. */
-  report(): Pick<MachineReport, 'stores' | 'copies' | 'mounts'>;
+  report(): Pick<MachineReport, 'stores' | 'storeReplica' | 'copies' | 'mounts'>;
   /** Sites that come from the stores of other machines. */
   readonly arrivals: Arrivals;
   /** For whoever looks on the machine itself. */
@@ -72,6 +78,9 @@ export function composeStorage(context: StorageContext): Storage {
     lookEveryMs: LOOK_EVERY_MS,
     onChange: wakeReporter,
   });
+  const drbd = new LinuxReplica(host.commands, host.modules, host.files);
+  const service = new StoreService(stores, host, drbd);
+  const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
   const backups =
     context.backup === null
       ? null
@@ -90,9 +99,10 @@ export function composeStorage(context: StorageContext): Storage {
   return {
     parts: [
       new PatientPart(copies, clock, wakeReconciler),
-      new PatientPart(stores, clock, wakeReconciler, 'yields'),
+      new PatientPart(new ReplicatedStoresPart(service, driver, drbd), clock, wakeReconciler, 'yields'),
       new PatientPart(mounts, clock, wakeReconciler),
     ],
+    driver,
     arrivals,
     states: seen.states,
     load: async () => {
@@ -115,9 +125,10 @@ export function composeStorage(context: StorageContext): Storage {
       const kept = stores
         .report()
         .map((store) => (backups === null ? store : { ...store, backup: backups.of(store.id) }));
-      const [copied, used] = [copies.report(), seen.report()];
+      const [copied, used, storeReplica] = [copies.report(), seen.report(), driver.report()];
       return {
         ...(kept.length === 0 ? {} : { stores: kept }),
+        ...(storeReplica === undefined ? {} : { storeReplica }),
         ...(copied.length === 0 ? {} : { copies: copied }),
         ...(used.length === 0 ? {} : { mounts: used }),
       };

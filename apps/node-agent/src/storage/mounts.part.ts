@@ -8,6 +8,7 @@ import type { Clock } from '../shared/clock.js';
 import type { StateFolder } from '../shared/state-folder.js';
 import { KnownFilers } from './known-filers.js';
 import type { MountWatch } from './mount-watch.js';
+import { MovingServers } from './moving-servers.js';
 import type { UsedStores } from './used-stores.js';
 
 const FILE = 'used-stores.json';
@@ -37,9 +38,11 @@ export class MountsPart implements MachinePart {
   private readonly mendedAtMs = new Map<string, number>();
   private failed: { readonly aim: string; readonly atMs: number; readonly failures: readonly Failure[] } | null = null;
   private readonly filers: KnownFilers;
+  private readonly moving: MovingServers;
 
   constructor(private readonly options: MountsPartOptions) {
     this.filers = new KnownFilers(options.mounts, options.folder);
+    this.moving = new MovingServers(options.mounts, options.seen, options.clock);
   }
 
   async load(): Promise<void> {
@@ -48,7 +51,7 @@ export class MountsPart implements MachinePart {
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
-    const desired = document?.sections?.mounts ?? [];
+    const desired = await Promise.all((document?.sections?.mounts ?? []).map((store) => this.moving.follow(store)));
     const wanted = desired.map(({ name }) => name);
     this.options.seen.keep(wanted);
     if (desired.length === 0 && this.managed.length === 0) return NOTHING;
@@ -86,6 +89,8 @@ export class MountsPart implements MachinePart {
       const troubledMs = clock.now().getTime() - Date.parse(state.since);
       if (Math.min(troubledMs, mendedMs) < PATIENCE_MS[state.state]) return [];
       if (state.state === 'stale' || source.kind === 'own') return [[name, state.detail]];
+      // A new mount would share the connection that hangs.
+      if (source.isFloating === true) return [];
       const answers = await Promise.all(source.servers.map((server) => mounts.reaches(server)));
       const server = source.servers[answers.indexOf(true)];
       return server === undefined ? [] : [[name, `it hangs, and ${server} answers`]];

@@ -1,4 +1,4 @@
-import { Card, CardBody, CardHeader, CardTitle, DescriptionList, Label } from '@patternfly/react-core';
+import { Card, CardBody, CardHeader, CardTitle, DescriptionList, Label, Progress } from '@patternfly/react-core';
 import { StarIcon, DatabaseIcon } from '@patternfly/react-icons';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -30,18 +30,18 @@ const SHOWN: Readonly<Record<Schemas['StoreState'], ShownState>> = {
 };
 
 /** Ready for nobody, when a node that needs it does not have it. */
-function shownStore({ state, mounts }: Schemas['StoreStatusView']): ShownState {
+function shownStore({ state, mounts, replica }: Schemas['StoreStatusView']): ShownState {
   const isMissed = mounts.some((mount) => ['hung', 'stale', 'failed'].includes(mount.state));
-  return state === 'ready' && isMissed ? 'degraded' : SHOWN[state];
+  return state === 'ready' && (isMissed || replica?.state === 'degraded') ? 'degraded' : SHOWN[state];
 }
 
 const rank = ({ status }: Store): number => WORST_FIRST.indexOf(shownStore(status));
 const byTrouble = (one: Store, other: Store): number => rank(one) - rank(other);
 
-function Keeper({ spec }: Pick<Store, 'spec'>): ReactElement {
+function Keeper({ spec, status }: Pick<Store, 'spec' | 'status'>): ReactElement {
   const { data } = useQuery(nodesQuery);
   if (spec.kind === 'external') return <>{`${spec.servers?.join(', ') ?? ''}:${spec.path ?? ''}`}</>;
-  const node = data?.items.find(({ id }) => id === spec.nodeId);
+  const node = data?.items.find(({ id }) => id === (status.replica?.holderNodeId ?? spec.nodeId));
   if (node === undefined) return <>{data === undefined ? '' : t.lostNode}</>;
   return (
     <Link to="/nodes/$nodeId" params={{ nodeId: node.id }}>
@@ -79,6 +79,23 @@ function Backup({ backup }: { backup: Schemas['StoreBackupView'] | null }): Reac
   );
 }
 
+function Replica({ name, replica }: { name: string; replica: Schemas['StoreReplicaView'] }): ReactElement {
+  const { state, reason, syncPercent } = replica;
+  return (
+    <>
+      {t.replica.states[state]} <span className="soft">{reason}</span>
+      {syncPercent !== null && (
+        <Progress aria-label={t.replica.progress(name)} value={syncPercent} size="sm" measureLocation="outside" />
+      )}
+      {state === 'in-sync' && (
+        <div>
+          <Link to="/redundancy/takeover">{t.replica.takeover}</Link>
+        </div>
+      )}
+    </>
+  );
+}
+
 function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => void }): ReactElement {
   const { name, spec, status } = store;
   const { may, needs } = useRight('storage:write');
@@ -92,6 +109,8 @@ function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => v
   const items = [
     ...(spec.sizeBytes === null ? [] : [item(t.grow, 'grow')]),
     ...(spec.isDefault ? [] : [item(t.makeDefault, 'default')]),
+    ...(spec.kind === 'machine' && status.replica === null ? [item(t.replica.add, 'replicate')] : []),
+    ...(spec.replica === null ? [] : [item(t.replica.remove, 'unreplicate')]),
     ...(status.sites === 0 ? [] : [item(texts.moves.moveAll, 'move')]),
     ...(isLeft ? [item(texts.moves.stayAll, 'stay')] : []),
     ...(isMissed ? [item(texts.moves.returnAll, 'return')] : []),
@@ -122,9 +141,15 @@ function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => v
         )}
         <DescriptionList isCompact isHorizontal isFluid>
           <Fact term={t.keptBy}>
-            <Keeper spec={spec} />
+            <Keeper spec={spec} status={status} />
           </Fact>
           {spec.kind === 'machine' && <Fact term={t.on}>{spec.device ?? t.image(space(spec.sizeBytes ?? 0))}</Fact>}
+          {spec.replica !== null && <Fact term={t.replica.address}>{spec.replica.address}</Fact>}
+          {status.replica !== null && (
+            <Fact term={t.replica.title}>
+              <Replica name={name} replica={status.replica} />
+            </Fact>
+          )}
           {forecast !== null && <Fact term={t.forecast}>{forecast.text}</Fact>}
           <Fact term={t.sites}>{status.sites}</Fact>
           {spec.kind === 'machine' && (

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { id, instant, ip, line, name, port } from '../values.js';
 
-/** What only one machine may do at a time: be the manager with its database, or be the identity of a protected server. */
-export const WRITER_ROLE_KINDS = ['manager', 'identity'] as const;
+/** What only one machine may do at a time: be the manager with its database, be the identity of a protected server, serve a replicated store. */
+export const WRITER_ROLE_KINDS = ['manager', 'identity', 'store'] as const;
 export const FALLBACKS = ['manual', 'automatic'] as const;
 export const SWITCH_CAUSES = ['start', 'failure', 'handover', 'fallback', 'preemption', 'lock'] as const;
 

@@ -84,6 +84,11 @@ export class FakeMounts implements MountPort {
     return Promise.resolve(this.servers.has(server));
   }
 
+  /** Its mounts have no connections. */
+  redirect(): Promise<void> {
+    return Promise.resolve();
+  }
+
   fsidAt(server: string): Promise<string | null> {
     return Promise.resolve(this.servers.has(server) ? (this.fsids.get(server) ?? null) : null);
   }

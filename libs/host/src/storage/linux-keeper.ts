@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
-import { chmod, lstat, mkdir, open, readdir, readFile, stat, statfs, writeFile } from 'node:fs/promises';
+import { chmod, lstat, mkdir, readdir, readFile, stat, statfs, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { KeptStore } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
 import {
   ARCHIVE,
   EXPORT_ROOT,
@@ -27,6 +26,7 @@ import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 import type { ModulePort } from '../network/network-port.js';
 import { projectsOf } from './folder-project.js';
+import { sizeImage } from './image-file.js';
 import { missingPackagesOf } from './installed.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
@@ -91,7 +91,7 @@ export class LinuxKeeper implements KeeperPort {
         return;
       case 'make-image':
       case 'grow-image':
-        await this.sizeImage(step.path, step.sizeBytes);
+        await sizeImage(this.runner, step.path, step.sizeBytes);
         return;
       case 'make-file-system': {
         const features = ['-O', 'quota,project', '-E', 'quotatype=usrquota:grpquota:prjquota'];
@@ -136,7 +136,7 @@ export class LinuxKeeper implements KeeperPort {
         await this.run('exportfs', ['-ra']);
         return;
       case 'serve':
-        await this.server.start();
+        await this.server.start(step.name);
         return;
       case 'stop-serving':
         await this.files.remove(EXPORTS_FILE);
@@ -192,25 +192,6 @@ export class LinuxKeeper implements KeeperPort {
     );
   }
 
-  /** A file takes no room before it is written; that all of it will fit is asked once, here. */
-  private async sizeImage(path: string, sizeBytes: number): Promise<void> {
-    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-    const file = await open(path, 'a', 0o600);
-    try {
-      const { bavail, bsize } = await statfs(dirname(path));
-      const missingBytes = sizeBytes - (await file.stat()).size;
-      if (missingBytes > bavail * bsize) {
-        const [needed, free] = [missingBytes, bavail * bsize].map((bytes) => Math.ceil(bytes / 1024 ** 2));
-        throw new DomainError('command-failed', `${path} needs ${needed} MiB more, and the disk has ${free} MiB free.`);
-      }
-      if (missingBytes > 0) await file.truncate(sizeBytes);
-    } finally {
-      await file.close();
-    }
-    const devices = await this.run('losetup', ['-n', '-O', 'NAME', '-j', path]).catch(() => '');
-    for (const device of devices.split('\n').filter((line) => line !== '')) await this.run('losetup', ['-c', device]);
-  }
-
   private async mount(source: string, target: string, isImage: boolean): Promise<void> {
     if (isImage && !existsSync('/dev/loop-control')) await this.modules.load('loop');
     await mkdir(target, { recursive: true, mode: 0o755 });
@@ -237,7 +218,7 @@ const unseen = (isMounted: boolean): ObservedFileSystem => ({
 });
 
 /** Paths of exports in files that are not ours. */
-async function foreignExports(): Promise<string[]> {
+export async function foreignExports(): Promise<string[]> {
   const folder = dirname(EXPORTS_FILE);
   const more = (await readdir(folder).catch(() => [])).map((name) => `${folder}/${name}`);
   const others = [EXPORTS, ...more.filter((path) => path.endsWith('.exports') && path !== EXPORTS_FILE)];

@@ -1,5 +1,5 @@
 import { readFileSync, realpathSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { posix } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -22,6 +22,7 @@ import { missingPackagesOf } from './installed.js';
 import type { MountAnswer, MountPort, Room } from './storage-ports.js';
 
 const NFS_PORT = 2049;
+const TRANSPORTS = '/sys/kernel/sunrpc/xprt-switches';
 const REACH_MS = 2000;
 const QUESTIONS_MS = 5000;
 /** mount(8) from a server that died hangs for longer than anybody waits, whatever its options say. */
@@ -107,6 +108,17 @@ export class LinuxMounts implements MountPort {
       socket.once('timeout', () => end(false));
       socket.once('error', () => end(false));
     });
+  }
+
+  async redirect(from: string, to: string): Promise<void> {
+    for (const group of await readdir(TRANSPORTS)) {
+      for (const transport of await readdir(`${TRANSPORTS}/${group}`).catch(() => [])) {
+        const path = `${TRANSPORTS}/${group}/${transport}/dstaddr`;
+        if ((await readFile(path, 'utf8').catch(() => '')).trim() !== from) continue;
+        // The write waits while the kernel tries to connect.
+        await this.runner.run({ program: 'tee', args: [path], stdin: `${to}\n`, timeoutMs: MOUNT_MS });
+      }
+    }
   }
 
   async fsidAt(server: string, path: string): Promise<string | null> {

@@ -8,6 +8,8 @@ import { readMounts } from './linux-mounts.js';
 
 const CONTROL = '/proc/fs/nfsd';
 const UNIT = 'nfs-server.service';
+/** It reads where its list of clients is when it starts, and keeps that open. The server's unit starts it. */
+const TRACKING_UNIT = 'nfsdcld.service';
 /**
  * At a boot systemd would start the server before the stores are mounted, and clients would be told that their files are gone. Now it waits for
  * the agent, and they wait, too.
@@ -18,6 +20,13 @@ const WAITING = `[Unit]\nConditionPathIsMountPoint=${EXPORT_ROOT}\n`;
 const PIPES = '/run/rpc_pipefs';
 const DAEMONS = ['rpc.mountd', 'nfsdcld'] as const;
 const TIMEOUT_MS = 60_000;
+
+/** Clients reclaim locks only from a server of the same name, and the kernel takes the host name of whoever starts it. */
+const asHost = (name: string): string => `hostname ${name} && exec rpc.nfsd`;
+const unitText = (name: string | undefined): string =>
+  name === undefined
+    ? WAITING
+    : `${WAITING}[Service]\nExecStart=\nExecStart=/usr/bin/unshare --uts /bin/sh -c "${asHost(name)}"\n`;
 
 const hasSystemd = (): boolean => existsSync('/run/systemd/system');
 const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
@@ -42,12 +51,13 @@ export class NfsServer {
   }
 
   /** Starts it, or anew: settings count from the start only. Clients wait meanwhile. */
-  async start(): Promise<void> {
+  async start(name?: string): Promise<void> {
     if (hasSystemd()) {
-      if ((await this.files.read(WAITING_FILE)) !== WAITING) {
-        await this.files.write(WAITING_FILE, WAITING);
+      if ((await this.files.read(WAITING_FILE)) !== unitText(name)) {
+        await this.files.write(WAITING_FILE, unitText(name));
         await this.run('systemctl', 'daemon-reload');
       }
+      if (name !== undefined) await this.run('systemctl', 'stop', UNIT, TRACKING_UNIT);
       await this.run('systemctl', 'restart', UNIT);
       return;
     }
@@ -62,12 +72,12 @@ export class NfsServer {
     // Without it each start waits out the whole grace period for clients that nobody remembers.
     await this.run('nfsdcld');
     await this.run('rpc.mountd', '-N', '2', '-N', '3');
-    await this.run('rpc.nfsd');
+    await (name === undefined ? this.run('rpc.nfsd') : this.run('unshare', '--uts', 'sh', '-c', asHost(name)));
   }
 
   async stop(): Promise<void> {
     if (hasSystemd()) {
-      await this.run('systemctl', 'stop', UNIT);
+      await this.run('systemctl', 'stop', UNIT, TRACKING_UNIT);
       await this.files.remove(WAITING_FILE);
       await this.run('systemctl', 'daemon-reload');
     } else {

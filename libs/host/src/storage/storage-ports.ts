@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { KeptStore } from '#libs/contracts';
-import type { KeeperStep, Mount, MountStep, ObservedKeeper } from '#libs/storage';
+import type { DrbdLink, DrbdStatus, KeeperStep, Mount, MountStep, ObservedKeeper } from '#libs/storage';
 
 /** The machine as a keeper of stores: file systems, exports, quotas. */
 export interface KeeperPort {
@@ -10,6 +10,45 @@ export interface KeeperPort {
   apply(step: KeeperStep): Promise<void>;
   /** Room in a mounted store; null when it is not mounted. */
   room(store: string): Promise<Room | null>;
+}
+
+/** This machine's copy of a replicated store. */
+export interface ReplicaCopy {
+  readonly replicaId: string;
+  readonly store: KeptStore;
+  readonly link: DrbdLink;
+}
+
+/** DRBD below a store. What is synchronous here must work while calls into a suspended store hold all threads of the pool. */
+export interface ReplicaPort {
+  status(): DrbdStatus | null;
+  /** The replica that DRBD was last set up for here; null: none, or it was taken down. */
+  configuredId(): string | null;
+  /** The metadata of each replica that this machine's copy of a store has been a part of. */
+  metadataOf(storeId: string): readonly { readonly replicaId: string; readonly path: string }[];
+  removeMetadata(storeId: string): Promise<void>;
+  /** Throws what keeps the machine from having a copy. */
+  examine(store: KeptStore): Promise<{ readonly hasStore: boolean; readonly sizeBytes: number }>;
+  /** Makes what is missing. A copy that is new, or has lost its file system, is inconsistent. */
+  attach(copy: ReplicaCopy): Promise<void>;
+  /** `yields`: if both copies were written to, this one is overwritten. */
+  connect(copy: ReplicaCopy, yields: boolean): Promise<void>;
+  /** Without a word to the peer, as a cut cable does. */
+  disconnect(): Promise<void>;
+  /** `isFirst`: its data counts, whatever the metadata says. */
+  promote(isFirst: boolean): Promise<void>;
+  demote(): Promise<void>;
+  resume(): Promise<void>;
+  /** Follows an image or device that has grown; both machines must, while they are connected. */
+  grow(copy: ReplicaCopy): Promise<void>;
+  down(): Promise<void>;
+  /** Each is the kernel waiting to hear whether it may write without the peer. */
+  questions(): readonly string[];
+  answer(question: string, isGranted: boolean): void;
+  /** Kills the programs of this machine that work in a kept store. */
+  endUsers(store: string): void;
+  /** Never lazily: the device is free afterwards. */
+  unmount(store: string): Promise<void>;
 }
 
 /** Room in a file system, for somebody without privileges. */
@@ -38,6 +77,8 @@ export interface MountPort {
   look(targets: readonly string[], limitMs: number): Promise<ReadonlyMap<string, MountAnswer>>;
   /** Whether something answers at the server's port of NFS. */
   reaches(server: string): Promise<boolean>;
+  /** Connections of NFS to one address are made anew to another, or to the same; open files stay open. */
+  redirect(from: string, to: string): Promise<void>;
   /** Which file system a server exports at a path, asked without a mount; null: it does not tell. */
   fsidAt(server: string, path: string): Promise<string | null>;
 }

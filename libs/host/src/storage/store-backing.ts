@@ -33,7 +33,7 @@ export async function readBacking(runner: CommandRunner, store: KeptStore): Prom
   return { kind: 'ours', sizeBytes, fileSystemBytes: await fileSystemBytes(runner, path) };
 }
 
-async function deviceBytes(runner: CommandRunner, path: string): Promise<number> {
+export async function deviceBytes(runner: CommandRunner, path: string): Promise<number> {
   return Number((await runner.run({ program: 'blockdev', args: ['--getsize64', path] })).stdout);
 }
 

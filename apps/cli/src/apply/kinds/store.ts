@@ -1,5 +1,5 @@
 import { part, without } from '../kinds.js';
-import { namedNode } from '../node-names.js';
+import { namedNode, withStoreNodes } from '../node-names.js';
 import { type ApplyKind, fixedNameKind, listed, stated } from './apply-kind.js';
 
 /** Shared storage. What the manager gives, such as the fsid, is in no document. */
@@ -8,8 +8,9 @@ export const store: ApplyKind = {
   naming: { pointer: '/name', example: 'main' },
   documentOf: (_identity, { name, spec: seen }, present) => {
     const { nodeId, fsid, isDefault, ...spec } = seen;
-    const own = spec['kind'] === 'external' ? { ...spec, fsid } : { ...spec, nodeId: namedNode(nodeId, present) };
-    return { name, spec: { ...stated(own), ...(isDefault === true ? { isDefault } : {}) } };
+    const own = spec['kind'] === 'external' ? { ...spec, fsid } : { ...spec, nodeId };
+    const body = { name, spec: { ...stated(own), ...(isDefault === true ? { isDefault } : {}) } };
+    return withStoreNodes(body, (id) => namedNode(id, present));
   },
   changeOf: (body) => ({
     ...without(body, 'name'),

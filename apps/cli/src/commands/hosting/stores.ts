@@ -26,6 +26,11 @@ const COLUMNS: readonly Column<Store>[] = [
     cell: ({ status: { mounts } }) =>
       `${mounts.filter(({ state }) => state === 'mounted').length} of ${mounts.length} nodes`,
   },
+  {
+    heading: 'REPLICA',
+    cell: ({ status: { replica } }) =>
+      replica?.state === 'syncing' ? `syncing, ${replica.syncPercent ?? 0} %` : (replica?.state ?? ''),
+  },
 ];
 
 interface AddOptions extends ControlledOptions {
@@ -40,7 +45,14 @@ interface AddOptions extends ControlledOptions {
   readonly default?: boolean;
 }
 
-/** `stores list | show | add | update | move | remove`: where sites have their files. */
+interface ReplicaOptions extends ControlledOptions {
+  readonly node: string;
+  readonly address: string;
+  readonly device?: string;
+  readonly linkAddress?: string;
+}
+
+/** `stores list | show | add | update | replicate | move | remove`: where sites have their files. */
 export function addStores(program: Command, sessionOf: SessionOf): void {
   const noun = program.command('stores').alias('store').description('shared storage for the files of sites');
 
@@ -114,13 +126,28 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
       const session = sessionOf(command);
       const spec = specOf(options);
       if (Object.keys(spec).length === 0) throw new UsageError('Say what shall change, such as --size 200G.');
-      const { body, etag } = await storeOf(session, name);
-      const answer = await session.api.PATCH('/api/v1/stores/{id}', {
-        params: { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) },
-        body: { spec },
-      });
-      await settle(session, unwrap(answer).body, options);
+      await patch(session, name, spec, options);
     });
+
+  asControlledChange(noun.command('replicate <name>'))
+    .description('keep it on a second node, too, which takes over; it is copied while it is used')
+    .requiredOption('--node <name>', 'the second node, with the role storage or manager')
+    .requiredOption('--address <address>', 'a free address in the network of both; it moves with the store')
+    .option('--device <path>', 'for a store on a device: an empty one of the second node')
+    .option('--link-address <address>', "the second node's address in another network that shall carry the replication")
+    .action(async (name: string, options: ReplicaOptions, command: Command) => {
+      const session = sessionOf(command);
+      const { node, address, device = null, linkAddress } = options;
+      const nodeId = await idOf('node', node, nodesOf(session));
+      const replica = { nodeId, address, device, ...(linkAddress === undefined ? {} : { linkAddress }) };
+      await patch(session, name, { replica }, options);
+    });
+
+  asControlledChange(noun.command('unreplicate <name>'))
+    .description('take its replica away; it stays on the node that serves it')
+    .action((name: string, options: ControlledOptions, command: Command) =>
+      patch(sessionOf(command), name, { replica: null }, options),
+    );
 
   addStoreMoves(noun, sessionOf, (session, name) => idOf('store', name, pageOf(session)));
 
@@ -136,6 +163,20 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
         await settle(session, unwrap(answer).body, options);
       });
     });
+}
+
+async function patch(
+  session: Session,
+  name: string,
+  spec: Schemas['StoreSpecPatch'],
+  options: ControlledOptions,
+): Promise<void> {
+  const { body, etag } = await storeOf(session, name);
+  const answer = await session.api.PATCH('/api/v1/stores/{id}', {
+    params: { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) },
+    body: { spec },
+  });
+  await settle(session, unwrap(answer).body, options);
 }
 
 /** What can be said at the beginning and later. */

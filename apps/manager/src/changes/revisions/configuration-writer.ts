@@ -98,14 +98,17 @@ export class ConfigurationWriter {
 
   private async update(
     tx: EntityManager,
-    { table, unset }: ConfigurationTable,
+    { table, unset, unrestored = [] }: ConfigurationTable,
     columns: readonly string[],
     objects: readonly Present[],
   ): Promise<void> {
     if (objects.length === 0) return;
     const ids = objects.map(({ id }) => id);
     if (unset !== null) await tx.query(`UPDATE ${table} SET ${unset} WHERE id = ANY ($1)`, [ids]);
-    const assignments = columns.map((column) => `"${column}" = r."${column}"`).join(', ');
+    const assignments = columns
+      .filter((column) => !unrestored.includes(column))
+      .map((column) => `"${column}" = r."${column}"`)
+      .join(', ');
     await tx.query(
       `UPDATE ${table} t SET ${assignments}, revision = t.revision + 1, updated_at = now()
        FROM jsonb_populate_recordset(NULL::${table}, $1) r WHERE t.id = r.id`,

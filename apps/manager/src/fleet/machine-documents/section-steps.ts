@@ -15,6 +15,7 @@ export interface PlannedStep {
 export function sectionSteps(before: DocumentSections, after: DocumentSections): PlannedStep[] {
   return [
     ...compared<KeptStore>(before.stores, after.stores, storeSteps),
+    ...replicaSteps(before.storeReplica, after.storeReplica),
     ...compared<MountedStore>(before.mounts, after.mounts, (was, is) => {
       if (is === undefined) return [step(`unmount ${was?.name ?? ''}`, 'this machine uses the store no longer')];
       return [step(`mount ${is.name} ${sourceOf(is)}`, was === undefined ? 'sites have their files there' : MOVED)];
@@ -69,6 +70,17 @@ function storeSteps(was: KeptStore | undefined, is: KeptStore | undefined): Plan
     ...folders.map((folder) => folderStep(name, kept.get(folder.name), folder)),
     ...purged.map((folder) => step(`delete ${name}/${folder.name} for good`, 'the site was purged')),
   ];
+}
+
+function replicaSteps(was: DocumentSections['storeReplica'], is: DocumentSections['storeReplica']): PlannedStep[] {
+  if (is === undefined) return was === undefined ? [] : [step('take DRBD down', 'the store has no replica any more')];
+  const { name, address } = is.partner;
+  if (is.isEnding)
+    return was?.isEnding === true ? [] : [step(`stop replicating with ${name}`, 'the store stays where it is served')];
+  if (was?.id === is.id) return [];
+  return is.isFounder
+    ? [step(`replicate the store to ${name} at ${address}`, 'sites wait while DRBD is put below it')]
+    : [step(`copy the store from ${name} at ${address}`, 'an earlier copy on this machine is overwritten')];
 }
 
 function folderStep(store: string, was: StoreFolder | undefined, is: StoreFolder): PlannedStep {

@@ -37,6 +37,10 @@ export interface ConfigurationTable {
   readonly machineColumn: string | null;
   /** Its rows have columns that are no configuration, so the SQL of `reset` takes the place of a deletion. */
   readonly sharedRow?: { readonly otherColumns: readonly string[]; readonly reset: string };
+  /** Columns that no revision has. */
+  readonly unrecorded?: readonly string[];
+  /** Columns that an earlier revision does not change in a row that is there. */
+  readonly unrestored?: readonly string[];
 }
 
 /** What says when a row changed, not what it says. */
@@ -70,8 +74,8 @@ export class ConfigurationTables {
     if (missing.length > 0) throw new Error(`No module registers ${missing.join(', ')}`);
     return this.tables
       .map(
-        ({ type, table, name, where, sharedRow }) =>
-          `SELECT '${type}' AS type, t.id, (${name})::text AS name, t.revision AS object_revision, to_jsonb(t) - '{${[...BOOKKEEPING, ...(sharedRow?.otherColumns ?? [])].join()}}'::text[] AS body
+        ({ type, table, name, where, sharedRow, unrecorded = [] }) =>
+          `SELECT '${type}' AS type, t.id, (${name})::text AS name, t.revision AS object_revision, to_jsonb(t) - '{${[...BOOKKEEPING, ...unrecorded, ...(sharedRow?.otherColumns ?? [])].join()}}'::text[] AS body
      FROM ${table} t WHERE ${where}`,
       )
       .join(' UNION ALL ');

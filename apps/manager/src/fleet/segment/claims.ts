@@ -27,7 +27,7 @@ const carriedBy = ({ addresses, sections }: MachineState): Carried[] => [
     group.addresses.map(({ address, adopted }) => ({ address, isClaimed: adopted !== true })),
   ),
   ...(sections?.writerRoles?.roles ?? []).flatMap((role) =>
-    role.addresses.map(({ address }) => ({ address, isClaimed: role.kind === 'identity' })),
+    role.addresses.map(({ address }) => ({ address, isClaimed: role.kind !== 'manager' })),
   ),
 ];
 

@@ -13,7 +13,9 @@ import { servedNames } from '#libs/sites';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../move-record/site-move.js';
 import type { SiteEntity } from '../sites/site.entity.js';
+import { isOn, keeperOf, livingReplica } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
+import { asCopyOn, replicaSection } from './replica-sections.js';
 
 /** What somebody purged and may be there still. */
 export interface PurgedFolder {
@@ -48,13 +50,16 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
   const served = servedSites(view);
   return new Map(
     machines.map((machine): [string, DocumentSections] => {
-      const kept = stores.filter((store) => store.kind === 'machine' && store.nodeId === machine.id);
+      const kept = stores.filter((store) => store.kind === 'machine' && isOn(store, machine.id));
       const isServer = machine.roles.includes('app-server');
       const [copies, outsideCopies] = [siteCopies(machine, view), copiesOutside(machine, view)];
       return [
         machine.id,
         {
-          ...(kept.length === 0 ? {} : { stores: kept.map((store) => keptStore(store, view)) }),
+          ...(kept.length === 0
+            ? {}
+            : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, view), store)) }),
+          ...replicaSection(machine, kept, machines),
           ...(isServer ? { mounts: stores.flatMap((store) => mountedStore(store, machine, view)) } : {}),
           ...(isServer ? { sites: { served } } : {}),
           ...(copies.length === 0 ? {} : { copies }),
@@ -67,9 +72,9 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
 
 function keptStore(store: StoreEntity, view: HostingView): KeptStore {
   const { sites, purged, machines, borrowed, moving = NO_MOVES } = view;
-  const { id, name, fsid, nodeId, device, sizeBytes } = store;
+  const { id, name, fsid, device, sizeBytes } = store;
   const clients = machines
-    .filter((machine) => machine.id !== nodeId)
+    .filter((machine) => !isOn(store, machine.id))
     .filter(({ roles }) => roles.includes('app-server') || roles.includes('storage'))
     .flatMap((machine) =>
       ownAddresses(machine, borrowed).map((address) => ({ address, isStore: machine.roles.includes('storage') })),
@@ -97,7 +102,7 @@ function keptStore(store: StoreEntity, view: HostingView): KeptStore {
 /** Folders of sites whose own one is on another store. */
 function copiedFolders({ id }: StoreEntity, { sites, stores, moving = NO_MOVES }: HostingView): StoreFolder[] {
   const owners = new Map(sites.map((site) => [site.name, site]));
-  const keepers = new Map(stores.map((store) => [store.id, store.nodeId]));
+  const keepers = new Map(stores.map((store) => [store.id, keeperOf(store)]));
   return moving.copies
     .filter(({ storeId, state }) => storeId === id && state !== 'released')
     .map(({ name, uid }): StoreFolder => {
@@ -118,8 +123,15 @@ function siteCopies(
 ): SiteCopy[] {
   return moving.moves.flatMap(({ id, name, uid, fromStore, toStore, phase, attempt }): SiteCopy[] => {
     const [from, to] = [fromStore, toStore].map((storeId) => stores.find((store) => store.id === storeId));
-    const receiver = machines.find((other) => other.id === to?.nodeId);
-    if (!isCopied(phase) || from?.nodeId !== machine.id || to === undefined || receiver === undefined) return [];
+    const receiver = machines.find((other) => other.id === keeperOf(to));
+    if (
+      !isCopied(phase) ||
+      from === undefined ||
+      keeperOf(from) !== machine.id ||
+      to === undefined ||
+      receiver === undefined
+    )
+      return [];
     const copy = { id, site: name, uid, from: from.name, lastRound: phase === 'finishing' ? attempt : 0 };
     if (receiver.id === machine.id) return [{ ...copy, to: { kind: 'own', store: to.name } }];
     const addresses = nearestFirst(receiver, machine, borrowed);
@@ -151,12 +163,24 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
       },
     ];
   }
+  const source = { kind: 'nfs', path: `/${name}`, fsid, ...formerServers(store, machine, view) } as const;
+  const replica = livingReplica(store);
+  if (replica !== null)
+    return [{ id, name, source: { ...source, servers: [replica.address], version: '4.1', isFloating: true } }];
   if (store.nodeId === machine.id) return [{ id, name, source: { kind: 'own' } }];
   const keeper = view.machines.find((other) => other.id === store.nodeId);
   const servers = keeper === undefined ? [] : nearestFirst(keeper, machine, view.borrowed);
-  return servers.length === 0
-    ? []
-    : [{ id, name, source: { kind: 'nfs', servers, path: `/${name}`, version: '4.2', fsid } }];
+  return servers.length === 0 ? [] : [{ id, name, source: { ...source, servers, version: '4.2' } }];
+}
+
+function formerServers(
+  { replica }: StoreEntity,
+  client: ViewedMachine,
+  view: HostingView,
+): { formerServers?: string[] } {
+  if (!replica) return {};
+  const first = view.machines.find(({ id }) => id === replica.copies[0].nodeId);
+  return { formerServers: first === undefined ? [] : nearestFirst(first, client, view.borrowed) };
 }
 
 const SERVERS_MAX = 16;

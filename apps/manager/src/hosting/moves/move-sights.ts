@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { hasApplied, type MachineReport } from '#libs/contracts';
 import { type HeardMachine, Reports } from '../reports.js';
 import type { SiteEntity } from '../sites/site.entity.js';
+import { keeperOf } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
 import { copierBetween, isOutside } from './copier.js';
 import type { Behind, MoveSight } from './decide-move.js';
@@ -27,8 +28,8 @@ export class MoveSights {
   of(move: SiteMove, { machines, stores, sites, now }: Scene): MoveSight {
     const [from, to] = [move.fromStore, move.toStore].map((id) => stores.find((store) => store.id === id));
     const outside = isOutside(from, to);
-    const copierId = outside ? move.copierId : from?.nodeId;
-    const keeperIds = [from?.nodeId, to?.nodeId, copierId];
+    const copierId = outside ? move.copierId : keeperOf(from);
+    const keeperIds = [keeperOf(from), keeperOf(to), copierId];
     const copier = machines.find(({ id }) => id === copierId);
     const copy = copier?.report?.copies?.find(({ id }) => id === move.id) ?? null;
     return {

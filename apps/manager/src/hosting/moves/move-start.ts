@@ -6,6 +6,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { openImports } from '../imports/open-imports.js';
 import { type HeardMachine, knows, Reports } from '../reports.js';
 import { SiteEntity } from '../sites/site.entity.js';
+import { keeperOf } from '../stores/replica.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { conditionOf } from '../stores/store-status.js';
 import { StoreUsage } from '../stores/store-usage.js';
@@ -202,7 +203,7 @@ function assertReady(store: StoreEntity, machines: readonly HeardMachine[]): voi
   if (state !== 'ready') {
     throw new DomainError('conflict', `The store ${store.name} is not ready: ${reason}`, { hint: 'Mend it first.' });
   }
-  const keeper = machines.find(({ id }) => id === store.nodeId);
+  const keeper = machines.find(({ id }) => id === keeperOf(store));
   if (keeper !== undefined) assertTakingPart(keeper);
 }
 

@@ -1,7 +1,7 @@
 import type { FieldFault } from '#libs/errors';
 import type { StoreSpecPatch } from './store.dto.js';
 
-const OWN = ['nodeId', 'sizeBytes', 'device'] as const;
+const OWN = ['nodeId', 'sizeBytes', 'device', 'replica'] as const;
 const EXTERNAL = ['servers', 'path', 'nfsVersion', 'fsid'] as const;
 
 /** What a new store lacks, and what belongs to one of the other kind. */

@@ -1,6 +1,8 @@
 import type { ObservedStore } from '#libs/contracts';
 import { type HeardMachine, knows } from '../reports.js';
-import type { MountState, StoreMountView, StoreState } from './store.dto.js';
+import { keeperOf, livingReplica } from './replica.js';
+import { replicaStatus } from './replica-status.js';
+import type { MountState, StoreMountView, StoreReplicaView, StoreState } from './store.dto.js';
 import type { StoreEntity } from './store.entity.js';
 
 export interface StoreRoom {
@@ -15,19 +17,29 @@ export interface StoreCondition {
   /** Null: nobody has told. */
   readonly room: StoreRoom | null;
   readonly mounts: readonly StoreMountView[];
+  /** Absent: it has none. */
+  readonly replica?: StoreReplicaView;
 }
 
-type Known = Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId'>;
+type Known = Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId' | 'replica'>;
 
 /** How a store is by what its machines say. */
 export function conditionOf(store: Known, machines: readonly HeardMachine[]): StoreCondition {
+  const [condition, living] = [servedCondition(store, machines), livingReplica(store)];
+  if (living === null) return condition;
+  const replica = replicaStatus(living, machines);
+  const isUnserved = condition.observed === null && condition.state === 'preparing';
+  return { ...condition, replica, reason: isUnserved ? replica.reason : condition.reason };
+}
+
+function servedCondition(store: Known, machines: readonly HeardMachine[]): StoreCondition {
   const mounts = machines.filter(({ roles }) => roles.includes('app-server')).map((machine) => mountOf(store, machine));
   if (store.kind === 'external') {
     const seen = machines.flatMap(({ report }) => report?.mounts ?? []).filter(({ id }) => id === store.id);
     const room = seen.find((mount) => mount.room !== undefined)?.room ?? null;
     return { ...externalState(mounts), observed: null, room, mounts };
   }
-  const keeper = machines.find(({ id }) => id === store.nodeId);
+  const keeper = machines.find(({ id }) => id === keeperOf(store));
   if (keeper === undefined) {
     const reason = 'The machine that kept it is no longer a member.';
     return { state: 'failed', reason, observed: null, room: null, mounts };

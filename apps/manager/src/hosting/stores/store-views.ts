@@ -4,6 +4,7 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Reports } from '../reports.js';
 import { forecastOf } from './forecast.js';
+import { replicaSpec } from './replica-status.js';
 import type { StoreBackupView, StoreView } from './store.dto.js';
 import type { StoreEntity } from './store.entity.js';
 import { conditionOf } from './store-status.js';
@@ -32,7 +33,7 @@ export class StoreViews {
     const sites = await this.siteCounts(ids);
     const defaultId = await this.defaultId();
     return stores.map((store) => {
-      const { state, reason, observed, room, mounts } = conditionOf(store, machines);
+      const { state, reason, observed, room, mounts, replica = null } = conditionOf(store, machines);
       const { totalBytes = null, freeBytes = null } = room ?? {};
       const { id, name, tags, revision, createdAt, updatedAt } = store;
       const { kind, description, nodeId, sizeBytes, device, servers, path, nfsVersion, fsid } = store;
@@ -40,11 +41,13 @@ export class StoreViews {
         ...{ id, name, tags, revision, createdAt, updatedAt },
         spec: {
           ...{ kind, description, nodeId, sizeBytes, device, servers, path, nfsVersion, fsid },
+          replica: replicaSpec(store.replica),
           isDefault: id === defaultId,
         },
         status: {
           ...{ state, reason, totalBytes, freeBytes, mounts: [...mounts], sites: sites.get(id) ?? 0 },
           usedBytes: totalBytes === null || freeBytes === null ? null : totalBytes - freeBytes,
+          replica,
           backup: backupOf(observed?.backup),
           forecast: freeBytes === null ? null : forecastOf(samples.get(id) ?? [], freeBytes),
         },

@@ -29,6 +29,29 @@ const DEVICE = /^\/dev\/[A-Za-z0-9/_.:+-]{1,200}$/;
 export const FSID_MAX = 2_000_000_000;
 export const EXPORT_PATH = /^\/[^\p{Cc}\s,]{0,1000}$/u;
 
+export class StoreReplicaSpec {
+  /** The second node: one with the role storage or manager. Neither of the two may keep another store or serve sites. */
+  @Matches(ULID, { message: 'must be the id of a node' })
+  nodeId!: string;
+
+  /** A free address in a network of both nodes. The store is mounted from there, and it moves with the store. */
+  @ApiProperty({ example: '10.77.0.35' })
+  @IsAddress()
+  address!: string;
+
+  /** For a store on a device: an empty one of the second node that is at least as large. */
+  @ApiPropertyOptional({ type: 'string', nullable: true, example: '/dev/vdb' })
+  @Nullable()
+  @Matches(DEVICE, { message: 'must be a device such as /dev/vdb' })
+  device?: string | null;
+
+  /** The second node's address in the network that carries the replication; absent: that of `address` does. */
+  @ApiPropertyOptional({ example: '10.78.0.31' })
+  @Optional()
+  @IsAddress()
+  linkAddress?: string;
+}
+
 export class StoreSpecPatch {
   /** `machine`: a machine of the cluster keeps it. `external`: a filer that exports it by NFS. */
   @ApiPropertyOptional({ enum: STORE_KINDS, enumName: 'StoreKind', default: 'machine' })
@@ -97,6 +120,14 @@ export class StoreSpecPatch {
   @Max(FSID_MAX)
   fsid?: number | null;
 
+  /** A second node that has every write and takes over. Null takes it away: the store stays on the node that serves it then. */
+  @ApiPropertyOptional({ type: StoreReplicaSpec, nullable: true })
+  @Nullable()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => StoreReplicaSpec)
+  replica?: StoreReplicaSpec | null;
+
   /** True: new sites come here unless they name another store. The first store is it until another one is. */
   @ApiPropertyOptional()
   @Optional()
@@ -119,7 +150,7 @@ export class CreateStore {
   spec!: StoreSpecPatch;
 }
 
-/** Descriptions, size, servers and what is the default can change; the rest may be repeated. */
+/** Descriptions, size, servers, replica and what is the default can change; the rest may be repeated. */
 export class PatchStore {
   @IsTags()
   tags?: string[];
@@ -159,6 +190,9 @@ export class StoreSpecView {
   /** By which clients know the file system again; it never changes. */
   @ApiProperty({ type: 'integer', nullable: true })
   fsid!: number | null;
+
+  @ApiProperty({ type: StoreReplicaSpec, nullable: true })
+  replica!: StoreReplicaSpec | null;
 
   isDefault!: boolean;
 }
@@ -208,6 +242,26 @@ export class StoreBackupView {
   lastAt!: string | null;
 }
 
+const REPLICA_STATES = ['starting', 'syncing', 'in-sync', 'degraded', 'ending'] as const;
+
+export class StoreReplicaView {
+  /** Only `in-sync` outlasts the loss of the node that serves it. */
+  @ApiProperty({ enum: REPLICA_STATES, enumName: 'StoreReplicaState' })
+  state!: (typeof REPLICA_STATES)[number];
+
+  reason!: string;
+
+  /** Null: nothing is being copied. */
+  @ApiProperty({ type: 'integer', nullable: true, minimum: 0, maximum: 100 })
+  syncPercent!: number | null;
+
+  /** The node that serves it, or did last. */
+  holderNodeId!: string;
+
+  /** Its writer role, for a handover, a lock or a drill. */
+  roleId!: string;
+}
+
 export class StoreStatusView {
   @ApiProperty({ enum: STORE_STATES, enumName: 'StoreState' })
   state!: StoreState;
@@ -231,6 +285,9 @@ export class StoreStatusView {
   /** How the machine that keeps it backs it up; null: it does not. */
   @ApiProperty({ type: StoreBackupView, nullable: true })
   backup!: StoreBackupView | null;
+
+  @ApiProperty({ type: StoreReplicaView, nullable: true })
+  replica!: StoreReplicaView | null;
 
   /** Each node that serves sites. */
   @ApiProperty({ type: [StoreMountView] })

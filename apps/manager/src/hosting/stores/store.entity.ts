@@ -1,5 +1,6 @@
 import { Column, Entity } from 'typeorm';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
+import type { Replica } from './replica.js';
 import type { NfsVersion, StoreKind } from './store.js';
 
 @Entity('store')
@@ -38,6 +39,9 @@ export class StoreEntity extends TaggedEntity {
   /** By which clients know the file system again. Null: whatever an external server says. */
   @Column('int', { nullable: true })
   fsid!: number | null;
+
+  @Column('jsonb', { nullable: true })
+  replica!: Replica | null;
 
   /** False for all: the oldest is. */
   @Column('boolean')

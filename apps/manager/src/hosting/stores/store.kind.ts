@@ -11,6 +11,9 @@ export const storeKind = (stores: StoresService): ConfigurationKind => ({
   where: 'true',
   unset: null,
   machineColumn: 'node_id',
+  // They say where the newest files are, which no undo changes.
+  unrecorded: ['replica'],
+  unrestored: ['node_id', 'device'],
   scope: 'storage:write',
   edits: {
     create: edited(CreateStore, ({ actor, body, terms, id }) => stores.creation(actor, body, terms, id)),

@@ -17,8 +17,9 @@ import { assertMatches, type Precondition } from '../../platform/http/headers/et
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
+import type { Replica } from './replica.js';
 import { KEEPER_ROLES } from './store.js';
-import type { CreateStore, PatchStore, StoresQuery, StoreSpecPatch } from './store.dto.js';
+import type { CreateStore, PatchStore, StoreReplicaSpec, StoresQuery, StoreSpecPatch } from './store.dto.js';
 import { StoreEntity } from './store.entity.js';
 import { shapeFaults } from './store-shape.js';
 
@@ -45,15 +46,25 @@ const audited = ({
 /** What cannot be changed: the files would be elsewhere. */
 const FIXED = ['kind', 'nodeId', 'device', 'path'] as const;
 
+/** What becomes of a store's replica when this one is asked for; it may refuse. */
+type ReplicaRule = (tx: EntityManager, store: StoreEntity, wanted: StoreReplicaSpec | null) => Promise<Replica | null>;
+
 /** Where sites have their files. */
 @Injectable()
 export class StoresService {
+  private replicaRule: ReplicaRule | undefined;
+
   constructor(
     private readonly transactor: Transactor,
     private readonly changes: ChangesService,
     private readonly machines: MachineRepository,
     private readonly clock: Clock,
   ) {}
+
+  /** Replicas rest on writer roles, whose wing comes after this one. */
+  useReplicaRule(rule: ReplicaRule): void {
+    this.replicaRule = rule;
+  }
 
   list(query: StoresQuery): Promise<Page<StoreEntity>> {
     return paginate(this.transactor.reader, RULES, query);
@@ -104,17 +115,18 @@ export class StoresService {
         const isOwn = kind === 'machine';
         if (isOwn) await this.assertKeeper(tx, spec.nodeId ?? '');
         if (spec.isDefault === true) await nobodyIsDefault(tx);
-        const object = await tx.save(
-          tx.create(StoreEntity, {
-            ...{ id, name, tags: tags ?? [], kind, description: spec.description ?? '' },
-            ...{ nodeId: spec.nodeId ?? null, sizeBytes: spec.sizeBytes ?? null, device: spec.device ?? null },
-            servers: spec.servers?.map(canonicalAddress) ?? null,
-            path: spec.path ?? null,
-            nfsVersion: isOwn ? null : (spec.nfsVersion ?? '4.2'),
-            fsid: isOwn ? await giveFsid(tx, id) : (spec.fsid ?? null),
-            isDefault: spec.isDefault ?? false,
-          }),
-        );
+        const store = tx.create(StoreEntity, {
+          ...{ id, name, tags: tags ?? [], kind, description: spec.description ?? '' },
+          ...{ nodeId: spec.nodeId ?? null, sizeBytes: spec.sizeBytes ?? null, device: spec.device ?? null },
+          servers: spec.servers?.map(canonicalAddress) ?? null,
+          path: spec.path ?? null,
+          nfsVersion: isOwn ? null : (spec.nfsVersion ?? '4.2'),
+          fsid: isOwn ? await giveFsid(tx, id) : (spec.fsid ?? null),
+          isDefault: spec.isDefault ?? false,
+          replica: null,
+        });
+        await this.applyReplica(tx, store, spec, terms);
+        const object = await tx.save(store);
         return { subject: subjectOf(object), before: null, after: audited(object), object };
       },
     };
@@ -137,6 +149,7 @@ export class StoresService {
         const before = audited(store);
         store.tags = input.tags ?? store.tags;
         await applySpec(tx, store, input.spec ?? {});
+        await this.applyReplica(tx, store, input.spec ?? {}, terms);
         const object = await tx.save(store);
         return { subject: subjectOf(object), before, after: audited(object), object };
       },
@@ -158,7 +171,24 @@ export class StoresService {
     };
   }
 
-  private async assertKeeper(tx: EntityManager, nodeId: string): Promise<void> {
+  private async applyReplica(
+    tx: EntityManager,
+    store: StoreEntity,
+    { replica }: StoreSpecPatch,
+    terms: ChangeTerms,
+  ): Promise<void> {
+    if (replica === undefined) return;
+    if (this.replicaRule === undefined) throw new Error('No module has a rule for replicas');
+    if (replica !== null) await this.assertKeeper(tx, replica.nodeId, '/spec/replica/nodeId');
+    const next = await this.replicaRule(tx, store, replica);
+    if (next !== store.replica && terms.confirmWithinSeconds !== undefined) {
+      const hint = 'Change it without a time to confirm it in.';
+      throw invalidInput([{ pointer: '/spec/replica', message: 'cannot be rolled back by itself', hint }]);
+    }
+    store.replica = next;
+  }
+
+  private async assertKeeper(tx: EntityManager, nodeId: string, pointer = '/spec/nodeId'): Promise<void> {
     const machines = (await this.machines.list(tx)).filter(({ state }) => state === 'member');
     const keepers = machines.filter(({ roles }) => KEEPER_ROLES.some((role) => roles.includes(role)));
     if (keepers.some(({ id }) => id === nodeId)) return;
@@ -167,7 +197,7 @@ export class StoresService {
       node === undefined ? 'is not a node of this cluster' : `${node.name} has neither the role storage nor manager`;
     const names = keepers.map(({ name, id }) => `${name} (${id})`).join(', ');
     const hint = keepers.length === 0 ? 'Give the node the role storage first.' : `Stores can be on ${names}.`;
-    throw invalidInput([{ pointer: '/spec/nodeId', message, hint }]);
+    throw invalidInput([{ pointer, message, hint }]);
   }
 
   private async lock(tx: EntityManager, id: string, precondition: Precondition): Promise<StoreEntity> {

@@ -38,6 +38,16 @@ export function storeTrouble({ id, name }: Store, { state, reason, mounts }: Sto
   };
 }
 
+/** Tells when the loss of one machine would stop a replicated store. A copy that makes progress needs nobody. */
+export function replicaBehind({ id, name }: Store, { replica }: StoreCondition): NewAlarm | null {
+  if (replica?.state !== 'degraded') return null;
+  return {
+    ...{ code: 'store-replica', severity: 'warning', subject: { type: 'store', id, name } },
+    message: `The replica of the store ${name} cannot take over. ${replica.reason}`,
+    hint: 'Bring the node or the link between the two back: the copy then catches up by itself.',
+  };
+}
+
 export interface Fullness {
   readonly totalBytes: number;
   readonly freeBytes: number;

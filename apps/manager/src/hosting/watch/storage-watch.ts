@@ -13,13 +13,13 @@ import { forecastOf } from '../stores/forecast.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { conditionOf, type StoreCondition } from '../stores/store-status.js';
 import { UsageHistory } from '../stores/usage-history.js';
-import { backupMissing, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
+import { backupMissing, replicaBehind, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
 import { tellAlarm } from './tell-alarm.js';
 
 const INTERVAL_MS = 10_000;
 /** A manager that has just begun has heard nobody yet: that is not news. */
 const SETTLING_MS = (OBSERVATION_TTL_SECONDS + 2) * 1000;
-const CODES = ['store-state', 'store-full', 'store-backup', 'site-quota'] as const;
+const CODES = ['store-state', 'store-full', 'store-backup', 'store-replica', 'site-quota'] as const;
 type Code = (typeof CODES)[number];
 
 interface Seen {
@@ -30,6 +30,9 @@ interface Seen {
 /** Looks how stores and quotas are, remembers how full they were, and raises alarms before something is full. */
 @Injectable()
 export class StorageWatch extends BackgroundLoop {
+  /** Stores whose replica was behind at the last look: it is so for a moment at each handover. */
+  private behind: ReadonlySet<string> = new Set();
+
   constructor(
     private readonly reports: Reports,
     private readonly history: UsageHistory,
@@ -55,6 +58,9 @@ export class StorageWatch extends BackgroundLoop {
     for (const code of CODES) raised.set(code, await this.alarms.raised(code));
     const isRaised = (code: Code, id: string): boolean => raised.get(code)?.has(id) === true;
     const wanted = [...(await this.ofStores(seen, isRaised)), ...(await this.ofSites(seen, isRaised))];
+    this.behind = new Set(
+      seen.filter(({ condition }) => condition.replica?.state === 'degraded').map(({ store }) => store.id),
+    );
     const parts = { alarms: this.alarms, transactor: this.transactor };
     for (const alarm of wanted) await tellAlarm(parts, alarm, raised.get(alarm.code as Code)?.get(alarm.subject.id));
     await this.clearOthers(wanted, raised, unknownIn(seen));
@@ -68,7 +74,9 @@ export class StorageWatch extends BackgroundLoop {
       const full = room === null ? null : storeFull(store, { ...room, forecast }, isRaised('store-full', store.id));
       const isLate = isRaised('store-backup', store.id);
       const backup = backupMissing(store, condition.observed?.backup, isLate, this.clock.now());
-      return [storeTrouble(store, condition), full, backup].filter((alarm) => alarm !== null);
+      const isLasting = this.behind.has(store.id) || isRaised('store-replica', store.id);
+      const replica = isLasting ? replicaBehind(store, condition) : null;
+      return [storeTrouble(store, condition), replica, full, backup].filter((alarm) => alarm !== null);
     });
   }
 

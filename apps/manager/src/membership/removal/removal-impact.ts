@@ -75,11 +75,12 @@ async function rolesAndVote(tx: EntityManager, id: string): Promise<string[]> {
   ];
 }
 
+/** Without replicated ones: their writer roles speak for them. */
 export function storesKeptBy(tx: EntityManager, machineId: string): Promise<{ name: string; sites: number }[]> {
   return rowsOf(
     tx,
     `SELECT name, (SELECT count(*)::int FROM site WHERE store_id = store.id) AS sites FROM store WHERE node_id = $1
-     ORDER BY name`,
+       AND (replica->>'holderId' IS NULL OR replica->>'phase' = 'ended') ORDER BY name`,
     [machineId],
   );
 }

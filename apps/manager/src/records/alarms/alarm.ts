@@ -29,6 +29,7 @@ export const ALARM_CODES = [
   'standby-unready',
   'store-backup',
   'store-full',
+  'store-replica',
   'store-state',
   'unknown-script',
 ] as const;

@@ -252,6 +252,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'See which sites grow: "directorate sites list".',
     ],
   },
+  'store-replica': {
+    meaning: 'One of the two copies of a replicated store lacks writes, or its node could not serve it.',
+    effect:
+      'Nothing while the other node serves. If that one fails, the store waits for it: an outdated copy is never served.',
+    steps: [
+      '"directorate stores show STORE" says which node is behind, and why.',
+      'Both nodes must reach each other at TCP port 7484. "cat /proc/drbd" and "dmesg" there tell what DRBD sees.',
+      'If the node is gone for good: "directorate stores unreplicate STORE", then replicate it to another one.',
+    ],
+  },
   'store-state': {
     meaning: 'A store has failed, or nodes cannot use it.',
     effect:

@@ -8,12 +8,13 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { MoveDialog } from '../sites/moves/move-dialog.js';
 import { ReturnDialog } from '../sites/moves/return-dialog.js';
+import { ReplicaDialog } from './replica-dialog.js';
 
 const t = texts.storage;
 const GIB = 1024 ** 3;
 
 export interface AskedStore {
-  readonly what: 'grow' | 'default' | 'move' | 'stay' | 'return' | 'remove';
+  readonly what: 'grow' | 'default' | 'replicate' | 'unreplicate' | 'move' | 'stay' | 'return' | 'remove';
   readonly store: Schemas['StoreView'];
 }
 
@@ -61,6 +62,19 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           about={t.defaultWhy}
           submit={t.makeDefault}
           send={() => patch({ isDefault: true })}
+        />
+      );
+    case 'replicate':
+      return <ReplicaDialog {...common} store={asked.store} />;
+    case 'unreplicate':
+      return (
+        <ConfirmDialog
+          {...common}
+          isDanger
+          title={t.replica.removeTitle(name)}
+          about={t.replica.removeWhy}
+          submit={t.replica.remove}
+          send={() => patch({ replica: null })}
         />
       );
     case 'move':

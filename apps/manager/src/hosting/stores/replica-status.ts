@@ -1,0 +1,47 @@
+import type { HeardMachine } from '../reports.js';
+import type { Replica } from './replica.js';
+import type { StoreReplicaSpec, StoreReplicaView } from './store.dto.js';
+
+export function replicaSpec(replica: Replica | null): StoreReplicaSpec | null {
+  if (replica?.phase !== 'wanted') return null;
+  const { nodeId, device, linkAddress } = replica.copies[1];
+  return { nodeId, address: replica.address, device, linkAddress };
+}
+
+/** What one of the two machines says of a replica. */
+export function wordOf({ id }: Replica, nodeId: string, machines: readonly HeardMachine[]) {
+  const machine = machines.find((one) => one.id === nodeId);
+  const name = machine?.name ?? 'a removed node';
+  const role = machine?.report?.writerRoles?.find((one) => one.id === id);
+  const copy = machine?.report?.storeReplica?.id === id ? machine.report.storeReplica : undefined;
+  const absence = machine?.silence ?? 'One of its nodes is no longer a member.';
+  const said = typeof role?.trouble === 'string' ? `${name}: ${role.trouble}` : null;
+  return { name, role, copy, isMember: machine !== undefined, trouble: absence === '' ? said : absence };
+}
+
+/** Whether a store would outlast its holder, by what both machines say. */
+export function replicaStatus(replica: Replica, machines: readonly HeardMachine[]): StoreReplicaView {
+  const [first, second] = replica.copies;
+  const holderNodeId = replica.holderId ?? first.nodeId;
+  const holder = wordOf(replica, holderNodeId, machines);
+  const other = wordOf(replica, holderNodeId === first.nodeId ? second.nodeId : first.nodeId, machines);
+  const syncPercent = holder.copy?.syncPercent ?? null;
+  const say = (state: StoreReplicaView['state'], reason: string): StoreReplicaView => ({
+    ...{ state, reason, syncPercent, holderNodeId, roleId: replica.id },
+  });
+  if (replica.phase === 'ending') return say('ending', holder.trouble ?? `The store stays on ${holder.name}.`);
+  if (replica.holderId === null) return say('starting', holder.trouble ?? `${holder.name} prepares the replication.`);
+  if (holder.role?.state !== 'active') return say('degraded', holder.trouble ?? 'No node serves it now.');
+  if (syncPercent !== null) return say('syncing', `${holder.name} copies to ${other.name}.`);
+  const trouble = holder.trouble ?? other.trouble;
+  if (trouble === null && holder.copy?.isInSync === true && other.role !== undefined) {
+    const faults = [holder, other].map(({ name, copy }) =>
+      copy?.growthFault === undefined ? '' : ` It cannot grow on ${name}: ${copy.growthFault}`,
+    );
+    return say(
+      'in-sync',
+      `${holder.name} serves it; ${other.name} has every write and can take over.${faults.join('')}`,
+    );
+  }
+  return say('degraded', trouble ?? `${other.name} does not have every write.`);
+}

@@ -1,0 +1,75 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { ChangesService } from '../../changes/changes.service.js';
+import { type HeardMachine, Reports } from '../../hosting/reports.js';
+import { livingReplica } from '../../hosting/stores/replica.js';
+import { wordOf } from '../../hosting/stores/replica-status.js';
+import { StoreEntity } from '../../hosting/stores/store.entity.js';
+import { StoresService } from '../../hosting/stores/stores.service.js';
+import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
+import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { readEntities } from '../../platform/database/prepared.js';
+import { Transactor } from '../../platform/database/transactor.js';
+
+const EVERY_MS = 2000;
+
+type Place = Pick<StoreEntity, 'nodeId' | 'device' | 'replica'>;
+const placeOf = ({ nodeId, device, replica }: Place): Place => ({ nodeId, device, replica });
+
+export const replicatedStores = (tx: EntityManager): Promise<StoreEntity[]> =>
+  readEntities(tx, StoreEntity, `WHERE replica->>'phase' <> 'ended' ORDER BY id`);
+
+/** Where a store is by what its machines say; null: where it was. */
+function advanced(store: Place, machines: readonly HeardMachine[]): Place | null {
+  const replica = livingReplica(store);
+  if (replica === null) return null;
+  const members = replica.copies
+    .map((one) => ({ ...one, ...wordOf(replica, one.nodeId, machines) }))
+    .filter(({ isMember }) => isMember);
+  // An admin who has removed the other node has given up what only that one had.
+  const heir = members.find(
+    ({ copy }) => copy !== undefined && (copy.isHeir || (copy.isWhole && members.length === 1)),
+  );
+  if (replica.phase === 'ending' && heir !== undefined) {
+    return { nodeId: heir.nodeId, device: heir.device, replica: { ...replica, phase: 'ended' } };
+  }
+  const newest = Math.max(...members.map(({ role }) => role?.epoch ?? 0));
+  const holder = members.find(({ role }) => role?.state === 'active' && role.epoch === newest);
+  if (holder === undefined || holder.nodeId === replica.holderId) return null;
+  return { ...placeOf(store), replica: { ...replica, holderId: holder.nodeId } };
+}
+
+/** Follows the holders of replicated stores, for moves and imports, and completes the end of a replica. No takeover waits for it. */
+@Injectable()
+export class ReplicaWatch extends BackgroundLoop {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly reports: Reports,
+    private readonly stores: StoresService,
+    private readonly changes: ChangesService,
+  ) {
+    super(EVERY_MS);
+  }
+
+  protected async work(): Promise<void> {
+    for (const store of await replicatedStores(this.transactor.reader)) {
+      const machines = await this.reports.heard();
+      if (advanced(store, machines) !== null) await this.follow(store, machines);
+    }
+  }
+
+  private async follow({ id, name }: StoreEntity, machines: readonly HeardMachine[]): Promise<void> {
+    await this.changes.apply({
+      ...{ actor: SYSTEM_ACTOR, dryRun: false, action: 'store.follow', title: `Follow the store ${name} to its node` },
+      work: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
+        const store = await this.stores.get(id, tx);
+        const before = placeOf(store);
+        const after = advanced(store, machines) ?? before;
+        await tx.update(StoreEntity, { id }, after);
+        return { subject: { type: 'store', id, name }, before, after, object: null };
+      },
+    });
+  }
+}

@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+
+/** Processes end, and close files, while they are looked at. */
+function unlessGone<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+/** Kills the other processes that have a file open below a folder, or work there. Reads only links, so no file system can hold it up. */
+export function killUsersOf(folder: string, sparedProgram: string): void {
+  const isInside = (link: string): boolean => `${unlessGone(() => readlinkSync(link)) ?? ''}/`.startsWith(`${folder}/`);
+  for (const pid of readdirSync('/proc').map(Number)) {
+    if (!(pid > 1) || pid === process.pid) continue;
+    unlessGone(() => {
+      const links = ['cwd', ...readdirSync(`/proc/${pid}/fd`).map((fd) => `fd/${fd}`)];
+      if (!links.some((link) => isInside(`/proc/${pid}/${link}`))) return;
+      if (readFileSync(`/proc/${pid}/comm`, 'utf8').trim() !== sparedProgram) process.kill(pid, 'SIGKILL');
+    });
+  }
+}

@@ -1,0 +1,232 @@
+import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { KeptStore } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
+import {
+  DRBD,
+  type DrbdStatus,
+  EXPORT_ROOT,
+  FENCE_SCRIPT,
+  IMAGES,
+  KEEPING_PROGRAMS,
+  keptAt,
+  metadataBytes,
+  missingPackagesText,
+  mountAt,
+  parseDrbdStatus,
+  renderResource,
+  replicaIdIn,
+  sourceOf,
+} from '#libs/storage';
+import type { CommandRunner } from '../command/command-runner.js';
+import type { FilePort } from '../files/file-port.js';
+import { syncFolder } from '../files/whole-file.js';
+import type { ModulePort } from '../network/network-port.js';
+import { killUsersOf } from './folder-users.js';
+import { losetup, sizeImage } from './image-file.js';
+import { missingPackagesOf } from './installed.js';
+import { foreignExports } from './linux-keeper.js';
+import { readMounts } from './linux-mounts.js';
+import type { ReplicaCopy, ReplicaPort } from './storage-ports.js';
+import { deviceBytes, readBacking } from './store-backing.js';
+
+const STATUS = '/proc/drbd';
+const TIMEOUT_MS = 60_000;
+const UNMOUNT_TRIES = 20;
+
+/** The kernel calls it by this path. */
+export const hasDrbd = (): boolean => existsSync('/sbin/drbdadm');
+
+const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+const metadataPath = ({ store, replicaId }: ReplicaCopy): string => `${IMAGES}/${store.id}.${replicaId}.drbd`;
+const refusal = (message: string): DomainError => new DomainError('command-failed', message);
+
+/** An agent without the rights of root has no stores. */
+function namesIn(folder: string): string[] {
+  return existsSync(`${folder}/.`) ? readdirSync(folder) : [];
+}
+
+/** DRBD 8.4 by drbd-utils. The metadata is in a file of its own, so the image or device stays a plain file system. */
+export class LinuxReplica implements ReplicaPort {
+  /** The size that DRBD has been told of. */
+  private grownBytes = 0;
+
+  constructor(
+    private readonly runner: CommandRunner,
+    private readonly modules: ModulePort,
+    private readonly files: FilePort,
+  ) {}
+
+  status(): DrbdStatus | null {
+    return parseDrbdStatus(textOf(STATUS));
+  }
+
+  configuredId(): string | null {
+    return replicaIdIn(textOf(DRBD.file));
+  }
+
+  metadataOf(storeId: string): { replicaId: string; path: string }[] {
+    return namesIn(IMAGES)
+      .filter((name) => name.startsWith(`${storeId}.`) && name.endsWith('.drbd'))
+      .map((name) => ({ replicaId: name.split('.')[1] ?? '', path: `${IMAGES}/${name}` }));
+  }
+
+  async removeMetadata(storeId: string): Promise<void> {
+    for (const { path } of this.metadataOf(storeId)) await this.files.remove(path);
+  }
+
+  async examine(store: KeptStore): Promise<{ hasStore: boolean; sizeBytes: number }> {
+    const missing = await missingPackagesOf({ ...KEEPING_PROGRAMS, drbdadm: 'drbd-utils' });
+    if (missing.length > 0) throw refusal(missingPackagesText(missing));
+    const [foreign] = await foreignExports();
+    if (foreign !== undefined) throw refusal(`This machine exports ${foreign}. Take that out of /etc/exports.`);
+    if (!existsSync(STATUS)) await this.modules.load('drbd');
+    if (!textOf(STATUS).startsWith('version: 8.4'))
+      throw refusal('Its DRBD is not 8.4, the one that comes with Linux.');
+    if (this.status() !== null && this.configuredId() === null) throw refusal(`Somebody else uses ${DRBD.device}.`);
+    const [found, path] = [await readBacking(this.runner, store), sourceOf(store)];
+    if (found.kind === 'foreign') throw refusal(`${path} is not empty and not this store. There is: ${found.what}`);
+    const hasStore = found.kind === 'ours';
+    const presentBytes = found.kind === 'absent' ? 0 : found.sizeBytes;
+    if (store.backing.kind === 'image') return { hasStore, sizeBytes: Math.max(presentBytes, store.backing.sizeBytes) };
+    if (found.kind === 'absent') throw refusal(`This machine has no device ${path}.`);
+    return { hasStore, sizeBytes: presentBytes };
+  }
+
+  async attach(copy: ReplicaCopy): Promise<void> {
+    const { hasStore, sizeBytes } = await this.examine(copy.store);
+    await this.down();
+    if (!existsSync('/sys/module/loop')) await this.modules.load('loop');
+    if (!hasStore || !existsSync(metadataPath(copy))) await this.makeMetadata(copy, sizeBytes);
+    await this.sizeFiles(copy, sizeBytes);
+    await this.files.write(DRBD.handler, FENCE_SCRIPT);
+    for (const loop of await this.configure(copy)) {
+      // Else what was written is cached twice. Not every file system can.
+      await losetup(this.runner, '--direct-io=on', loop).catch(() => undefined);
+    }
+    await this.run('drbdsetup', 'new-resource', DRBD.resource);
+    await this.run('drbdsetup', 'new-minor', DRBD.resource, String(DRBD.minor), '0');
+    await this.drbdadm('attach');
+  }
+
+  async connect(copy: ReplicaCopy, yields: boolean): Promise<void> {
+    await this.configure(copy);
+    await this.drbdadm('connect', ...(yields ? ['--discard-my-data'] : []));
+  }
+
+  async disconnect(): Promise<void> {
+    if (this.status()?.connection !== 'StandAlone') await this.drbdadm('disconnect', '--force');
+  }
+
+  promote(isFirst: boolean): Promise<void> {
+    return this.run('drbdsetup', 'primary', DRBD.device, ...(isFirst ? ['--force'] : []));
+  }
+
+  demote(): Promise<void> {
+    return this.run('drbdsetup', 'secondary', DRBD.device);
+  }
+
+  resume(): Promise<void> {
+    return this.run('drbdsetup', 'resume-io', DRBD.device);
+  }
+
+  async grow(copy: ReplicaCopy): Promise<void> {
+    const { backing } = copy.store;
+    const sizeBytes = backing.kind === 'image' ? backing.sizeBytes : await deviceBytes(this.runner, backing.path);
+    const presentBytes = 512 * Number(textOf(`/sys/block/drbd${DRBD.minor}/size`));
+    if (sizeBytes <= Math.max(presentBytes, this.grownBytes)) return;
+    await this.sizeFiles(copy, sizeBytes);
+    await this.run('drbdsetup', 'resize', DRBD.device);
+    this.grownBytes = sizeBytes;
+  }
+
+  async down(): Promise<void> {
+    if (this.configuredId() === null) return;
+    if (this.status() !== null) {
+      await this.run('drbdsetup', 'down', DRBD.resource);
+      for (const [loop] of textOf(DRBD.file).matchAll(/\/dev\/loop\d+/g)) {
+        const isOurs = textOf(`/sys/block/${loop.slice('/dev/'.length)}/loop/backing_file`).startsWith(
+          realpathSync(IMAGES),
+        );
+        if (isOurs) await losetup(this.runner, '-d', loop);
+      }
+    }
+    this.grownBytes = 0;
+    await this.files.remove(DRBD.handler);
+    await this.files.remove(DRBD.file);
+  }
+
+  questions(): string[] {
+    return namesIn(DRBD.questions).filter((name) => name.startsWith('asked.'));
+  }
+
+  answer(question: string, isGranted: boolean): void {
+    const path = `${DRBD.questions}/${question}`;
+    if (isGranted) renameSync(path, `${DRBD.questions}/granted.${question}`);
+    else rmSync(path, { force: true });
+  }
+
+  endUsers(store: string): void {
+    // The NFS server needs its daemon until it has stopped.
+    if (existsSync(EXPORT_ROOT)) killUsersOf(`${realpathSync(EXPORT_ROOT)}/${store}`, 'nfsdcld');
+  }
+
+  async unmount(store: string): Promise<void> {
+    for (let tries = 1; mountAt(await readMounts(), keptAt(store)) !== undefined; tries += 1) {
+      try {
+        await this.run('umount', keptAt(store));
+      } catch (error) {
+        if (tries >= UNMOUNT_TRIES) throw error;
+        this.endUsers(store);
+        await wait(200);
+      }
+    }
+  }
+
+  /** It gets its name when it is whole; that of earlier replicas goes afterwards, so the copy is never without any. */
+  private async makeMetadata(copy: ReplicaCopy, sizeBytes: number): Promise<void> {
+    const [path, fresh] = [metadataPath(copy), `${metadataPath(copy)}.new`];
+    await this.files.remove(fresh);
+    await sizeImage(this.runner, fresh, metadataBytes(sizeBytes));
+    const loop = await this.loopOf(fresh);
+    try {
+      await this.run('drbdmeta', '--force', String(DRBD.minor), 'v08', loop, 'flex-external', 'create-md');
+    } finally {
+      await losetup(this.runner, '-d', loop);
+    }
+    await rename(fresh, path);
+    await syncFolder(IMAGES);
+    for (const former of this.metadataOf(copy.store.id)) if (former.path !== path) await this.files.remove(former.path);
+  }
+
+  private async sizeFiles(copy: ReplicaCopy, sizeBytes: number): Promise<void> {
+    await sizeImage(this.runner, metadataPath(copy), metadataBytes(sizeBytes));
+    if (copy.store.backing.kind === 'image') await sizeImage(this.runner, sourceOf(copy.store), sizeBytes);
+  }
+
+  /** Answers the loop devices that it has named. */
+  private async configure(copy: ReplicaCopy): Promise<string[]> {
+    const { replicaId, store, link } = copy;
+    const isImage = store.backing.kind === 'image';
+    const disk = isImage ? await this.loopOf(sourceOf(store)) : sourceOf(store);
+    const metaDisk = await this.loopOf(metadataPath(copy));
+    const text = renderResource({ ...link, replicaId, hostName: hostname(), disk, metaDisk });
+    if (text !== textOf(DRBD.file)) await this.files.write(DRBD.file, text);
+    return isImage ? [disk, metaDisk] : [metaDisk];
+  }
+
+  /** Never a second one for a file: DRBD then refuses an image that is still mounted somewhere. */
+  private loopOf(path: string): Promise<string> {
+    return losetup(this.runner, '--find', '--show', '--nooverlap', path);
+  }
+
+  private drbdadm(...args: string[]): Promise<void> {
+    return this.run('drbdadm', ...args, DRBD.resource);
+  }
+
+  private async run(program: string, ...args: string[]): Promise<void> {
+    await this.runner.run({ program, args, timeoutMs: TIMEOUT_MS });
+  }
+}

@@ -1,0 +1,107 @@
+/** A machine has one replicated store at most, so these are fixed. */
+export const DRBD = {
+  resource: 'directorate',
+  minor: 100,
+  device: '/dev/drbd100',
+  port: 7484,
+  file: '/etc/drbd.d/directorate.res',
+  handler: '/etc/drbd.d/directorate.fence-peer',
+  questions: '/run/directorate-drbd',
+} as const;
+
+/** In the kernel's words. */
+export interface DrbdStatus {
+  readonly connection: string;
+  readonly isPrimary: boolean;
+  readonly isPeerPrimary: boolean;
+  readonly disk: string;
+  readonly peerDisk: string;
+  /** No read or write ends. */
+  readonly isSuspended: boolean;
+  readonly syncPercent: number | null;
+}
+
+export interface DrbdLink {
+  readonly address: string;
+  readonly peerAddress: string;
+  readonly secret: string;
+}
+
+interface Resource extends DrbdLink {
+  readonly replicaId: string;
+  readonly hostName: string;
+  readonly disk: string;
+  readonly metaDisk: string;
+}
+
+const MIB = 1024 ** 2;
+
+/** A bit for each 4 KiB, after the superblock and the activity log. */
+export const metadataBytes = (dataBytes: number): number => (1 + Math.ceil(dataBytes / 32_768 / MIB)) * MIB;
+
+/** Our device in the text of `/proc/drbd`; null: the kernel does not have it. */
+export function parseDrbdStatus(text: string): DrbdStatus | null {
+  const own = text.split(/^ *(?=\d+: cs:)/m).find((part) => part.startsWith(`${DRBD.minor}:`));
+  if (own === undefined) return null;
+  // One with neither disk nor connection says only "Unconfigured".
+  const [, connection = 'StandAlone', role, peerRole, disk = 'Diskless', peerDisk = 'DUnknown', flow] =
+    /cs:(\w+) ro:(\w+)\/(\w+) ds:(\w+)\/(\w+) . ([rs])/.exec(own) ?? [];
+  const percent = /sync'ed: *(\d+)/.exec(own)?.[1];
+  return {
+    ...{ connection, disk, peerDisk, isPrimary: role === 'Primary', isPeerPrimary: peerRole === 'Primary' },
+    ...{ isSuspended: flow === 's', syncPercent: percent === undefined ? null : Number(percent) },
+  };
+}
+
+/**
+ * The kernel runs this before it writes without the peer, and waits. The question is a file, so it outlasts an agent that is
+ * away. Exit 4 says "the peer is outdated"; after 1 nothing is written.
+ */
+export const FENCE_SCRIPT = `mkdir -p -m 700 ${DRBD.questions} && cd ${DRBD.questions} || exit 1
+question=$(mktemp asked.XXXXXXXXXX) || exit 1
+while [ -e "$question" ]; do sleep 0.2; done
+rm "granted.$question" && exit 4
+exit 1
+`;
+
+const endpoint = (address: string): string =>
+  `${address.includes(':') ? `ipv6 [${address}]` : `ipv4 ${address}`}:${DRBD.port}`;
+
+/**
+ * drbd.conf(5) of 8.4. A silent peer is given up after `ping-int` seconds and `ping-timeout` tenths. DRBD resolves no split brain by
+ * itself: the arbiter's record says which copy yields.
+ */
+export const renderResource = (
+  resource: Resource,
+): string => `# Written by Directorate's node agent for the replica ${resource.replicaId}
+resource ${DRBD.resource} {
+  device minor ${DRBD.minor};
+  disk "${resource.disk}";
+  meta-disk "${resource.metaDisk}";
+  handlers { fence-peer "/bin/sh ${DRBD.handler}"; }
+  disk {
+    fencing resource-and-stonith;
+    on-io-error detach;
+    c-fill-target 1M;
+    c-min-rate 10M;
+    c-max-rate 100M;
+  }
+  net {
+    protocol C;
+    cram-hmac-alg sha256;
+    shared-secret "${resource.secret}";
+    timeout 25;
+    ping-int 3;
+    ping-timeout 20;
+    connect-int 3;
+    after-sb-0pri disconnect;
+    after-sb-1pri disconnect;
+    after-sb-2pri disconnect;
+  }
+  on "${resource.hostName}" { address ${endpoint(resource.address)}; }
+  on "directorate-partner" { address ${endpoint(resource.peerAddress)}; }
+}
+`;
+
+export const replicaIdIn = (resourceText: string): string | null =>
+  /^# .* for the replica (\w+)$/m.exec(resourceText)?.[1] ?? null;
