@@ -140,6 +140,7 @@ export const LAB = [
   KEEPALIVED,
   ETCD,
   FENCE,
+  { package: 'drbd-utils', anyOf: ['/usr/sbin/drbdadm', '/sbin/drbdadm'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
   ...BROWSER,
 ];

@@ -10,6 +10,8 @@ import { managerPair } from './manager-pair/pair-suite.js';
 import { twoMachines } from './manager-pair/two-machines.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
 import { smsPairs } from './redundancy/sms-suite.js';
+import { replicatedStore } from './replicated-store/drbd-suite.js';
+import { storeFencing } from './replicated-store/fencing-suite.js';
 import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
 import { checks } from './scenarios/checks.js';
@@ -107,6 +109,8 @@ const SUITES: readonly Suite<unknown>[] = [
   smsPairs,
   managerPair,
   twoMachines,
+  replicatedStore,
+  storeFencing,
 ];
 const KNOWN = SUITES.flatMap(({ scenarios }) => scenarios);
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { ManagerStack } from '../../../lab/src/demo/manager-stack.js';
 import { Lab, type LabMachine, type MachineSpec } from '../../../lab/src/index.js';
 import { resetNetwork } from '../../../lab/src/machines/power.js';
+import { ownTapName } from '../../../lab/src/host/ip-batch.js';
 import { ScenarioAgent } from '../support/agent.js';
 import { Api } from '../support/api.js';
 import type { ClusterPlace } from '../support/cluster.js';
@@ -20,6 +21,8 @@ export interface RoleClusterPlan {
   readonly members: readonly ScenarioMember[];
   /** Those of them that wait for `join`. */
   readonly latecomers?: readonly ScenarioMember[];
+  /** How a machine differs from the usual one. */
+  readonly shape?: (usual: MachineSpec) => Partial<MachineSpec>;
 }
 
 export const heartbeatAddress = ({ ipv4 }: { readonly ipv4: string }): string => ipv4.replace('10.86.0.', '10.86.1.');
@@ -53,7 +56,8 @@ export class RoleCluster {
     const lab = await Lab.up({
       stateDir: join(place.stateDir, 'lab'),
       name: plan.name,
-      machines: machinesOf(plan.members),
+      machines: machinesOf(plan.members).map((usual) => ({ ...usual, ...plan.shape?.(usual) })),
+      kernelDir: join(outer.stateDir, '..', 'kernel'),
     });
     for (const folder of ['cluster', 'machines']) {
       await rm(join(place.stateDir, folder), { recursive: true, force: true });
@@ -142,7 +146,8 @@ export class RoleCluster {
 
   async #setPort(member: ScenarioMember, card: number, ...setting: string[]): Promise<void> {
     const index = machinesOf(this.plan.members).findIndex(({ name }) => name === member.name);
-    await this.run(CLIENT, 'ip', '-n', `${this.plan.name}-switch`, 'link', 'set', `m${index}n${card}`, ...setting);
+    const port = member.placement === 'own-guest' ? ownTapName(index, card) : `m${index}n${card}`;
+    await this.run(CLIENT, 'ip', '-n', `${this.plan.name}-switch`, 'link', 'set', port, ...setting);
   }
 
   async #bringUp(): Promise<void> {
