@@ -1,9 +1,11 @@
 import type { Schemas } from '#libs/api-client';
 import { messageOf } from '#libs/errors';
+import type { Lab } from '../lab.js';
+import { mustRun } from '../programs/runner.js';
 import type { DemoApi } from './api.js';
 import type { Managers } from './managers.js';
 import type { Step } from './show.js';
-import { PAIR_IP, VIRTUAL_IP } from './topology.js';
+import { MEMBERS, PAIR_IP, VIRTUAL_IP } from './topology.js';
 import { until } from './until.js';
 
 /** More than the product's default: all machines share the processors of one. */
@@ -11,6 +13,7 @@ const TOLERANCE_SECONDS = 12;
 
 export interface PairSetupOptions {
   readonly api: DemoApi;
+  readonly lab: Lab;
   readonly managers: Managers;
   readonly step: Step;
   readonly signal: AbortSignal;
@@ -75,12 +78,25 @@ export class PairSetup {
       const status = (await this.#managerPair().catch(() => null))?.status;
       if (status === undefined) return 'No manager serves at the moment.';
       if (status.state === 'protected') return null;
+      // Until the voters have started, each member lists the connections that they refuse.
+      if (status.members.some(({ trouble }) => trouble?.includes('ECONNREFUSED')))
+        return 'The voters do not answer yet.';
       return status.members.map(({ name, state, trouble }) => `${name}: ${trouble ?? state}`).join(' · ');
     });
     await this.#until('Wait until the other director would take over', async () => {
       const group = await this.#directorPair();
       return group?.isProtected === true ? null : (group?.reason ?? `The directors do not share ${VIRTUAL_IP}.`);
     });
+  }
+
+  /** Without asking a manager, which may be dead or behind. A machine that died while it was active may be among them. */
+  async active(pair: Standing['pair']): Promise<string[]> {
+    const { lab, managers } = this.options;
+    if (pair === 'manager') return [managers.inCharge.name];
+    const names = MEMBERS.pairs.filter(({ roles }) => roles.includes('director')).map(({ name }) => name);
+    const argv = ['ip', '-o', 'addr', 'show', 'dev', 'eth0', 'to', VIRTUAL_IP];
+    const found = await Promise.all(names.map((name) => mustRun(lab.machine(name), argv)));
+    return names.filter((_name, index) => found[index] !== '');
   }
 
   /** As the manager sees them; rejects while none serves. */

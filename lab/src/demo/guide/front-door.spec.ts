@@ -4,17 +4,11 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Standing } from '../pair-setup.js';
 import { FrontDoor, newGuidePath } from './front-door.js';
 import { Guide } from './guide.js';
 import { Tally } from './tally.js';
 
 const guidePath = newGuidePath();
-const STANDINGS: Standing[] = [
-  { name: 'director-1', pair: 'director', state: 'active' },
-  { name: 'manager-1', pair: 'manager', state: 'ready' },
-  { name: 'manager-2', pair: 'manager', state: 'active' },
-];
 let folder: string;
 let socket: string;
 let origin: string;
@@ -30,7 +24,10 @@ beforeEach(async () => {
     variant: 'pairs',
     tally: new Tally(),
     power: { off: ({ name }) => note(`${name} off`), on: ({ name }) => note(`${name} on`) },
-    pairs: { standings: () => Promise.resolve(STANDINGS) },
+    pairs: {
+      standings: () => Promise.reject(new Error('no manager')),
+      active: (pair) => Promise.resolve([`${pair}-2`]),
+    },
     sms: null,
     site: null,
   });

@@ -1,5 +1,5 @@
 import { DomainError } from '#libs/errors';
-import type { Standing } from '../pair-setup.js';
+import type { PairSetup, Standing } from '../pair-setup.js';
 import { isServer, type Member, MEMBERS, SERVICE_URL, type Variant } from '../topology.js';
 import type { NodeTally, Tally, TallyView } from './tally.js';
 
@@ -14,7 +14,7 @@ export interface GuideParts {
   readonly power: Power;
   readonly sms: { sendAgain(): Promise<string> } | null;
   readonly site: { writeHeadline(text: string): Promise<string> } | null;
-  readonly pairs: { standings(): Promise<readonly Standing[]> } | null;
+  readonly pairs: Pick<PairSetup, 'standings' | 'active'> | null;
 }
 
 type PowerState = 'running' | 'dying' | 'dead' | 'starting';
@@ -97,7 +97,7 @@ export class Guide {
   }
 
   async #find(word: string): Promise<Member> {
-    const pair = this.parts.pairs === null ? undefined : /^active-(director|manager)$/.exec(word)?.[1];
+    const pair = (['director', 'manager'] as const).find((one) => word === `active-${one}`);
     const wanted = pair === undefined ? word : await this.#activeOf(pair);
     const member = this.#mortals.find(({ name }) => name === wanted);
     if (member !== undefined) return member;
@@ -105,16 +105,12 @@ export class Guide {
     throw new DomainError('not-found', `The machines that can be killed and brought back here: ${names || 'none'}.`);
   }
 
-  async #activeOf(pair: string): Promise<string> {
-    await this.#look();
-    const active = this.#standings?.find(
-      (one) => one.pair === pair && one.state === 'active' && this.#powerOf(one.name) === 'running',
-    );
-    if (active !== undefined) return active.name;
-    throw new DomainError(
-      'conflict',
-      `No ${pair} is known to be active at the moment. Try again, or name the machine.`,
-    );
+  async #activeOf(pair: Standing['pair']): Promise<string> {
+    const { pairs } = this.parts;
+    if (pairs === null) throw new DomainError('not-found', `There is one ${pair} only: npm start -- --pairs has two.`);
+    const active = (await pairs.active(pair)).find((name) => this.#powerOf(name) === 'running');
+    if (active === undefined) throw new DomainError('conflict', `No ${pair} is active at the moment.`);
+    return active;
   }
 
   async #look(): Promise<void> {
