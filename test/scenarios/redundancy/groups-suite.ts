@@ -1,5 +1,5 @@
-import { expect, expectEqual, sleep, type Suite } from '../support/scenario.js';
-import { groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, WEB } from './group.js';
+import { expect, expectEqual, sleep, type Suite, together } from '../support/scenario.js';
+import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';
 
 const NOBODY = ['nobody', 'nobody'];
@@ -78,21 +78,46 @@ const frozenHolder = groupScenario(
 );
 
 const splitBrain = groupScenario(
-  { name: 'split-brain', about: 'a cut heartbeat cable moves nothing, a dead LAN port does', settings: PRELOADED },
+  {
+    name: 'split-brain',
+    about: 'each cable of holder and standby is cut alone, then each two of them',
+    settings: PRELOADED,
+  },
   async (group, cluster) => {
-    await group.stays('heartbeat cable cut', MAIL, () => cluster.cut(MAIL, ['heartbeat']));
-    await until('the cable to be named', async () => {
-      expect(
-        (await group.status()).heartbeats.some(({ verdict }) => verdict === 'path-cut'),
-        'no path is said to be cut',
-      );
-    });
-    await cluster.mend(MAIL);
-    await group.untilWhole();
-    await group.moves('LAN port dead', MAIL, STANDBY, () => cluster.cut(MAIL, ['lan']));
-    await group.stays('LAN port back', MAIL, () => cluster.mend(MAIL));
+    const cables = (['holder', 'standby'] as const).flatMap((side) =>
+      (['heartbeat', 'lan'] as const).map((path) => ({ side, path })),
+    );
+    const pairs = cables.flatMap((one, at) => cables.slice(at + 1).map((other) => [one, other]));
+    for (const cuts of [...cables.map((one) => [one]), ...pairs]) {
+      const isHome = (await group.role(MAIL)).holder?.name === MAIL.name;
+      const sides = isHome ? { holder: MAIL, standby: STANDBY } : { holder: STANDBY, standby: MAIL };
+      const what = `cut: ${cuts.map(({ side, path }) => `${path} of the ${side}`).join(', ')}`;
+      const cut = (): Promise<void> => together(cuts.map(({ side, path }) => cluster.cut(sides[side], [path])));
+      const mend = (): Promise<void> =>
+        together([MAIL, STANDBY].map((one) => cluster.mend(one))).then(() => group.untilWhole());
+      const lost = cuts.flatMap(({ side, path }) => (path === 'lan' ? side : []));
+      if (!lost.includes('holder')) await group.stays(what, MAIL, cut);
+      else if (lost.length === 1) await group.moves(what, MAIL, sides.standby, cut);
+      // No client reaches either; what counts is that only one answers afterwards.
+      else
+        await watch(cluster, MAIL, () =>
+          cut()
+            .then(() => sleep(TOLERANCE_SECONDS * 1000))
+            .then(mend),
+        );
+      if (cuts.length === 1) await untilCableIsNamed(group);
+      await watch(cluster, MAIL, mend);
+    }
   },
 );
+
+const untilCableIsNamed = (group: Group): Promise<void> =>
+  until('the cable to be named', async () => {
+    expect(
+      (await group.status()).heartbeats.some(({ verdict }) => verdict === 'path-cut'),
+      'no path is said to be cut',
+    );
+  });
 
 const healedPartition = groupScenario(
   { name: 'healed-partition', about: 'a holder that was cut off returns and disturbs nobody', settings: PRELOADED },
