@@ -15,6 +15,8 @@ import { panelLoad } from './panel/panel-load.js';
 import { panelStatus } from './panel/panel-status.js';
 import { forPeople, toResult } from './report.js';
 import { environment } from './environment.js';
+import { managerTakeover } from './roles/manager-takeover.js';
+import { roles } from './roles/roles.js';
 import { siteBatch } from './sites/site-batch.js';
 import { sites } from './sites/sites.js';
 import { smsIn } from './sms/sms-in.js';
@@ -24,6 +26,7 @@ import { tableBenches } from './table/table-benches.js';
 
 const BENCHES: readonly Bench[] = [
   ...[...failoverBenches, checks10k, ...tableBenches],
+  ...[roles, managerTakeover],
   ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, sites, siteBatch, smppSession, smsIn, smsMemory],
 ];
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
