@@ -22,6 +22,9 @@ export function canonicalAddress(address: string): string {
 
 export const familyOf = (address: string): AddressFamily => (address.includes(':') ? 'ipv6' : 'ipv4');
 
+/** Four or sixteen, in the order of the network. */
+export const bytesOfAddress = (address: string): number[] => ipaddr.parse(address).toByteArray();
+
 /** The prefix length of one host. */
 export const hostPrefixLength = (family: AddressFamily): number => (family === 'ipv4' ? 32 : 128);
 

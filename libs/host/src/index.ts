@@ -6,6 +6,9 @@ export { wrapCommand, type CommandLine, type ProcessUser, type RunAs } from './p
 export { SupervisedProcess, type SupervisedProcessOptions } from './processes/supervised-process.js';
 export { createLinuxHost, type Host } from './host.js';
 export { IpvsadmDriver } from './ipvs/ipvsadm-driver.js';
+export { readConnections } from './ipvs/ipvs-proc.js';
+export { sendSyncEntries } from './ipvs/sync-sender.js';
+export { AdvertListener, type Advert } from './network/advert-listener.js';
 export { PacketSender, SocatSender } from './network/frame-sender.js';
 export { KernelGate } from './gate/kernel-gate.js';
 export { AddressPulse } from './network/address-pulse.js';

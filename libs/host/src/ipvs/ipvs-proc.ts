@@ -21,22 +21,29 @@ function valueOf(name: string): string | null {
   }
 }
 
+/** The kernel's connection table, entry by entry. */
+export async function* readConnections(): AsyncIterable<IpvsConnection> {
+  if (!(await isThere('/proc/net/ip_vs_conn'))) return;
+  const input = createReadStream('/proc/net/ip_vs_conn', 'utf8');
+  try {
+    for await (const line of createInterface({ input })) {
+      const connection = parseConnection(line);
+      if (connection !== undefined) yield connection;
+    }
+  } finally {
+    input.destroy();
+  }
+}
+
 /** What the kernel tells about IPVS in /proc, whichever driver changes it. */
 export const ipvsProc = {
   /** Reads the table line by line and ends at the limit, so that a million connections do not become a million objects. */
   async connections(filter: ConnectionFilter, limit: number): Promise<readonly IpvsConnection[]> {
-    if (!(await isThere('/proc/net/ip_vs_conn'))) return [];
-    const input = createReadStream('/proc/net/ip_vs_conn', 'utf8');
     const found: IpvsConnection[] = [];
-    try {
-      for await (const line of createInterface({ input })) {
-        const connection = parseConnection(line);
-        if (connection === undefined || !matchesFilter(connection, filter)) continue;
-        found.push(connection);
-        if (found.length >= limit) break;
-      }
-    } finally {
-      input.destroy();
+    for await (const connection of readConnections()) {
+      if (!matchesFilter(connection, filter)) continue;
+      found.push(connection);
+      if (found.length >= limit) break;
     }
     return found;
   },

@@ -12,6 +12,7 @@ export interface Libc {
   getsockopt(fd: number, level: number, option: number, value: Uint8Array, length: Uint8Array): number;
   send(fd: number, bytes: Uint8Array, length: number, flags: number): number;
   recv(fd: number, bytes: Uint8Array, length: number, flags: number): number;
+  recvfrom(fd: number, bytes: Uint8Array, length: number, flags: number, from: Uint8Array, size: Uint8Array): number;
   /** Many messages in one call; `headers` holds `struct mmsghdr`. */
   recvmmsg(fd: number, headers: Uint8Array, count: number, flags: number, timeout: null): number;
   /** 0 when there is no such device. */
@@ -55,6 +56,9 @@ function open(): Libc {
     ) as Libc['getsockopt'],
     send: library.func('int64_t send(int fd, const uint8_t *bytes, size_t length, int flags)') as Libc['send'],
     recv: library.func('int64_t recv(int fd, uint8_t *bytes, size_t length, int flags)') as Libc['recv'],
+    recvfrom: library.func(
+      'int64_t recvfrom(int fd, uint8_t *bytes, size_t length, int flags, uint8_t *from, uint8_t *size)',
+    ) as Libc['recvfrom'],
     recvmmsg: library.func(
       'int recvmmsg(int fd, uint8_t *headers, uint32_t count, int flags, void *timeout)',
     ) as Libc['recvmmsg'],
