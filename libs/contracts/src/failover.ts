@@ -24,6 +24,8 @@ export const failoverGroup = z.object({
     .max(4096),
   /** This director takes them back whenever it can. */
   isPreferred: z.boolean(),
+  /** Until then it does not take them, whatever becomes of the director that has them. */
+  disabledUntil: instant.optional(),
   /** This director's own address, from which it sends adverts. */
   ownAddress: ip,
   others: z
@@ -41,13 +43,40 @@ export const failoverSection = z.object({
   groups: z.array(failoverGroup).min(1).max(255),
 });
 
+/** How virtual IPs came to the director that tells it. What is null is not known. */
+const virtualIpSwitch = z.object({
+  routerId,
+  /** The addresses, for people. */
+  name: line(100),
+  at: instant,
+  from: name.nullable(),
+  cause: z.enum(['start', 'failure', 'handover', 'fallback', 'preemption']),
+  /** From the last advert of the former director until this one had announced the addresses. */
+  gapMs: z.int().min(0).nullable(),
+  connectionsKept: z.int().min(0).nullable(),
+  connectionsLost: z.int().min(0).nullable(),
+});
+export const SWITCHES_TOLD = 16;
+
 /** What a director says of the virtual IPs that it may carry. */
 export const observedFailover = z.object({
-  groups: z.array(z.object({ routerId, isCarried: z.boolean(), since: instant })).max(255),
+  groups: z
+    .array(z.object({ routerId, isCarried: z.boolean(), since: instant, isDisabled: z.boolean().optional() }))
+    .max(255),
   /** Why it would not take over now, or should not have them; null: it is ready. */
   trouble: line(500).nullable(),
+  /** Whether it knows the connections of the others. False: it is learning them. Null: not known. */
+  isInSync: z.boolean().nullable().optional(),
+  /** Whether adverts of each other director arrive; only one that has addresses sends any. */
+  adverts: z
+    .array(z.object({ name, address: ip, isHeard: z.boolean(), since: instant }))
+    .max(1024)
+    .optional(),
+  /** The newest first. */
+  switches: z.array(virtualIpSwitch).max(SWITCHES_TOLD).optional(),
 });
 
+export type VirtualIpSwitch = z.infer<typeof virtualIpSwitch>;
 export type FailoverGroup = z.infer<typeof failoverGroup>;
 export type FailoverSection = z.infer<typeof failoverSection>;
 export type ObservedFailover = z.infer<typeof observedFailover>;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { BackgroundProcesses, type Host } from '#libs/host';
+import { canonicalAddress } from '#libs/domain';
+import { AdvertListener, BackgroundProcesses, type Host, readConnections, sendSyncEntries } from '#libs/host';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import type { ServiceStatus } from '../services/service-supervisor.js';
@@ -8,16 +9,22 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { EventSink } from '../shared/new-event.js';
 import { StateFolder } from '../shared/state-folder.js';
+import { Adverts } from './adverts.js';
+import { CatchUp } from './connections/catch-up.js';
+import { ConnectionTable } from './connections/connection-table.js';
+import { PeerLine } from './connections/peer-line.js';
 import { FailoverPart } from './failover.part.js';
 import { FailoverWatch } from './failover-watch.js';
 import { Hearing } from './hearing.js';
 import { LifeSigns } from './life-signs.js';
+import { addressesOf } from './shared-addresses.js';
+import { SwitchLog } from './switch-log.js';
 
 export interface FailoverContext {
   readonly host: Host;
   readonly folder: StateFolder;
   readonly bootId: string;
-  readonly documents: DocumentStore;
+  readonly documents: Pick<DocumentStore, 'current'>;
   /** The device of the cluster's segment. */
   readonly device: () => string;
   readonly ownAddresses: () => readonly OwnAddress[];
@@ -38,6 +45,8 @@ export interface Failover {
 const PROGRAM = '/usr/sbin/keepalived';
 /** In memory: a sign is written each second. */
 const SIGNS = '/run/directorate-failover';
+/** That of connection sync, which firewalls between directors let through: the kernel binds it at the multicast group only. */
+const PEER_PORT = 8848;
 
 export function composeFailover(context: FailoverContext): Failover {
   const { host, folder, bootId, documents, device, ownAddresses, clock, log, random, outbox, onChange, onService } =
@@ -51,10 +60,39 @@ export function composeFailover(context: FailoverContext): Failover {
     onChange: onService,
   });
   const hearing = new Hearing({ network: host.network, ownAddresses });
+  const { table, line } = composeConnections(context, part);
+  const adverts = new Adverts((family) => new AdvertListener(family), clock, log);
   const watch = new FailoverWatch({
-    ...{ part, signs, hearing, clock, log, outbox, onChange },
+    ...{ part, signs, hearing, adverts, table, line, clock, log, outbox, onChange },
+    catchUp: new CatchUp({ table, line, clock, log }),
+    switches: new SwitchLog({ signs, adverts, table, line, clock, onChange }),
     isElsewhere: async ({ address, device: at }) => (await host.network.probeNeighbour(address, at)) !== null,
     document: () => documents.current(),
   });
   return { part, watch };
+}
+
+function composeConnections(
+  { host, documents, clock, log }: FailoverContext,
+  part: FailoverPart,
+): { table: ConnectionTable; line: PeerLine } {
+  const table = new ConnectionTable({
+    read: readConnections,
+    send: sendSyncEntries,
+    daemons: () => host.ipvs.daemons(),
+    services: () => documents.current()?.director?.virtualServices ?? [],
+    carried: () => {
+      const section = documents.current()?.sections?.failover;
+      return new Set(section && part.carried(section).map(({ address }) => canonicalAddress(address)));
+    },
+  });
+  const line = new PeerLine({
+    ...{ port: PEER_PORT, clock, log },
+    answer: (question) => {
+      if (question.kind === 'tell') return table.tell();
+      const groups = documents.current()?.sections?.failover?.groups ?? [];
+      return table.open(addressesOf(groups.filter(({ routerId }) => routerId === question.routerId)));
+    },
+  });
+  return { table, line };
 }

@@ -22,6 +22,8 @@ describe(FailoverWatch.name, () => {
   let carried: OwnAddress[];
   let isDeaf: boolean;
   let isElsewhere: boolean;
+  let isInSync: boolean;
+  let aheadMs: number;
   let events: NewEvent[];
   const sign = async (name: string): Promise<string> =>
     (await readFile(join(path, name), 'utf8').catch(() => '')).trim();
@@ -31,13 +33,30 @@ describe(FailoverWatch.name, () => {
     path = await mkdtemp(join(tmpdir(), 'directorate-watch-'));
     document = documentOf(1, { sections: { failover: sharedIps() } });
     [carried, isDeaf, isElsewhere, events] = [[], false, false, []];
+    [isInSync, aheadMs] = [true, 0];
+    const clock = {
+      ...systemClock,
+      now: () => new Date(Date.now() + aheadMs),
+      monotonicMs: () => performance.now() + aheadMs,
+    };
     watch = new FailoverWatch({
-      part: { carried: () => carried, isRunning: () => Promise.resolve(true) },
+      part: { carried: () => carried, isRunning: () => Promise.resolve(true), isLinked: () => true },
+      adverts: { report: () => [], close: () => undefined },
+      switches: { report: () => [], look: () => Promise.resolve() },
+      line: { follow: () => undefined },
+      table: { tell: () => Promise.reject(new Error('no sync')) },
+      catchUp: {
+        isInSync: () => isInSync,
+        fallBehind: () => {
+          isInSync = false;
+        },
+        pursue: () => Promise.resolve(),
+      },
       signs: new LifeSigns(path),
       hearing: { isDeaf: () => isDeaf, listen: () => Promise.resolve() },
       isElsewhere: () => Promise.resolve(isElsewhere),
       document: () => document,
-      ...{ clock: systemClock, log: silent, onChange: () => undefined },
+      ...{ clock, log: silent, onChange: () => undefined },
       outbox: { event: (event) => events.push(event) },
     });
     watch.start();
@@ -69,6 +88,25 @@ describe(FailoverWatch.name, () => {
     await isTold('lower', '-20');
     carried = [virtual];
     await isTold('lower', '0');
+  });
+
+  it('stays below the others after it was cut off, until it knows their connections', async () => {
+    document = documentOf(2, { sections: { failover: sharedIps({ groups: [sharedGroup({ isPreferred: true })] }) } });
+    [aheadMs, isDeaf] = [60_000, true];
+    await isTold('lower', '-170');
+    isDeaf = false;
+    await isTold('lower', '-20');
+    expect(await sign('hold')).toBe('0');
+    isInSync = true;
+    await isTold('lower', '0');
+  });
+
+  it('takes none while that is disabled, and arms itself again', async () => {
+    const disabledUntil = new Date(Date.now() + 60_000).toISOString();
+    document = documentOf(2, { sections: { failover: sharedIps({ groups: [sharedGroup({ disabledUntil })] }) } });
+    await isTold('disabled-51', '1');
+    aheadMs = 60_000;
+    await isTold('disabled-51', '0');
   });
 
   it('takes none in maintenance', async () => {

@@ -1,20 +1,31 @@
 import type { FailoverGroup, FailoverSection, MachineState, ObservedFailover } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
+import { messageOf } from '#libs/errors';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { EventSink } from '../shared/new-event.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
+import type { Adverts } from './adverts.js';
+import type { CatchUp } from './connections/catch-up.js';
+import type { ConnectionTable } from './connections/connection-table.js';
+import type { PeerLine } from './connections/peer-line.js';
 import type { FailoverPart } from './failover.part.js';
 import type { Hearing } from './hearing.js';
 import { RETURNING, type LifeSigns } from './life-signs.js';
-import { hasPreferred, sharedAddresses } from './shared-addresses.js';
+import { hasPreferred, isDisabled, nameOf, sharedAddresses } from './shared-addresses.js';
+import type { SwitchLog } from './switch-log.js';
 
 export interface FailoverWatchOptions {
-  readonly part: Pick<FailoverPart, 'carried' | 'isRunning'>;
+  readonly part: Pick<FailoverPart, 'carried' | 'isRunning' | 'isLinked'>;
   readonly signs: LifeSigns;
   readonly hearing: Pick<Hearing, 'isDeaf' | 'listen'>;
+  readonly adverts: Pick<Adverts, 'report' | 'close'>;
+  readonly switches: Pick<SwitchLog, 'look' | 'report'>;
+  readonly line: Pick<PeerLine, 'follow'>;
+  readonly table: Pick<ConnectionTable, 'tell'>;
+  readonly catchUp: Pick<CatchUp, 'isInSync' | 'fallBehind' | 'pursue'>;
   /** Whether another machine has the address. */
   readonly isElsewhere: (address: OwnAddress) => Promise<boolean>;
   readonly document: () => MachineState | null;
@@ -29,8 +40,10 @@ const LOOK_MS = 500;
 const LISTEN_MS = 1000;
 /** Below a director that only lacks its agent. */
 const DEAF = 150;
-/** So long connections that are in use take to be known again to a director that was away (`sync_refresh_period`, twice). */
+/** So long after its start a director checks its servers before it takes addresses back. */
 const RETURN_MS = 20_000;
+/** A handover does not wait longer for a large table to be told. */
+const TELL_MS = 5000;
 const RELEASE_MS = 10_000;
 /** Beyond the adverts that are missed: a director that works has taken them long before. */
 const TAKE_MS = 2000;
@@ -48,6 +61,7 @@ export class FailoverWatch {
   private readonly places = new Map<number, Place>();
   private trouble: string | null = null;
   private isHandingOver = false;
+  private told = '';
   private readonly startedMs: number;
 
   constructor(private readonly options: FailoverWatchOptions) {
@@ -70,17 +84,26 @@ export class FailoverWatch {
 
   async stop(): Promise<void> {
     await Promise.all([this.looking.stop(), this.listening.stop()]);
+    this.rest();
   }
 
   /** For the manager; undefined where directors share nothing. */
   report(): ObservedFailover | undefined {
     const section = this.section();
     if (section === undefined) return undefined;
-    const groups = section.groups.flatMap(({ routerId }) => {
+    const { catchUp, adverts, switches } = this.options;
+    const groups = section.groups.flatMap((group) => {
+      const { routerId } = group;
       const place = this.places.get(routerId);
-      return place === undefined ? [] : [{ routerId, ...place }];
+      return place === undefined ? [] : [{ routerId, ...place, isDisabled: this.staysOff(group) }];
     });
-    return { groups, trouble: this.trouble };
+    return {
+      groups,
+      trouble: this.trouble,
+      isInSync: catchUp.isInSync(),
+      adverts: adverts.report(),
+      switches: switches.report(),
+    };
   }
 
   /** Whether the machine has this address for the cluster, by what directors share. */
@@ -90,13 +113,17 @@ export class FailoverWatch {
 
   /** Gives all shared virtual IPs to another director, and is ready to take them again. */
   async handOver(): Promise<{ readonly addresses: readonly string[] }> {
-    const { part, signs, isElsewhere } = this.options;
+    const { part, signs, isElsewhere, table, log } = this.options;
     const section = this.section();
     if (section === undefined) {
       throw new CommandRefused('not-shared', 'No virtual IP of this machine moves between directors by itself');
     }
     const [first, ...rest] = part.carried(section);
     if (first === undefined) throw new CommandRefused('not-carried', 'This director carries none of them now');
+    // The kernel keeps the youngest connections to itself for up to two seconds.
+    await table.tell(AbortSignal.timeout(TELL_MS)).catch((error: unknown) => {
+      log.warn('not all connections were told before the handover', { error: messageOf(error) });
+    });
     this.isHandingOver = true;
     try {
       await signs.hold(true);
@@ -112,6 +139,7 @@ export class FailoverWatch {
           null,
         );
       }
+      await this.looking.wake();
     } finally {
       this.isHandingOver = false;
       await signs.hold(section.isHeld);
@@ -134,22 +162,53 @@ export class FailoverWatch {
   }
 
   private async look(): Promise<void> {
-    const { part, signs, hearing, clock, onChange } = this.options;
+    const { part, signs, hearing, line, catchUp, switches, onChange } = this.options;
     const section = this.section();
     if (section === undefined) {
-      this.places.clear();
+      this.rest();
       return;
     }
     await signs.prepare();
     await signs.live();
     if (!this.isHandingOver) await signs.hold(section.isHeld);
     const carried = new Set(part.carried(section).map(({ address }) => canonicalAddress(address)));
-    const isReturning = carried.size === 0 && clock.monotonicMs() - this.startedMs < RETURN_MS;
-    await signs.lowerBy((hearing.isDeaf() ? DEAF : 0) + (isReturning && hasPreferred(section) ? RETURNING : 0));
-    const before = JSON.stringify(this.report());
+    for (const group of section.groups) {
+      this.notice(group, carried);
+      await signs.disable(group.routerId, this.staysOff(group));
+    }
+    const isCutOff = hearing.isDeaf() || !part.isLinked(section);
+    if (isCutOff) catchUp.fallBehind();
+    const isReturning = carried.size === 0 && this.isReturning(section);
+    await signs.lowerBy((hearing.isDeaf() ? DEAF : 0) + (isReturning ? RETURNING : 0));
     this.trouble = await this.troubleOf();
-    for (const group of section.groups) this.notice(group, carried);
-    if (JSON.stringify(this.report()) !== before) onChange();
+    line.follow(section.groups);
+    // keepalived starts after the table and the sync daemons.
+    if (this.trouble === null && !isCutOff) void catchUp.pursue();
+    await switches.look(section, isCutOff);
+    const told = JSON.stringify(this.report());
+    if (told !== this.told) onChange();
+    this.told = told;
+  }
+
+  private rest(): void {
+    const { line, adverts, catchUp } = this.options;
+    this.places.clear();
+    catchUp.fallBehind();
+    line.follow([]);
+    adverts.close();
+  }
+
+  /** Its priority matters where it would take addresses back, or where a third director is the better heir. */
+  private isReturning(section: FailoverSection): boolean {
+    const { catchUp, clock } = this.options;
+    const isBehind = catchUp.isInSync() === false;
+    if (hasPreferred(section)) return isBehind || clock.monotonicMs() - this.startedMs < RETURN_MS;
+    return isBehind && section.groups.some(({ others }) => others.length > 1);
+  }
+
+  /** Addresses that came here before the order did are not dropped for it. */
+  private staysOff(group: FailoverGroup): boolean {
+    return isDisabled(group, this.options.clock.now()) && this.places.get(group.routerId)?.isCarried !== true;
   }
 
   private async troubleOf(): Promise<string | null> {
@@ -157,18 +216,19 @@ export class FailoverWatch {
     return this.options.hearing.isDeaf() ? 'nothing that other machines send arrives here' : null;
   }
 
-  private notice({ routerId, addresses }: FailoverGroup, carried: ReadonlySet<string>): void {
+  private notice(group: FailoverGroup, carried: ReadonlySet<string>): void {
+    const { routerId, addresses } = group;
     const isCarried = addresses.some(({ address }) => carried.has(canonicalAddress(address)));
     const before = this.places.get(routerId);
     if (before?.isCarried === isCarried) return;
     this.places.set(routerId, { isCarried, since: this.options.clock.now().toISOString() });
     if (before === undefined && !isCarried) return;
-    const [first, ...rest] = addresses.map(({ address }) => address);
-    const subject = `${first ?? ''}${rest.length === 0 ? '' : ` and ${rest.length} more`}`;
+    // Whoever took them may have had them for a while, unheard.
+    if (!isCarried && !this.isHandingOver) this.options.catchUp.fallBehind();
     this.options.outbox.event({
       event: 'virtual-ips-moved',
       severity: 'info',
-      subject,
+      subject: nameOf(group),
       message: isCarried ? 'this director carries them now' : 'another director carries them now',
       steps: [],
     });

@@ -11,8 +11,8 @@ import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../serv
 import type { Clock } from '../shared/clock.js';
 import type { StateFolder } from '../shared/state-folder.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
-import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, type LifeSigns } from './life-signs.js';
-import { hasPreferred, sharedAddresses } from './shared-addresses.js';
+import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
+import { hasPreferred, isDisabled, sharedAddresses } from './shared-addresses.js';
 
 export interface FailoverProcesses extends ProcessPort {
   ask(target: BackgroundProcess, signal: 'SIGHUP'): Promise<void>;
@@ -39,8 +39,10 @@ export interface FailoverPartOptions {
 const NAME = 'keepalived';
 const FILE = 'keepalived.conf';
 const TRIAL = 'trial.conf';
-const LIFE = 'life.sh';
+const [LIFE, TAKEN] = ['life.sh', 'taken.sh'];
 const [PID, VRRP_PID] = ['keepalived.pid', 'vrrp.pid'];
+/** A busy machine takes many seconds to load keepalived's libraries for the first time. */
+const TRIAL_MS = 30_000;
 const STOP_SECONDS = 5;
 const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
 
@@ -95,7 +97,7 @@ export class FailoverPart implements MachinePart {
   }
 
   private async carry(section: FailoverSection, steps: string[]): Promise<readonly Failure[]> {
-    const { folder, signs, processes } = this.options;
+    const { folder, signs, processes, clock } = this.options;
     await signs.prepare();
     await signs.live();
     await this.configure(section, steps);
@@ -106,6 +108,7 @@ export class FailoverPart implements MachinePart {
       // Left by one that was killed; it would take the number for a running one.
       for (const name of [PID, VRRP_PID]) await folder.remove(name);
       if (hasPreferred(section)) await signs.lowerBy(RETURNING);
+      for (const group of section.groups) await signs.disable(group.routerId, isDisabled(group, clock.now()));
       this.told = this.text;
     }
     const failures = await this.supervisor.reconcile([{ name: NAME, enabled: true }]);
@@ -130,14 +133,15 @@ export class FailoverPart implements MachinePart {
     }
     const files = {
       ...{ hold: signs.pathOf('hold'), lower: signs.pathOf('lower') },
-      ...{ lifeProgram: folder.pathOf(LIFE), signs: signs.path },
+      ...{ lifeProgram: folder.pathOf(LIFE), takenProgram: folder.pathOf(TAKEN), signs: signs.path },
     };
     const text = keepalivedText(section, files, this.places());
     if (text === this.text) return;
     await folder.prepare();
     await folder.write(LIFE, LIFE_PROGRAM);
+    await folder.write(TAKEN, TAKEN_PROGRAM);
     await folder.write(TRIAL, text);
-    await commands.run({ program, args: ['--config-test', '--use-file', folder.pathOf(TRIAL)] });
+    await commands.run({ program, args: ['--config-test', '--use-file', folder.pathOf(TRIAL)], timeoutMs: TRIAL_MS });
     await folder.replace(FILE, TRIAL);
     this.text = text;
     steps.push('write the configuration of keepalived');
@@ -178,6 +182,12 @@ export class FailoverPart implements MachinePart {
     );
   }
 
+  /** Whether a device is up from which this director speaks with the others. */
+  isLinked({ groups }: FailoverSection): boolean {
+    const own = new Set(this.options.ownAddresses().map(({ address }) => canonicalAddress(address)));
+    return groups.some(({ ownAddress }) => own.has(canonicalAddress(ownAddress)));
+  }
+
   /** Virtual IPs of these groups that this machine has for others, not for itself. */
   carried(section: FailoverSection): readonly OwnAddress[] {
     const shared = sharedAddresses(section);
@@ -192,7 +202,7 @@ export class FailoverPart implements MachinePart {
     const failures = await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
     const steps = ['end the keepalived for the virtual IPs that directors shared'];
     if (failures.length > 0) return { aim: '', steps, failures };
-    for (const name of [FILE, LIFE, PID, VRRP_PID]) await folder.remove(name);
+    for (const name of [FILE, LIFE, TAKEN, PID, VRRP_PID]) await folder.remove(name);
     [this.text, this.told] = [null, null];
     return { aim: '', steps, failures };
   }

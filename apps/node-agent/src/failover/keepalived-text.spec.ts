@@ -3,7 +3,13 @@ import { parseKeepalived } from '#libs/keepalived';
 import { sharedGroup, sharedIps } from '../testing/shared-ips.js';
 import { keepalivedText } from './keepalived-text.js';
 
-const files = { hold: '/run/d/hold', lower: '/run/d/lower', lifeProgram: '/var/lib/d/life.sh', signs: '/run/d' };
+const files = {
+  hold: '/run/d/hold',
+  lower: '/run/d/lower',
+  lifeProgram: '/var/lib/d/life.sh',
+  signs: '/run/d',
+  takenProgram: '/var/lib/d/taken.sh',
+};
 const textOf = (part: Parameters<typeof sharedIps>[0] = {}): string =>
   keepalivedText(sharedIps(part), files, (address) => (address.startsWith('10.9.') ? 'eth1' : 'eth0'));
 
@@ -23,10 +29,12 @@ describe(keepalivedText.name, () => {
   track_file {
     hold
     lower
+    disabled-51
   }
   track_script {
     life
   }
+  notify_master "/bin/sh /var/lib/d/taken.sh /run/d/taken-51"
   virtual_ipaddress {
     10.0.0.100/24 dev eth0
   }
@@ -51,12 +59,16 @@ describe(keepalivedText.name, () => {
     expect(textOf({ groups: [sharedGroup({ addresses })] })).toContain('10.9.0.1/24 dev eth1');
   });
 
+  it('needs no name server', () => {
+    expect(textOf()).toContain('\n  router_id directorate\n');
+  });
+
   it('is read as it was meant', () => {
     const { statements, refused } = parseKeepalived(textOf());
     expect(refused).toEqual([]);
     const names = statements.map(({ words }) => words.join(' '));
     expect(names).toEqual([
-      ...['global_defs', 'track_file hold', 'track_file lower', 'vrrp_script life'],
+      ...['global_defs', 'track_file hold', 'track_file lower', 'vrrp_script life', 'track_file disabled-51'],
       'vrrp_instance directorate-51',
     ]);
     const life = statements.find(({ words }) => words[0] === 'vrrp_script')?.block ?? [];

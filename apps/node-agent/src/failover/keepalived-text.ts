@@ -10,13 +10,15 @@ export interface KeepalivedFiles {
   /** The program that it runs again and again, and the folder that the program is given. */
   readonly lifeProgram: string;
   readonly signs: string;
+  /** The program that it runs when it has taken addresses. */
+  readonly takenProgram: string;
 }
 
 /** Without a device: this machine does not have the address now from which it has to speak. */
 export type DeviceOf = (address: string) => string;
 
 /** Equal ones: nobody takes the addresses back by himself. The higher it is, the less time passes between a farewell and the takeover. */
-const PRIORITY = 250;
+export const PRIORITY = 250;
 const PREFERRED_PRIORITY = 252;
 /** Of a director whose agent does not live: its servers are not checked any more. */
 const WITHOUT_AGENT = '-100';
@@ -32,6 +34,8 @@ export function keepalivedText(section: FailoverSection, files: KeepalivedFiles,
     block(
       ['global_defs'],
       [
+        // Without it keepalived looks the machine's name up, and stands still while name servers are silent.
+        line('router_id', 'directorate'),
         line('vrrp_version', '3'),
         // Real-time scheduling would be better, but keepalived 2.2.7 does not survive a reload with it.
         line('vrrp_priority', '-20'),
@@ -54,13 +58,17 @@ export function keepalivedText(section: FailoverSection, files: KeepalivedFiles,
         ...[line('fall', '2'), line('rise', '1')],
       ],
     ),
-    ...section.groups.map((group) => instance(group, section, deviceOf)),
+    ...section.groups.map(({ routerId }) =>
+      trackFile(`disabled-${routerId}`, `${files.signs}/disabled-${routerId}`, '0'),
+    ),
+    ...section.groups.map((group) => instance(group, section, files, deviceOf)),
   ]);
 }
 
 function instance(
   { routerId, addresses, isPreferred, ownAddress, others }: FailoverGroup,
   { advertMilliseconds, transport }: FailoverSection,
+  { takenProgram, signs }: KeepalivedFiles,
   deviceOf: DeviceOf,
 ): Directive {
   const [first, ...rest] = addresses.map(({ address, prefixLength }) =>
@@ -85,8 +93,9 @@ function instance(
             ),
           ]
         : []),
-      block(['track_file'], [line('hold'), line('lower')]),
+      block(['track_file'], [line('hold'), line('lower'), line(`disabled-${routerId}`)]),
       block(['track_script'], [line('life')]),
+      line('notify_master', `/bin/sh ${takenProgram} ${signs}/taken-${routerId}`),
       block(['virtual_ipaddress'], first === undefined ? [] : [first]),
       // Adverts would not have room for all, and directors that are told of a new one at different moments would not understand each other.
       ...(rest.length === 0 ? [] : [block(['virtual_ipaddress_excluded'], rest)]),

@@ -21,7 +21,10 @@ echo "$now" > "$1/keepalived"
 read -r told < "$1/agent" && [ "$((now - told))" -lt ${SILENT_SECONDS} ]
 `;
 
-type Sign = 'agent' | 'hold' | 'lower';
+/** Run by keepalived when it has taken and announced addresses: the moment does not depend on when the agent looks. */
+export const TAKEN_PROGRAM = 'exec /bin/date +%s%3N > "$1"\n';
+
+type Sign = 'agent' | 'hold' | 'lower' | `disabled-${number}`;
 
 /** Small files in memory through which this agent and keepalived know of each other. */
 export class LifeSigns {
@@ -31,7 +34,7 @@ export class LifeSigns {
 
   constructor(readonly path: string) {}
 
-  pathOf(name: Sign | 'keepalived'): string {
+  pathOf(name: Sign | 'keepalived' | `taken-${number}`): string {
     return join(this.path, name);
   }
 
@@ -46,6 +49,17 @@ export class LifeSigns {
   /** True: keepalived gives all addresses away and takes none. */
   hold(isHeld: boolean): Promise<void> {
     return this.write('hold', isHeld ? '1' : '0');
+  }
+
+  /** As `hold`, for one group. */
+  disable(routerId: number, isDisabled: boolean): Promise<void> {
+    return this.write(`disabled-${routerId}`, isDisabled ? '1' : '0');
+  }
+
+  /** When keepalived last took the addresses of a group, in milliseconds since 1970; null: it has not said. */
+  async takenAtMs(routerId: number): Promise<number | null> {
+    const text = await readFile(this.pathOf(`taken-${routerId}`), 'utf8').catch(() => '');
+    return /^\d{1,14}\n$/.test(text) ? Number(text) : null;
   }
 
   /** Below others by so much: it still takes over when nobody else can. */

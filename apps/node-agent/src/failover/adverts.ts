@@ -1,0 +1,78 @@
+import type { FailoverSection, ObservedFailover } from '#libs/contracts';
+import { type AddressFamily, canonicalAddress, familyOf } from '#libs/domain';
+import { messageOf } from '#libs/errors';
+import type { Advert, AdvertListener } from '#libs/host';
+import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
+
+type Listener = Pick<AdvertListener, 'read' | 'close'>;
+type Beat = NonNullable<ObservedFailover['adverts']>[number];
+
+/** Of each group: enough to find the last one before a takeover that is noticed late. */
+const KEPT = 256;
+const MISSED = 4;
+const SLACK_MS = 1000;
+
+/** What this director hears of the others by VRRP. It decides nothing: keepalived does. */
+export class Adverts {
+  /** Null: it could not be opened. */
+  private readonly listeners = new Map<AddressFamily, Listener | null>();
+  private readonly recent = new Map<number, readonly Advert[]>();
+  private beats = new Map<string, { readonly heardMs: number; readonly beat: Beat }>();
+
+  constructor(
+    private readonly listen: (family: AddressFamily) => Listener,
+    private readonly clock: Clock,
+    private readonly log: Log,
+  ) {}
+
+  report(): Beat[] {
+    return [...this.beats.values()].map(({ beat }) => beat);
+  }
+
+  read({ groups, advertMilliseconds }: FailoverSection): void {
+    const audible = groups.filter(({ ownAddress }) => this.open(familyOf(ownAddress)));
+    const arrived = [...this.listeners.values()].flatMap((listener) => listener?.read() ?? []);
+    const senders = new Set<string>();
+    for (const { routerId, others } of audible) {
+      const known = new Set(others.map(({ address }) => canonicalAddress(address)));
+      const own = arrived.filter((advert) => advert.routerId === routerId && known.has(advert.from));
+      this.recent.set(routerId, [...(this.recent.get(routerId) ?? []), ...own].slice(-KEPT));
+      for (const { from } of own) senders.add(from);
+    }
+    const [former, nowMs] = [this.beats, this.clock.monotonicMs()];
+    this.beats = new Map();
+    for (const { name, address } of audible.flatMap(({ others }) => others)) {
+      const before = former.get(address);
+      const heardMs = senders.has(canonicalAddress(address)) ? nowMs : (before?.heardMs ?? -Infinity);
+      const isHeard = nowMs - heardMs < advertMilliseconds * MISSED + SLACK_MS;
+      const since = before?.beat.isHeard === isHeard ? before.beat.since : this.clock.now().toISOString();
+      this.beats.set(address, { heardMs, beat: { name, address, isHeard, since } });
+    }
+  }
+
+  /** The last advert of a group up to this moment. It explains one takeover only. */
+  takeLast(routerId: number, untilMs: number): Advert | undefined {
+    const recent = this.recent.get(routerId) ?? [];
+    this.recent.set(
+      routerId,
+      recent.filter(({ atMs }) => atMs > untilMs),
+    );
+    return recent.findLast(({ atMs }) => atMs <= untilMs);
+  }
+
+  close(): void {
+    for (const listener of this.listeners.values()) listener?.close();
+    for (const map of [this.listeners, this.recent, this.beats]) map.clear();
+  }
+
+  private open(family: AddressFamily): boolean {
+    try {
+      if (!this.listeners.has(family)) this.listeners.set(family, this.listen(family));
+    } catch (error) {
+      this.listeners.set(family, null);
+      this.log.warn('adverts cannot be heard, so takeovers are not measured', { error: messageOf(error) });
+    }
+    return this.listeners.get(family) !== null;
+  }
+}

@@ -1,0 +1,91 @@
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { Readable } from 'node:stream';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { syncDaemon } from '#libs/contracts';
+import type { IpvsConnection } from '#libs/ipvs';
+import { systemClock } from '../../shared/clock.js';
+import { Log } from '../../shared/log.js';
+import { web } from '../../testing/machine-rig.js';
+import { sharedGroup } from '../../testing/shared-ips.js';
+import { CatchUp } from './catch-up.js';
+import { ConnectionTable } from './connection-table.js';
+import { PeerLine } from './peer-line.js';
+
+const log = new Log('error', () => undefined, () => new Date()); // prettier-ignore
+const [ACTIVE, BACK] = ['127.0.0.2', '127.0.0.3'];
+const connection = (clientPort: number): IpvsConnection => ({
+  ...{ protocol: 'tcp', clientAddress: '10.0.0.5', clientPort, virtualAddress: '10.0.0.100', virtualPort: 80 },
+  ...{ realServerAddress: '10.0.0.11', realServerPort: 80, state: 'ESTABLISHED', expiresSeconds: 900 },
+});
+
+/** Two agents on loopback; the first `lostRounds` tables do not arrive in the kernel of the one that is back. */
+async function pairWith(active: readonly IpvsConnection[], lostRounds = 0) {
+  const spare = createSocket('udp4').bind(0, '127.0.0.1');
+  await once(spare, 'listening');
+  onTestFinished(() => void spare.close());
+  const seen = { rounds: 0, learnt: [] as IpvsConnection[] };
+  const director = (ownAddress: string, address: string, kernel: readonly IpvsConnection[]) => {
+    const table = new ConnectionTable({
+      read: () => Readable.from(kernel),
+      daemons: () => Promise.resolve(['master', 'backup'].map((state) => syncDaemon.parse({ state, interface: 'lo' }))),
+      services: () => [web],
+      carried: () => new Set(['10.0.0.100']),
+      send: async (_daemon, entries) => {
+        seen.rounds += 1;
+        for await (const entry of entries) {
+          if (seen.rounds > lostRounds) seen.learnt.push(connection(Buffer.from(entry).readUInt16BE(10)));
+        }
+      },
+    });
+    const line = new PeerLine({ port: spare.address().port, answer: () => table.tell(), clock: systemClock, log });
+    line.follow([sharedGroup({ ownAddress, others: [{ name: 'other', address }] })]);
+    onTestFinished(() => line.follow([]));
+    return { table, line };
+  };
+  const [giver, back] = [director(ACTIVE, BACK, active), director(BACK, ACTIVE, seen.learnt)];
+  return { seen, giver, back, catchUp: new CatchUp({ ...back, clock: systemClock, log }) };
+}
+
+describe(CatchUp.name, () => {
+  it('asks until a table has arrived, also one too large for a datagram, and then no more', async () => {
+    const { catchUp, seen } = await pairWith(
+      Array.from({ length: 8192 }, (_, at) => connection(at + 1)),
+      1,
+    );
+    expect(catchUp.isInSync()).toBe(false);
+    await catchUp.pursue();
+    await catchUp.pursue();
+    expect([catchUp.isInSync(), seen.rounds, seen.learnt.length]).toEqual([true, 2, 8192]);
+  });
+
+  it('is not told the connections of other addresses and services', async () => {
+    const others = [
+      { ...connection(2), virtualAddress: '10.0.0.101' },
+      { ...connection(3), virtualPort: 81 },
+    ];
+    const { catchUp, seen } = await pairWith([connection(1), ...others]);
+    await catchUp.pursue();
+    expect(seen.learnt).toEqual([connection(1)]);
+  });
+
+  it('gives up when nothing arrives, and does not claim to be in sync', async () => {
+    const { catchUp } = await pairWith([connection(1)], Infinity);
+    await catchUp.pursue();
+    expect(catchUp.isInSync()).toBeNull();
+  });
+
+  it('does not count a round during which it was away again', async () => {
+    const { catchUp } = await pairWith([connection(1)]);
+    const pursuing = catchUp.pursue();
+    catchUp.fallBehind();
+    await pursuing;
+    expect(catchUp.isInSync()).toBe(false);
+  });
+
+  it('gets no answer from a director that does not know it', async () => {
+    const { giver, back, seen } = await pairWith([connection(1)]);
+    giver.line.follow([sharedGroup({ ownAddress: ACTIVE, others: [{ name: 'other', address: '127.0.0.4' }] })]);
+    expect([await back.line.ask(ACTIVE, { kind: 'tell' }, 600), seen.rounds]).toEqual([null, 0]);
+  });
+});

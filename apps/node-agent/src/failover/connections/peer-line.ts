@@ -1,0 +1,124 @@
+import { randomUUID } from 'node:crypto';
+import { createSocket, type Socket } from 'node:dgram';
+import { z } from 'zod';
+import { type FailoverGroup, routerId } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
+import { messageOf } from '#libs/errors';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import { Mutex } from '../../shared/mutex.js';
+import { census, type Census } from './census.js';
+
+/** `tell`: sync all your connections. `open`: which of these virtual IPs do you know? */
+const question = z.union([z.object({ kind: z.literal('tell') }), z.object({ kind: z.literal('open'), routerId })]);
+/** An answer of null: the work goes on. */
+const message = z.union([z.object({ id: z.uuid(), question }), z.object({ id: z.uuid(), answer: census.nullable() })]);
+type Question = z.infer<typeof question>;
+type Message = z.infer<typeof message>;
+
+export interface PeerLineOptions {
+  readonly port: number;
+  readonly answer: (question: Question) => Promise<Census>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const REPEAT_MS = 500;
+const LONGEST_MS = 300_000;
+const MOST_JOBS = 32;
+
+function parse(bytes: Buffer): Message | null {
+  try {
+    return message.parse(JSON.parse(bytes.toString()));
+  } catch {
+    return null;
+  }
+}
+
+/** Questions between directors, with no manager. Datagrams are repeated until they are answered; the work is done once. */
+export class PeerLine {
+  private readonly sockets = new Map<string, Socket>();
+  /** This director's own address towards each other one. */
+  private ways: ReadonlyMap<string, string> = new Map();
+  private readonly waiting = new Map<string, (answer: Census | null) => void>();
+  private readonly jobs = new Map<string, Census | 'running' | 'failed'>();
+  private readonly working = new Mutex();
+
+  constructor(private readonly options: PeerLineOptions) {}
+
+  /** Speaks with the directors of these groups and with nobody else. A socket that could not be bound is tried at the next call. */
+  follow(groups: readonly FailoverGroup[]): void {
+    this.ways = new Map(
+      groups.flatMap(({ ownAddress, others }) =>
+        others.map(({ address }) => [canonicalAddress(address), ownAddress] as const),
+      ),
+    );
+    const wanted = new Set(this.ways.values());
+    for (const address of this.sockets.keys()) if (!wanted.has(address)) this.close(address);
+    for (const address of wanted) {
+      if (this.sockets.has(address)) continue;
+      const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4');
+      this.sockets.set(address, socket);
+      socket.on('error', () => this.close(address));
+      socket.on('message', (bytes, from) => this.receive(bytes, canonicalAddress(from.address)));
+      socket.bind(this.options.port, address).unref();
+    }
+  }
+
+  peers(): string[] {
+    return [...this.ways.keys()];
+  }
+
+  /** Null: the other director was silent for so long. */
+  async ask(peer: string, asked: Question, patienceMs: number): Promise<Census | null> {
+    const { clock } = this.options;
+    const [id, answered, beganMs] = [randomUUID(), new AbortController(), clock.monotonicMs()];
+    const heard: { atMs: number; answer: Census | null } = { atMs: beganMs, answer: null };
+    this.waiting.set(id, (answer) => {
+      heard.atMs = clock.monotonicMs();
+      heard.answer ??= answer;
+      if (answer !== null) answered.abort();
+    });
+    const isInTime = (): boolean => clock.monotonicMs() < Math.min(heard.atMs + patienceMs, beganMs + LONGEST_MS);
+    while (heard.answer === null && this.ways.has(peer) && isInTime()) {
+      this.send(peer, { id, question: asked });
+      await clock.sleep(REPEAT_MS, answered.signal);
+    }
+    this.waiting.delete(id);
+    return heard.answer;
+  }
+
+  private receive(bytes: Buffer, peer: string): void {
+    const told = this.ways.has(peer) ? parse(bytes) : null;
+    if (told === null) return;
+    const job = this.jobs.get(told.id);
+    if ('answer' in told) this.waiting.get(told.id)?.(told.answer);
+    else if (job === undefined) void this.work(peer, told.id, told.question);
+    else if (job !== 'failed') this.send(peer, { id: told.id, answer: job === 'running' ? null : job });
+  }
+
+  private async work(peer: string, id: string, asked: Question): Promise<void> {
+    const { jobs, options } = this;
+    for (const [old, job] of jobs) if (jobs.size >= MOST_JOBS && job !== 'running') jobs.delete(old);
+    if (jobs.size >= MOST_JOBS) return;
+    jobs.set(id, 'running');
+    try {
+      const answer = await this.working.run(() => options.answer(asked));
+      jobs.set(id, answer);
+      this.send(peer, { id, answer });
+    } catch (error) {
+      jobs.set(id, 'failed');
+      options.log.warn('another director could not be told the connections', { peer, error: messageOf(error) });
+    }
+  }
+
+  /** What cannot be sent is as good as lost on its way. */
+  private send(peer: string, told: Message): void {
+    this.sockets.get(this.ways.get(peer) ?? '')?.send(JSON.stringify(told), this.options.port, peer, () => undefined);
+  }
+
+  private close(address: string): void {
+    this.sockets.get(address)?.close();
+    this.sockets.delete(address);
+  }
+}
