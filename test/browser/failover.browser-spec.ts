@@ -1,16 +1,18 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, it } from 'vitest';
+import type { ApiClient } from '../e2e/harness/api-client.js';
 import { eventually } from '../e2e/harness/hand-machine.js';
 import { TestManager } from '../e2e/harness/manager.js';
 import { queueTls } from '../e2e/harness/queue-tls.js';
 import { SharingDirectors } from '../e2e/harness/sharing-directors.js';
 import { Stores } from '../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from './browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from './browser.js';
 import { expectFit } from './looks.js';
 
 const VIRTUAL_IP = '192.0.2.80';
 let stores: Stores;
 let manager: TestManager;
+let admin: ApiClient;
 let pair: SharingDirectors;
 let browser: Browser;
 let page: Page;
@@ -18,7 +20,7 @@ let page: Page;
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
   manager = await TestManager.start(stores);
-  const admin = await manager.logIn();
+  admin = await manager.logIn();
   pair = await SharingDirectors.join(manager, stores, VIRTUAL_IP);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   await admin.post('/addresses', { spec: { address: VIRTUAL_IP } });
@@ -55,5 +57,42 @@ describe('automatic takeover among the settings', () => {
     await expectFit(page, 'failover');
     await row('director-1').getByRole('button', { name: 'Hand over' }).click();
     await row('director-2').getByText('has them').waitFor();
+  });
+
+  it('drills by a click, and shows what each switch has cost and who hears whom', async () => {
+    await page
+      .getByRole('row', { name: /director-1/ })
+      .getByText('ready', { exact: true })
+      .waitFor();
+    await page.getByRole('button', { name: 'Drill' }).click();
+    await page.getByText('went to another director and back').first().waitFor();
+    pair.move(pair.second, pair.first, 'failure');
+    await eventually('the certificate', 20_000, async () =>
+      JSON.stringify((await admin.get('/redundancy/switches')).body).includes('failure'),
+    );
+    await page.goto('/panel/redundancy/switches');
+    await page.getByRole('row', { name: /Failure.*The directors.*310 ms.*260.*Unknown/ }).waitFor();
+    await expectFit(page, 'virtual-ip-switches');
+    await page.goto('/panel/redundancy/heartbeats');
+    await page.getByRole('columnheader', { name: 'VRRP' }).waitFor();
+  });
+
+  it('offers mh for a new service, and says what other schedulers cost', async () => {
+    await page.goto('/panel/services/new');
+    await page.getByRole('button', { name: /persistence: mh, / }).click();
+    await page.locator('#policy-rr').getByText('younger than two seconds').scrollIntoViewIfNeeded();
+    await expectFit(page, 'schedulers-of-a-pair');
+  });
+
+  it('disables the takeover of virtual IPs for a time', async () => {
+    await page.goto('/panel/redundancy/takeover');
+    await page.getByRole('button', { name: 'Disable for a time' }).click();
+    await page.getByLabel('Virtual IPs too').check();
+    await page.getByRole('dialog').getByLabel('Reason').fill('new switch');
+    await takePicture(page, 'disable-virtual-ips');
+    await page.getByRole('button', { name: 'Disable', exact: true }).click();
+    await eventually('the order', 20_000, () =>
+      Promise.resolve(pair.second.state?.sections?.failover?.groups[0]?.disabledUntil !== undefined),
+    );
   });
 });

@@ -2018,6 +2018,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/redundancy/director-drill": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Sends the virtual IPs of each director to another one and back; open connections live on. Answers when it is done. */
+        post: operations["redundancy.drillDirectors"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/redundancy/switches": {
         parameters: {
             query?: never;
@@ -4193,7 +4210,7 @@ export interface components {
             impact: components["schemas"]["ImpactView"] | null;
         };
         /**
-         * @description How a server is picked; one that the directors' kernels have.
+         * @description How a server is picked; one that the directors' kernels have. A new service of a director pair gets mh.
          * @enum {string}
          */
         Scheduler: "rr" | "wrr" | "lc" | "wlc" | "lblc" | "lblcr" | "dh" | "sh" | "sed" | "nq" | "fo" | "ovf" | "mh" | "twos";
@@ -4232,7 +4249,7 @@ export interface components {
         Protocol: "tcp" | "udp" | "sctp";
         VirtualServiceSpecPatch: {
             /**
-             * @description How a server is picked; one that the directors' kernels have.
+             * @description How a server is picked; one that the directors' kernels have. A new service of a director pair gets mh.
              * @default wlc
              */
             scheduler?: components["schemas"]["Scheduler"];
@@ -4441,7 +4458,7 @@ export interface components {
         };
         VirtualServiceSettings: {
             /**
-             * @description How a server is picked; one that the directors' kernels have.
+             * @description How a server is picked; one that the directors' kernels have. A new service of a director pair gets mh.
              * @default wlc
              */
             scheduler?: components["schemas"]["Scheduler"];
@@ -4757,7 +4774,7 @@ export interface components {
         };
         VirtualServiceSpec: {
             /**
-             * @description How a server is picked; one that the directors' kernels have.
+             * @description How a server is picked; one that the directors' kernels have. A new service of a director pair gets mh.
              * @default wlc
              */
             scheduler?: components["schemas"]["Scheduler"];
@@ -5047,9 +5064,13 @@ export interface components {
             available: boolean | null;
             directors: components["schemas"]["AvailabilityView"][];
             title: string;
+            /** @description What it costs when another director takes over. */
+            atTakeover: string;
         };
         SchedulersView: {
             items: components["schemas"]["SchedulerView"][];
+            /** @description Whether directors take over from each other and all have mh, so that it suits new services best. */
+            isPaired: boolean;
         };
         TemplateServiceView: {
             protocol: components["schemas"]["Protocol"];
@@ -6586,7 +6607,7 @@ export interface components {
         };
         HeartbeatView: {
             /** @enum {string} */
-            kind: "icmp" | "http" | "smpp" | "arbiter";
+            kind: "icmp" | "http" | "smpp" | "arbiter" | "vrrp";
             /** Format: date-time */
             since: string;
             address: string;
@@ -7065,6 +7086,8 @@ export interface components {
              * @description Since when it has them, or has them no more; null: it has not told.
              */
             since: string | null;
+            /** @description Whether it knows the connections of the others. False: it was away, and is learning them. Null: not known. */
+            isInSync: boolean | null;
             /** @description Why it is not ready; null: it is. */
             reason: string | null;
             nodeId: string;
@@ -7112,9 +7135,16 @@ export interface components {
             /** @description When the leader of the voters dies with the holder. */
             worstSeconds: number;
         };
+        PinnedVirtualIpsView: {
+            addresses: string[];
+            nodeId: string;
+            name: string;
+        };
         RedundancyDisabledView: {
             /** Format: date-time */
             until: string;
+            /** @description Absent: directors go on taking virtual IPs over. */
+            virtualIps?: components["schemas"]["PinnedVirtualIpsView"][];
             reason: string;
             /** @description The user who disabled it. */
             by: string;
@@ -7217,6 +7247,8 @@ export interface components {
             minutes: number;
             /** @example the switch gets new firmware */
             reason: string;
+            /** @description True: shared virtual IPs stay with the director that has them now, even if it dies. */
+            includesVirtualIps?: boolean;
         };
         SetFenceDevice: {
             /**
@@ -7246,6 +7278,11 @@ export interface components {
             nodeId: string;
         };
         RoleSwitchView: {
+            /**
+             * @description Virtual IPs have the epoch 0, their addresses as `roleName`, and a `roleId` that only serves as a filter.
+             * @enum {string}
+             */
+            kind: "writer-role" | "virtual-ips";
             epoch: number;
             /**
              * Format: date-time
@@ -7256,10 +7293,14 @@ export interface components {
             to: components["schemas"]["RoleNodeView"];
             /** @enum {string} */
             cause: "start" | "failure" | "handover" | "fallback" | "preemption" | "lock";
-            /** @description The user who ordered it; null: the new holder decided, with a majority of the voters. */
+            /** @description The user who ordered it; null: the new holder decided, with a majority of the voters or by VRRP. */
             orderedBy: string | null;
-            /** @description From the last answer of its address on the former holder to the open gate on the new one; null: not measured. */
+            /** @description From the last answer of its address on the former holder to the open gate on the new one; of virtual IPs, from the last advert to their announcement. Null: not measured. */
             gapMs: number | null;
+            /** @description Established connections that the new director knew; null: not known. */
+            connectionsKept: number | null;
+            /** @description Those that only the former director knew; null: not known, as after its death. */
+            connectionsLost: number | null;
             id: string;
             roleId: string;
             roleName: string;
@@ -8060,7 +8101,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script";
+        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "director-drill" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script";
         RunbookView: {
             /** @description What to do, in this order. */
             steps: string[];
@@ -34038,6 +34079,137 @@ export interface operations {
                 };
             };
             /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A part that this request needs is not available. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "redundancy.drillDirectors": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of at most 255 characters, such as a UUID. For 24 hours the same request with the same key gets the same answer. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FailoverView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user may not do that. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the present state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. `command-failed`: A program on the machine failed. */
             500: {
                 headers: {
                     [name: string]: unknown;

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { KNOWN_SECTIONS, type MachineState } from '#libs/contracts';
+import { KNOWN_SECTIONS, type MachineState, type VirtualIpSwitch } from '#libs/contracts';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { HandMachine } from './hand-machine.js';
 import type { TestManager } from './manager.js';
@@ -13,10 +13,13 @@ const now = (): string => new Date().toISOString();
 interface Director {
   readonly machine: HandMachine;
   readonly redis: Redis;
+  readonly name: string;
   readonly address: string;
   state: MachineState | null;
   carriesSince: string | null;
   trouble: string | null;
+  isInSync: boolean;
+  switches: VirtualIpSwitch[];
 }
 
 /** Two directors that share one virtual IP as soon as they are told to, and hand it over when they are asked. */
@@ -42,7 +45,17 @@ export class SharingDirectors {
         JSON.stringify([{ address, prefixLength: 24 }]),
         JSON.stringify({ ...AGENT, links: [] }),
       ]);
-      return { machine, redis: await machine.connect(), address, state: null, carriesSince: null, trouble: null };
+      return {
+        machine,
+        redis: await machine.connect(),
+        name,
+        address,
+        state: null,
+        carriesSince: null,
+        trouble: null,
+        isInSync: true,
+        switches: [],
+      };
     };
     const pair = new SharingDirectors(
       await direct('director-1', '10.77.0.11'),
@@ -54,6 +67,21 @@ export class SharingDirectors {
     return pair;
   }
 
+  move(from: Director, to: Director, cause: 'handover' | 'failure'): void {
+    [from.carriesSince, to.carriesSince] = [null, now()];
+    const cost = cause === 'handover' ? { gapMs: 8, connectionsLost: 0 } : { gapMs: 310, connectionsLost: null };
+    const routerId = to.state?.sections?.failover?.groups[0]?.routerId ?? 1;
+    to.switches.unshift({
+      routerId,
+      name: this.virtualIp,
+      at: now(),
+      from: from.name,
+      cause,
+      connectionsKept: 260,
+      ...cost,
+    });
+  }
+
   async leave(): Promise<void> {
     clearInterval(this.timer);
     await Promise.all([this.first, this.second].map(({ machine }) => machine.leave()));
@@ -63,22 +91,38 @@ export class SharingDirectors {
     const { machine, redis } = director;
     await machine.work(async ({ commandId, type, payload }) => {
       if (type === 'machine-state.apply') director.state = (payload as { state: MachineState }).state;
-      if (type === 'director.hand-over') [director.carriesSince, other.carriesSince] = [null, now()];
+      if (type === 'director.hand-over') this.move(director, other, 'handover');
       await machine.answer(redis, commandId, { result: null });
     });
   }
 
-  private async report({ machine, redis, address, state, carriesSince, trouble }: Director): Promise<void> {
+  private async report({
+    machine,
+    redis,
+    address,
+    state,
+    carriesSince,
+    trouble,
+    isInSync,
+    switches,
+  }: Director): Promise<void> {
     const groups = state?.sections?.failover?.groups ?? [];
     const mac = `02:00:00:00:00:${address.slice(-2)}`;
     const own = { device: 'eth0', address, prefixLength: 24, mac, managed: false };
-    const shared = groups.map(({ routerId }) => ({
+    const shared = groups.map(({ routerId, disabledUntil }) => ({
+      isDisabled: disabledUntil !== undefined,
       ...{ routerId, isCarried: carriesSince !== null, since: carriesSince ?? now() },
+    }));
+    const adverts = (groups[0]?.others ?? []).map((other) => ({
+      ...other,
+      isHeard: carriesSince === null,
+      since: now(),
     }));
     const change = {
       ...AGENT,
+      schedulers: ['rr', 'wlc', 'mh'],
       addresses: carriesSince === null ? [own] : [own, { ...own, address: this.virtualIp, managed: true }],
-      ...(groups.length === 0 ? {} : { failover: { groups: shared, trouble } }),
+      ...(groups.length === 0 ? {} : { failover: { groups: shared, trouble, isInSync, adverts, switches } }),
     };
     await machine.report(redis, machine.machineReport(change));
   }

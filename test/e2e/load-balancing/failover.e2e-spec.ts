@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { DirectorDrills } from '../../../apps/manager/src/redundancy/roles/virtual-ips/director-drills.js';
+import { WEEKDAYS } from '../../../apps/manager/src/redundancy/roles/api/redundancy.dto.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { eventually } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
@@ -17,6 +19,7 @@ interface FailoverBody {
     readonly directors: readonly {
       readonly name: string;
       readonly isCarrier: boolean;
+      readonly isInSync: boolean | null;
       readonly reason: string | null;
     }[];
   }[];
@@ -31,6 +34,18 @@ let pair: SharingDirectors;
 const failover = async (): Promise<FailoverBody> => (await admin.get('/failover')).body as FailoverBody;
 const until = (what: string, isTrue: (body: FailoverBody) => boolean): Promise<number> =>
   eventually(what, 20_000, async () => isTrue(await failover()));
+
+/** The newest first, as soon as there are so many. */
+async function switches(count: number): Promise<object[]> {
+  const read = async () => ((await admin.get('/redundancy/switches')).body as { items: object[] }).items;
+  await eventually(`${count} certificates`, 20_000, async () => (await read()).length >= count);
+  return read();
+}
+
+async function newService(spec: object): Promise<unknown> {
+  const body = { name: 'shop', spec: { protocol: 'tcp', address: VIRTUAL_IP, port: 80, ...spec } };
+  return (await admin.post('/virtual-services?dryRun=true', body)).body;
+}
 
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
@@ -52,6 +67,7 @@ describe('automatic takeover', () => {
     await eventually('the first director to carry the address', 20_000, () =>
       Promise.resolve(pair.first.state?.addresses.some(({ address }) => address === VIRTUAL_IP) === true),
     );
+    expect(await newService({})).toMatchObject({ object: { spec: { scheduler: 'wlc' } } });
     const one = await admin.patch(`/nodes/${pair.first.machine.id}/director-settings`, {
       spec: { failover: { isEnabled: true } },
     });
@@ -86,11 +102,73 @@ describe('automatic takeover', () => {
     await until('protection again', ({ groups }) => groups[0]?.isProtected === true);
   });
 
+  it.each([
+    [{}, 'mh', ['mh-fallback', 'mh-port']],
+    [{ persistence: { timeoutSeconds: 300 } }, 'mh', ['mh-fallback']],
+    [{ scheduler: 'rr' }, 'rr', []],
+    [{ policy: 'default' }, 'wlc', []],
+  ])('gives a new service with %j the scheduler %s', async (spec, scheduler, schedulerFlags) => {
+    expect(await newService(spec)).toMatchObject({ object: { spec: { scheduler, schedulerFlags } } });
+  });
+
+  it('expects adverts only of the director that has the address', async () => {
+    const heard = { from: { name: 'director-2' }, verdict: 'well', beats: [{ kind: 'vrrp', isHeard: true }] };
+    expect((await admin.get('/redundancy')).body).toMatchObject({ status: { heartbeats: [heard] } });
+  });
+
+  it('moves nothing to a director that is still learning the connections', async () => {
+    pair.second.isInSync = false;
+    await until('its word', ({ groups }) => groups[0]?.directors[1]?.isInSync === false);
+    for (const path of [`/nodes/${pair.first.machine.id}/hand-over`, '/redundancy/director-drill']) {
+      expect(problemOf(await admin.post(path, {})).detail).toContain('still learning');
+    }
+    pair.second.isInSync = true;
+    await until('its word', ({ groups }) => groups[0]?.directors[1]?.isInSync === true);
+  });
+
+  it('keeps the other director from the address while that is disabled', async () => {
+    const order = { minutes: 5, reason: 'new switch' };
+    expect((await admin.post('/redundancy/disable?dryRun=true', order)).body).not.toHaveProperty(
+      'object.status.disabled.virtualIps',
+    );
+    await admin.post('/redundancy/disable', { ...order, includesVirtualIps: true });
+    await until('the order', ({ groups }) => groups[0]?.reason?.includes('takeovers are disabled') === true);
+    expect(pair.first.state?.sections?.failover?.groups[0]?.disabledUntil).toBeUndefined();
+    expect((await admin.get(`/redundancy/what-if?nodeId=${pair.first.machine.id}`)).body).toMatchObject({
+      consequences: [{ name: VIRTUAL_IP, outcome: 'lost' }],
+    });
+    await admin.post('/redundancy/enable', {});
+    await until('protection again', ({ groups }) => groups[0]?.isProtected === true);
+  });
+
   it('hands the address over, and follows what is seen', async () => {
     expect((await admin.post(`/nodes/${pair.first.machine.id}/hand-over`, {})).status).toBe(200);
     await until('the other director', ({ groups }) => groups[0]?.directors[1]?.isCarrier === true);
     const again = await admin.post(`/nodes/${pair.first.machine.id}/hand-over`, {});
     expect(again.status).toBe(409);
+  });
+
+  it('writes one certificate for each switch, with who ordered it', async () => {
+    await switches(1);
+    pair.move(pair.second, pair.first, 'failure');
+    expect(await switches(2)).toMatchObject([
+      { kind: 'virtual-ips', cause: 'failure', orderedBy: null, connectionsKept: 260, connectionsLost: null },
+      { from: { name: 'director-1' }, to: { name: 'director-2' }, orderedBy: 'admin', isDrill: false, gapMs: 8 },
+    ]);
+  });
+
+  it('drills there and back, once in the hour of the weekly drill', async () => {
+    const drills = manager.app.get(DirectorDrills, { strict: false });
+    await until('one carrier', ({ groups }) => groups[0]?.directors[1]?.isCarrier === false);
+    for (let look = 0; look < 2; look += 1) {
+      const now = new Date();
+      await admin.patch('/redundancy', {
+        spec: { drill: { weekday: WEEKDAYS[now.getUTCDay()], hourUtc: now.getUTCHours() } },
+      });
+      await drills.work();
+    }
+    const drill = { isDrill: true, orderedBy: 'directorate' };
+    expect(await switches(4)).toMatchObject([{ ...drill, to: { name: 'director-1' } }, drill, {}, {}]);
   });
 
   it('holds a director in maintenance back', async () => {

@@ -104,6 +104,8 @@ describe('a virtual service', () => {
     });
     const same = await admin.patch(`/virtual-services/${id}`, { spec: { port: 81, scheduler: 'mh' } });
     expect(same.headers['x-changed']).toBe('false');
+    const other = await admin.patch(`/virtual-services/${id}?dryRun=true`, { spec: { scheduler: 'rr' } });
+    expect(other.body).toMatchObject({ object: { spec: { scheduler: 'rr', schedulerFlags: [] } } });
   });
 
   it('is deleted with its servers', async () => {

@@ -90,6 +90,8 @@ describe('the options of commands', () => {
     const lacking = leaves.filter(({ name, path, options }) => {
       const isSet = path.includes('change-sets') || name !== 'add';
       if (NO_CHANGE.test(name) || (AT_ONCE.test(name) && isSet)) return false;
+      // Two handovers of a director, and done at once as they are.
+      if (path.join(' ') === 'directorate directors drill') return false;
       const flags = options.flatMap((option) => option.flags);
       const isImport = path.includes('import') && ['keepalived', 'ldirectord', 'table', 'director'].includes(name);
       return !flags.includes('--dry-run') || (!flags.includes('--wait') && !isImport);

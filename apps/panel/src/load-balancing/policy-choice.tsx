@@ -21,13 +21,13 @@ export function PolicyCards({ value, onChange }: PolicyCardsProps): ReactElement
   const [isAll, setAll] = useState(false);
   return (
     <Loaded query={schedulers}>
-      {({ items }) => (
+      {({ items, isPaired }) => (
         <div role="radiogroup" aria-label={t.label}>
           <div className="cards">
             {[...items]
               .filter(({ name }) => isAll || COMMON.includes(name) || name === value)
               .sort((one, other) => rank(one.name) - rank(other.name))
-              .map(({ name, title, bestWhen, available }) => (
+              .map(({ name, title, bestWhen, atTakeover, available }) => (
                 <Card key={name} id={`policy-${name}`} isCompact isSelectable isSelected={name === value}>
                   <CardHeader
                     selectableActions={{
@@ -44,6 +44,11 @@ export function PolicyCards({ value, onChange }: PolicyCardsProps): ReactElement
                   </CardHeader>
                   <CardBody>
                     {bestWhen}
+                    {isPaired && (
+                      <p>
+                        <strong>{t.atTakeover}</strong> {atTakeover}
+                      </p>
+                    )}
                     {available === false && <p>{t.missing}</p>}
                   </CardBody>
                 </Card>

@@ -10,7 +10,7 @@ import { withinOf } from '../changes/edit-dialog.js';
 import { isTakenElsewhere } from '../changes/insistence.js';
 import { PersistenceChoice, PolicyCards } from '../load-balancing/policy-choice.js';
 import { portsIn } from '../load-balancing/ports.js';
-import { useVirtualIps } from '../load-balancing/queries.js';
+import { useSchedulers, useVirtualIps } from '../load-balancing/queries.js';
 import { create } from '../load-balancing/wizard/create.js';
 import {
   addressesKey,
@@ -22,6 +22,7 @@ import {
   serversOf,
   serviceBody,
   type ServiceDraft,
+  withPair,
 } from '../load-balancing/wizard/draft.js';
 import { Review } from '../load-balancing/wizard/review.js';
 import { hasCheck } from '../load-balancing/wizard/trial.js';
@@ -121,7 +122,8 @@ export function ServiceWizardPage(): ReactElement {
   const { userName } = useSession();
   const { value, keep, forget, isOld } = useKept(`new-service ${userName}`, EMPTY_DRAFT, withoutSecret);
   const [asked] = useAddressed('address');
-  const draft = withPlace(value.address === '' ? { ...value, address: asked } : value, useVirtualIps().data?.items);
+  const placed = withPlace(value.address === '' ? { ...value, address: asked } : value, useVirtualIps().data?.items);
+  const draft = withPair(placed, useSchedulers().data?.isPaired === true);
   const [within, setWithin] = useState(0);
   const { mutate, error, isPending } = useMutation({
     mutationFn: async (isEnabled: boolean) => {
@@ -190,7 +192,10 @@ export function ServiceWizardPage(): ReactElement {
             summary={`${draft.scheduler}, ${texts.persistence.short(draft.persistence)}`}
             isFaulty={isFaulty('scheduler') || isFaulty('persistence')}
           >
-            <PolicyCards value={draft.scheduler} onChange={(scheduler) => keep({ ...draft, scheduler })} />
+            <PolicyCards
+              value={draft.scheduler}
+              onChange={(scheduler) => keep({ ...draft, scheduler, isSchedulerChosen: true })}
+            />
             <PersistenceChoice value={draft.persistence} onChange={(persistence) => keep({ ...draft, persistence })} />
           </Folded>
           <Folded

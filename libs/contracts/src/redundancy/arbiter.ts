@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { id, instant, ip, line, name } from '../values.js';
 import { observedPartnership } from './partnership.js';
 
-export const HEARTBEAT_KINDS = ['icmp', 'http', 'smpp', 'arbiter'] as const;
+export const HEARTBEAT_KINDS = ['icmp', 'http', 'smpp', 'arbiter', 'vrrp'] as const;
 
 /** For a majority that outlives any one of them. */
 export const VOTERS_NEEDED = 3;

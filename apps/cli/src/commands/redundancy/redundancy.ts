@@ -116,7 +116,7 @@ function addSettings(noun: Command, sessionOf: SessionOf): void {
   asChange(noun.command('update'))
     .description('change the settings; what is not named stays')
     .option('--outage-tolerance <time>', 'how long a holder may be away until another one serves: 5s to 5m', duration)
-    .option('--drill <when>', 'drill all roles each week at this hour in UTC, such as "sun 03:00"; or none')
+    .option('--drill <when>', 'drill roles and directors each week at this hour in UTC, such as "sun 03:00"; or none')
     .action(async (options: ChangeOptions & { outageTolerance?: number; drill?: string }, command: Command) => {
       const { outageTolerance, drill } = options;
       const spec = {
@@ -137,10 +137,15 @@ function addSettings(noun: Command, sessionOf: SessionOf): void {
 
   asTimed(noun.command('disable'), '24h')
     .description('keep all roles from moving by themselves; it arms itself again')
-    .action(async (options: TimedOptions, command: Command) => {
+    .option('--virtual-ips', 'also keep virtual IPs with the director that has them, even if it dies')
+    .action(async (options: TimedOptions & { virtualIps?: true }, command: Command) => {
       const session = sessionOf(command);
       const params = { header: idempotent(), query: changeQuery(options) };
-      const body = { minutes: options.for, reason: options.reason };
+      const body = {
+        minutes: options.for,
+        reason: options.reason,
+        ...(options.virtualIps && { includesVirtualIps: true }),
+      };
       await settleOrder(
         session,
         unwrap(await session.api.POST('/api/v1/redundancy/disable', { params, body })).body,

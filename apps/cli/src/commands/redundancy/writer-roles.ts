@@ -26,12 +26,14 @@ const CANDIDATES: readonly Column<Schemas['RoleCandidateView']>[] = [
 const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
   { heading: 'AT', cell: ({ at }) => at },
   { heading: 'ROLE', cell: ({ roleName }) => roleName },
-  { heading: 'EPOCH', cell: ({ epoch }) => epoch },
+  { heading: 'EPOCH', cell: ({ kind, epoch }) => (kind === 'virtual-ips' ? null : epoch) },
   { heading: 'FROM', cell: ({ from }) => from?.name },
   { heading: 'TO', cell: ({ to }) => to.name },
   { heading: 'CAUSE', cell: ({ cause, isDrill }) => (isDrill ? 'drill' : cause) },
   { heading: 'ORDERED BY', cell: ({ orderedBy }) => orderedBy },
-  { heading: 'GAP MS', cell: ({ gapMs }) => gapMs },
+  { heading: 'GAP MS', cell: ({ gapMs }) => gapMs ?? 'unknown' },
+  { heading: 'KEPT', cell: ({ connectionsKept }) => connectionsKept ?? 'unknown' },
+  { heading: 'LOST', cell: ({ connectionsLost }) => connectionsLost ?? 'unknown' },
 ];
 const MOVES = [
   ['handover', 'give a role to another node; --dry-run names every obstacle, or the gap to expect'],
@@ -93,7 +95,7 @@ export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
 
   noun
     .command('switches [role]')
-    .description('list how roles have moved, newest first: who decided, the epoch, the gap')
+    .description('list how roles and virtual IPs have moved: who decided, the gap, connections kept and lost')
     .option('--limit <count>', 'at most so many', '20')
     .action(async (role: string | undefined, options: { limit: string }, command: Command) => {
       const session = sessionOf(command);

@@ -10,6 +10,7 @@ const SCHEDULERS: readonly Column<Schemas['SchedulerView']>[] = [
   { heading: 'WHEN', cell: ({ bestWhen }) => bestWhen },
   { heading: 'LOOKS AT', cell: ({ looksAt }) => looksAt },
   { heading: 'FLAGS', cell: ({ flags }) => flags },
+  { heading: 'AT A TAKEOVER', cell: ({ atTakeover }) => atTakeover },
 ];
 
 const TEMPLATES: readonly Column<Schemas['ServiceTemplateView']>[] = [

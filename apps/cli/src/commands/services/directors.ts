@@ -21,12 +21,13 @@ const COLUMNS: readonly Column<Row>[] = [
   { heading: 'SINCE', cell: ({ since }) => since },
   { heading: 'READY', cell: ({ isReady }) => (isReady ? 'yes' : 'no') },
   { heading: 'WHY NOT', cell: ({ reason }) => reason },
+  { heading: 'IN SYNC', cell: ({ isInSync }) => isInSync ?? 'unknown' },
 ];
 
 const rowsOf = ({ groups }: View): Row[] =>
   groups.flatMap(({ addresses, directors }) => directors.map((director) => ({ ...director, addresses })));
 
-/** `directors list | handover`: who has the virtual IPs that directors take over from each other. */
+/** `directors list | handover | drill`: who has the virtual IPs that directors take over from each other. */
 export function addDirectors(program: Command, sessionOf: SessionOf): void {
   const noun = program
     .command('directors')
@@ -39,6 +40,15 @@ export function addDirectors(program: Command, sessionOf: SessionOf): void {
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
       const { body } = unwrap(await session.api.GET('/api/v1/failover'));
+      session.printer.table(body, rowsOf(body), COLUMNS);
+    });
+
+  noun
+    .command('drill')
+    .description('send the virtual IPs of each director to another one and back')
+    .action(async (_options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const { body } = unwrap(await session.api.POST('/api/v1/redundancy/director-drill'));
       session.printer.table(body, rowsOf(body), COLUMNS);
     });
 

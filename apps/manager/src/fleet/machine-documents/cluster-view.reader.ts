@@ -60,6 +60,7 @@ export class ClusterViewReader {
       virtualServices: await this.section('virtualServices', tx),
       adoptions: await this.section('adoptions', tx),
       settings: await this.section('settings', tx),
+      pins: (await this.sections.pins?.(tx)) ?? [],
       sections: await this.sectionsOfMachines(tx, context, isPublished),
     };
   }

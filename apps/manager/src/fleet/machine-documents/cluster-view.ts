@@ -47,6 +47,13 @@ export interface Adoptions {
   readonly addresses: readonly string[];
 }
 
+/** Shared virtual IPs that no other director takes over until then. */
+export interface VirtualIpPin {
+  readonly nodeId: string;
+  readonly addresses: readonly string[];
+  readonly until: string;
+}
+
 /** What the capabilities contribute to the view, each its own part. */
 export interface ContributedSections {
   readonly quorumIp: NetworkAddress | null;
@@ -54,6 +61,7 @@ export interface ContributedSections {
   readonly virtualServices: readonly ViewedVirtualService[];
   readonly adoptions: Adoptions;
   readonly settings: SettingsLayers;
+  readonly pins?: readonly VirtualIpPin[];
 }
 
 /** What one machine shall be told in sections of its document, by their names. */

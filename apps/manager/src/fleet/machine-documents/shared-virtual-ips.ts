@@ -6,7 +6,7 @@ import { failoverOf, type FailoverSettings } from './settings-layers.js';
 
 type SharingInput = Pick<
   ClusterView,
-  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions'
+  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins'
 >;
 
 /** Virtual IPs that move together between the same directors. */
@@ -79,6 +79,12 @@ export function failoverSectionOf(
       });
       const ownAddress = speaking.find(({ id }) => id === machine.id)?.address;
       if (ownAddress === undefined) return [];
+      // A director that has left or is in maintenance must not keep the others from the addresses.
+      const pin = view.pins?.find(
+        ({ nodeId, addresses }) =>
+          directors.some(({ id, isInMaintenance }) => id === nodeId && !isInMaintenance) &&
+          virtualIps.some(({ address }) => addresses.includes(address)),
+      );
       return [
         {
           routerId,
@@ -87,6 +93,7 @@ export function failoverSectionOf(
             ...(view.adoptions.addresses.includes(address) ? { adopted: true } : {}),
           })),
           isPreferred: preferredDirectorId === machine.id,
+          ...(pin === undefined || pin.nodeId === machine.id ? {} : { disabledUntil: pin.until }),
           ownAddress,
           others: speaking.filter(({ id }) => id !== machine.id).map(({ name, address }) => ({ name, address })),
         },

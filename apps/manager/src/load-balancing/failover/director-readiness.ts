@@ -29,6 +29,15 @@ export function describeGroup(
   };
 }
 
+/** Why they cannot be moved on purpose now; null: they can. */
+export function handoverObstacle({ addresses, directors, isProtected, reason }: SharedVirtualIpsView): string | null {
+  if (!isProtected) return `Nobody would take over ${addresses[0] ?? ''}: ${reason ?? ''}`;
+  const heirs = directors.filter(({ isCarrier, isReady }) => isReady && !isCarrier);
+  const [first] = heirs;
+  if (first === undefined || heirs.some(({ isInSync }) => isInSync !== false)) return null;
+  return `${first.name} was away and is still learning the open connections. Try again in a moment.`;
+}
+
 function reasonOf(carriers: readonly FailoverDirectorView[], heirs: readonly FailoverDirectorView[]): string {
   if (carriers.length === 0) return 'No director says that it has them.';
   return heirs.flatMap(({ reason }) => reason ?? []).join(' ');
@@ -47,17 +56,22 @@ function describeDirector(
       ? staleReason(name, observation, now)
       : isInMaintenance
         ? `${name} is in maintenance.`
-        : (troubleOf(name, report.failover, own !== undefined) ??
+        : (troubleOf(name, report.failover, own) ??
           (hasApplied(report, revision, { part: 'ipvs-table' })
             ? null
             : `${name} has not applied its newest configuration: its table differs.`));
   return {
     ...{ nodeId: id, name, isCarrier: own?.isCarried ?? false, since: own?.since ?? null },
-    ...{ isReady: reason === null, reason },
+    ...{ isReady: reason === null, reason, isInSync: report?.failover?.isInSync ?? null },
   };
 }
 
-function troubleOf(name: string, failover: ObservedFailover | undefined, isSharing: boolean): string | null {
-  if (failover === undefined || !isSharing) return `${name} has not begun to share them.`;
+function troubleOf(
+  name: string,
+  failover: ObservedFailover | undefined,
+  own: ObservedFailover['groups'][number] | undefined,
+): string | null {
+  if (failover === undefined || own === undefined) return `${name} has not begun to share them.`;
+  if (own.isDisabled === true) return `${name} takes none while takeovers are disabled.`;
   return failover.trouble === null ? null : `${name}: ${failover.trouble}.`;
 }

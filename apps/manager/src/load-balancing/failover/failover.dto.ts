@@ -17,6 +17,10 @@ export class FailoverDirectorView {
   /** Whether it would take them over now. */
   isReady!: boolean;
 
+  /** Whether it knows the connections of the others. False: it was away, and is learning them. Null: not known. */
+  @ApiProperty({ type: 'boolean', nullable: true })
+  isInSync!: boolean | null;
+
   /** Why it is not ready; null: it is. */
   @ApiProperty({ type: 'string', nullable: true })
   reason!: string | null;

@@ -11,11 +11,14 @@ import { ObservationStore } from '../../fleet/observations/observation-store.js'
 import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { describeGroup } from './director-readiness.js';
+import { describeGroup, handoverObstacle } from './director-readiness.js';
 import type { FailoverView } from './failover.dto.js';
 
 /** Longer than a director may take to let go and to see that another one has them. */
 const PATIENCE_MS = 20_000;
+/** Kinds of operations. */
+export const HAND_OVER = 'director.hand-over';
+export const DRILL = 'director.drill';
 
 /** Which director has which virtual IPs, and whether another one would take them over. */
 @Injectable()
@@ -48,7 +51,11 @@ export class Failover {
   }
 
   /** Lets a director give all that it shares to another one; refused when nobody would take it. */
-  async handOver(actor: Actor, directorId: string): Promise<FailoverView> {
+  async handOver(
+    actor: Actor,
+    directorId: string,
+    kind: typeof HAND_OVER | typeof DRILL = HAND_OVER,
+  ): Promise<FailoverView> {
     const { id, name } = await this.machines.get(directorId);
     const { groups } = await this.view();
     const carried = groups.filter(({ directors }) => directors.some((one) => one.nodeId === id && one.isCarrier));
@@ -57,15 +64,12 @@ export class Failover {
         hint: 'GET /api/v1/failover shows which director has which virtual IP.',
       });
     }
-    const unprotected = carried.find(({ isProtected }) => !isProtected);
-    if (unprotected !== undefined) {
-      const what = unprotected.addresses[0] ?? '';
-      throw new DomainError('conflict', `Nobody would take over ${what}: ${unprotected.reason ?? ''}`, {
-        hint: 'Bring another director to work first.',
-      });
+    const [obstacle] = carried.flatMap((group) => handoverObstacle(group) ?? []);
+    if (obstacle !== undefined) {
+      throw new DomainError('conflict', obstacle, { hint: 'Another director has to be ready first.' });
     }
     const preferred = carried.find(({ preferredDirectorId }) => preferredDirectorId === id);
-    if (preferred !== undefined) {
+    if (preferred !== undefined && kind !== DRILL) {
       throw new DomainError('conflict', `${name} would take ${preferred.addresses[0] ?? ''} back at once.`, {
         hint: 'It is their preferred director: choose another one, or none, for these virtual IPs. Or start its maintenance.',
       });
@@ -73,7 +77,7 @@ export class Failover {
     try {
       await this.questions.ask(actor, {
         ...{ machineId: id, machineName: name, type: 'director.hand-over', payload: {}, patienceMs: PATIENCE_MS },
-        ...{ kind: 'director.hand-over', title: `Hand the virtual IPs of ${name} over` },
+        ...{ kind, title: `Hand the virtual IPs of ${name} over${kind === DRILL ? ' in a drill' : ''}` },
         step: 'Give them to another director',
       });
     } catch (error) {

@@ -34,6 +34,7 @@ import { RealServerEntity } from './real-server.entity.js';
 import { RealServersController } from './real-servers/real-servers.controller.js';
 import { RealServersService } from './real-servers/real-servers.service.js';
 import { ServerRows } from './real-servers/server-rows.js';
+import { PairScheduler } from './pair-scheduler.js';
 import { ServiceSettings } from './service-settings.js';
 import { ServiceViews } from './service-views.js';
 import { CheckTrialsController } from './trials/check-trials.controller.js';
@@ -81,6 +82,7 @@ import { VirtualServicesService } from './virtual-services.service.js';
     RealServersService,
     ServerRows,
     ServiceSettings,
+    PairScheduler,
     ServiceViews,
     SealedChecks,
     VirtualIpChoice,

@@ -11,6 +11,7 @@ import { toIpvsService } from './desired-service.js';
 import { SealedChecks } from './health/sealed-checks.js';
 import type { RealServerEntity } from './real-server.entity.js';
 import { allotMark } from './packets/entrances.js';
+import { PairScheduler } from './pair-scheduler.js';
 import { persistenceOf } from './service-defaults.js';
 import { assertMarkable, assertSupported } from './service-rules.js';
 import { namedService } from '../../fleet/machine-documents/virtual-service-key.js';
@@ -37,6 +38,7 @@ export class ServiceSettings {
     private readonly policies: PolicyRepository,
     private readonly checks: SealedChecks,
     private readonly machines: MachineDirectory,
+    private readonly pair: PairScheduler,
   ) {}
 
   /** A new service with every value, from an input that the DTO's rules let through. */
@@ -45,7 +47,7 @@ export class ServiceSettings {
     const policy = await this.policyOf(tx, spec.policy ?? null);
     const written = await this.written(spec, null, identity);
     // Named with the flags of another, a scheduler is the policy's.
-    const own = withScheduler(written, policy);
+    const own = withScheduler({ ...(await this.pair.choiceFor(tx, spec, policy)), ...written }, policy);
     await this.assertDirectors(tx, spec.directorIds ?? null);
     return {
       ...identity,
@@ -71,7 +73,9 @@ export class ServiceSettings {
     const policy = await this.policies.followed(tx, service.policyId);
     const written = await this.written(spec, service, service);
     const kept = ownOf(service, spec.overrides ?? service.overrides);
-    const own = withScheduler({ ...kept, ...written }, policy);
+    // Flags do not outlive their scheduler.
+    const flags = (spec.scheduler ?? service.scheduler) === service.scheduler ? {} : { schedulerFlags: [] };
+    const own = withScheduler({ ...kept, ...flags, ...written }, policy);
     Object.assign(service, unlessSame(settledBy(policy, own, service), service), { overrides: overridesOf(own) });
     service.onePacket = spec.onePacket ?? service.onePacket;
     service.isEnabled = spec.enabled ?? service.isEnabled;

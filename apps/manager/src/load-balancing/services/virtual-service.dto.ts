@@ -75,7 +75,7 @@ export class PersistenceSpec {
 
 /** What can change in a virtual service without making it another one. */
 export class VirtualServiceSettings {
-  /** How a server is picked; one that the directors' kernels have. */
+  /** How a server is picked; one that the directors' kernels have. A new service of a director pair gets mh. */
   @ApiPropertyOptional({ enum: SCHEDULERS, enumName: 'Scheduler', default: 'wlc' })
   @Optional()
   @IsIn(SCHEDULERS)

@@ -13,6 +13,7 @@ export const ALARM_CODES = [
   'node-state',
   'queue-silent',
   'role-damped',
+  'director-drill',
   'role-drill',
   'role-on-standby',
   'role-quorum',

@@ -109,6 +109,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'If short outages are normal in your network: "directorate redundancy update --outage-tolerance 30s".',
     ],
   },
+  'director-drill': {
+    meaning: 'In their last drill virtual IPs did not reach another director, or did not come back.',
+    effect: 'A real takeover may fail in the same way.',
+    steps: [
+      '"directorate directors list" shows where they are now, and what is wrong with each director.',
+      'Mend that and run "directorate directors drill": a good drill ends the alarm.',
+    ],
+  },
   'role-drill': {
     meaning: 'In its last drill a role did not reach the other node, or did not come back.',
     effect: 'A real takeover may fail in the same way.',

@@ -194,6 +194,7 @@ describe('the death of a node', () => {
         name,
         isCarrier: name === 'a',
         isReady,
+        isInSync: true,
         since: null,
         reason: null,
       })),

@@ -3,6 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
 import { Operates } from '../../changes/operates.js';
+import { FailoverView } from '../../load-balancing/failover/failover.dto.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
@@ -18,6 +19,7 @@ import { RoleSwitchesQuery, RoleSwitchView } from './api/writer-role.dto.js';
 import { PartnerOrders } from './orders/partner-orders.js';
 import { RedundancySettings } from './orders/redundancy-settings.js';
 import { RoleStatus } from './status/role-status.js';
+import { DirectorDrills } from './virtual-ips/director-drills.js';
 import { SwitchRecord } from './watch/switch-record.js';
 import { WhatIf } from './what-if/what-if.js';
 
@@ -32,6 +34,7 @@ export class RedundancyController {
     private readonly settings: RedundancySettings,
     private readonly partners: PartnerOrders,
     private readonly record: SwitchRecord,
+    private readonly drills: DirectorDrills,
     private readonly deaths: WhatIf,
     private readonly answers: ChangeAnswers,
   ) {}
@@ -80,8 +83,11 @@ export class RedundancyController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<RedundancyView>> {
     const result = await this.settings.disable(actor, input, query.dryRun);
-    const hint = (): string =>
-      'Holders still need a majority of the voters. Directors still take virtual IPs over from each other.';
+    const directors =
+      input.includesVirtualIps === true
+        ? 'Virtual IPs stay away if their director dies.'
+        : 'Directors still take virtual IPs over from each other.';
+    const hint = (): string => `Holders still need a majority of the voters. ${directors}`;
     return this.answers.give(reply, result, { waitSeconds, view, hint });
   }
 
@@ -156,6 +162,16 @@ export class RedundancyController {
   async voteAlone(@CurrentActor() actor: Actor, @Body() input: VoteAlone): Promise<RedundancyView> {
     await this.partners.voteAlone(actor, input.nodeId);
     return this.status.overview();
+  }
+
+  /** Sends the virtual IPs of each director to another one and back; open connections live on. Answers when it is done. */
+  @Post('director-drill')
+  @RequireScope('cluster:write')
+  @HttpCode(200)
+  @Shows(FailoverView)
+  @Creates('command-failed')
+  drillDirectors(@CurrentActor() actor: Actor): Promise<FailoverView> {
+    return this.drills.drill(actor);
   }
 
   /** Lists the certificates of switches, newest first; the last 1000 of each role are kept. */

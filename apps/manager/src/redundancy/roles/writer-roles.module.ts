@@ -3,6 +3,7 @@ import { ChangesModule } from '../../changes/changes.module.js';
 import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
 import { OutboxModule } from '../../fleet/commands/outbox.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { FailoverModule } from '../../load-balancing/failover/failover.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
@@ -19,6 +20,8 @@ import { RoleMoves } from './orders/role-moves.js';
 import { redundancyKind } from './orders/settings.kind.js';
 import { RedundancyController } from './redundancy.controller.js';
 import { RoleStatusModule } from './status/role-status.module.js';
+import { DirectorDrills } from './virtual-ips/director-drills.js';
+import { VirtualIpSwitches } from './virtual-ips/virtual-ip-switches.js';
 import { RoleAlarmWatch } from './watch/alarm-watch.js';
 import { OrderWatch } from './watch/order-watch.js';
 import { SwitchRecord } from './watch/switch-record.js';
@@ -29,7 +32,7 @@ import { WriterRolesController } from './writer-roles.controller.js';
 @Module({
   imports: [
     ...[DatabaseModule, AlarmsModule, EventsModule, OperationsModule, MachineStatesModule, ObservationsModule],
-    ...[ChangesModule, FailoverModule, RoleStatusModule, OutboxModule, SecretsModule, AuditModule],
+    ...[ChangesModule, FailoverModule, RoleStatusModule, OutboxModule, SecretsModule, AuditModule, MachinesModule],
   ],
   controllers: [RedundancyController, WriterRolesController],
   providers: [
@@ -42,6 +45,8 @@ import { WriterRolesController } from './writer-roles.controller.js';
     OrderWatch,
     RoleAlarmWatch,
     WhatIf,
+    DirectorDrills,
+    VirtualIpSwitches,
   ],
 })
 export class WriterRolesModule {

@@ -37,6 +37,9 @@ export interface ServiceDraft {
   /** The addresses that shall be used though another machine has them, as `addressesKey` writes them. */
   readonly insistsOn: string | null;
   readonly scheduler: Schemas['Scheduler'];
+  /** Until then the scheduler is the one that suits the cluster. */
+  readonly isSchedulerChosen: boolean;
+  readonly schedulerFlags: readonly Schemas['SchedulerFlag'][];
   readonly persistence: number;
   readonly check: CheckDraft;
   readonly servers: readonly ServerDraft[];
@@ -54,6 +57,8 @@ export const EMPTY_DRAFT: ServiceDraft = {
     newAddresses: '',
     insistsOn: null,
     scheduler: 'wlc',
+    isSchedulerChosen: false,
+    schedulerFlags: [],
     persistence: 0,
     servers: [],
   },
@@ -100,6 +105,17 @@ export function withTemplate(
 export function withProtocol(draft: ServiceDraft, protocol: Protocol): ServiceDraft {
   const isPlain = JSON.stringify(draft.check) === JSON.stringify(plainCheck(draft.protocol));
   return { ...draft, protocol, ...(isPlain ? { check: plainCheck(protocol) } : {}) };
+}
+
+/** Where directors take over from each other, the draft has `mh` as the manager would give it. */
+export function withPair(draft: ServiceDraft, isPaired: boolean): ServiceDraft {
+  const scheduler = isPaired && !draft.isSchedulerChosen ? 'mh' : draft.scheduler;
+  if (!isPaired || scheduler !== 'mh') return { ...draft, schedulerFlags: [] };
+  return {
+    ...draft,
+    scheduler,
+    schedulerFlags: draft.persistence === 0 ? ['mh-fallback', 'mh-port'] : ['mh-fallback'],
+  };
 }
 
 /** Templates that make several services at once. */
@@ -159,6 +175,7 @@ function settingsOf(draft: ServiceDraft): Schemas['VirtualServiceSettings'] {
   const check = checkOf(draft.check);
   return {
     scheduler: draft.scheduler,
+    ...(draft.schedulerFlags.length === 0 ? {} : { schedulerFlags: [...draft.schedulerFlags] }),
     persistence: draft.persistence === 0 ? null : { timeoutSeconds: draft.persistence },
     // DNS by UDP and by TCP is checked by each; its template knows how.
     ...(draft.template === 'dns' ? {} : { health: { checks: check === null ? [] : [check] } }),

@@ -35,6 +35,7 @@ export function asCommands(draft: ServiceDraft, isEnabled: boolean): string | nu
   const service = [
     ...['directorate', 'virtual-services', 'add', name, ...placeOf(draft)],
     ...['--scheduler', draft.scheduler],
+    ...(draft.schedulerFlags.length === 0 ? [] : ['--scheduler-flags', draft.schedulerFlags.join()]),
     ...['--persistence', draft.persistence === 0 ? 'off' : String(draft.persistence)],
     ...(check === null ? ['--check', 'none'] : ['--check-spec', JSON.stringify(check)]),
     ...(hasNewAddress(draft) ? ['--create-address'] : []),

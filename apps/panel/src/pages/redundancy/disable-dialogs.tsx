@@ -1,4 +1,5 @@
-import type { ReactElement } from 'react';
+import { Checkbox } from '@patternfly/react-core';
+import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
@@ -8,14 +9,23 @@ import { TimedDialog } from './timed-dialog.js';
 const t = texts.redundancy;
 
 export function DisableDialog({ onClose }: { onClose: () => void }): ReactElement {
+  const [includesVirtualIps, include] = useState(false);
   return (
     <TimedDialog
       title={t.disable}
       about={t.disableWhy}
       submit={t.disableNow}
-      send={(body) => answerOf(api.POST('/api/v1/redundancy/disable', { body }))}
+      send={(terms) => answerOf(api.POST('/api/v1/redundancy/disable', { body: { ...terms, includesVirtualIps } }))}
       onClose={onClose}
-    />
+    >
+      <Checkbox
+        id="disable-virtual-ips"
+        label={t.disableVirtualIps}
+        description={t.disableVirtualIpsWhy}
+        isChecked={includesVirtualIps}
+        onChange={(_event, isChecked) => include(isChecked)}
+      />
+    </TimedDialog>
   );
 }
 

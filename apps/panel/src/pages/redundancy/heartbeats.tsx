@@ -63,13 +63,17 @@ export function HeartbeatsPage(): ReactElement {
                 rows={heartbeats}
                 keyOf={({ from, to }) => `${from.nodeId} ${to.nodeId}`}
               />
-              <Title headingLevel="h2">{t.addresses}</Title>
-              <ColumnTable
-                label={t.addresses}
-                columns={ADDRESS_COLUMNS}
-                rows={addresses}
-                keyOf={({ address }) => address}
-              />
+              {addresses.length > 0 && (
+                <>
+                  <Title headingLevel="h2">{t.addresses}</Title>
+                  <ColumnTable
+                    label={t.addresses}
+                    columns={ADDRESS_COLUMNS}
+                    rows={addresses}
+                    keyOf={({ address }) => address}
+                  />
+                </>
+              )}
             </div>
           )
         }

@@ -17,9 +17,11 @@ const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
   { heading: t.from, cell: ({ from }) => from?.name ?? '–' },
   { heading: t.to, cell: ({ to }) => to.name },
   { heading: t.cause, cell: ({ cause, isDrill }) => (isDrill ? t.drill : t.causes[cause]) },
-  { heading: t.by, cell: ({ orderedBy }) => orderedBy ?? t.voters },
-  { heading: t.epoch, cell: ({ epoch }) => epoch },
+  { heading: t.by, cell: ({ kind, orderedBy }) => orderedBy ?? (kind === 'virtual-ips' ? t.directors : t.voters) },
+  { heading: t.epoch, cell: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
   { heading: t.gap, cell: ({ gapMs }) => t.gapOf(gapMs) },
+  { heading: t.kept, cell: ({ connectionsKept }) => connectionsKept ?? t.unknown },
+  { heading: t.lost, cell: ({ connectionsLost }) => connectionsLost ?? t.unknown },
 ];
 
 /** Redundancy → Switches. */
@@ -28,6 +30,8 @@ export function SwitchesPage(): ReactElement {
     queryKey: ['redundancy', 'switches'],
     queryFn: ({ pageParam: cursor }) =>
       answerOf(api.GET('/api/v1/redundancy/switches', { params: { query: cursor === '' ? {} : { cursor } } })),
+    // The certificate of virtual IPs comes some seconds after the event of their move.
+    refetchInterval: 5_000,
     initialPageParam: '',
     getNextPageParam: ({ page }) => page.next,
     select: ({ pages }) => pages.flatMap(({ items }) => items),

@@ -34,7 +34,7 @@ interface RowProps {
 
 function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactElement {
   const { addresses, isProtected, reason } = group;
-  const { name, isCarrier, since, isReady } = director;
+  const { name, isCarrier, since, isReady, isInSync } = director;
   const more = addresses.length - SHOWN;
   return (
     <Tr>
@@ -51,6 +51,9 @@ function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactEl
           <Label color="orange">{t.notReady}</Label>
         )}{' '}
         {director.reason !== null && <span className="soft">{director.reason}</span>}
+        {isReady && !isCarrier && isInSync !== true && (
+          <span className="soft">{isInSync === false ? t.learning : t.unsure}</span>
+        )}
       </Td>
       <Td dataLabel={t.since}>{since !== null && <Ago at={since} />}</Td>
       <Td className="row-actions">
@@ -68,6 +71,28 @@ function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactEl
         )}
       </Td>
     </Tr>
+  );
+}
+
+function Drill({ groups }: { groups: readonly Group[] }): ReactElement {
+  const { say } = useToasts();
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: () => answerOf(api.POST('/api/v1/redundancy/director-drill')),
+    onSuccess: () => say(t.drilled),
+  });
+  return (
+    <div className="below">
+      <ActionButton
+        scope="cluster:write"
+        variant="secondary"
+        isLoading={isPending}
+        blocked={groups.find(({ isProtected }) => !isProtected)?.reason ?? null}
+        onClick={() => !isPending && mutate()}
+      >
+        {t.drill}
+      </ActionButton>
+      {error !== null && <ProblemCard error={error} />}
+    </div>
   );
 }
 
@@ -106,6 +131,7 @@ function Groups({ groups }: { groups: readonly Group[] }): ReactElement {
           )}
         </Tbody>
       </Table>
+      <Drill groups={groups} />
       {error !== null && <ProblemCard error={error} />}
     </>
   );

@@ -164,6 +164,7 @@ export const services = {
     label: 'Scheduler: how a server is picked',
     all: (count: number) => `Show all ${count} schedulers`,
     missing: 'A director’s kernel lacks it.',
+    atTakeover: 'At a takeover:',
   },
   pool: {
     quorumWeight: 'Quorum: weight of healthy servers that the pool needs',

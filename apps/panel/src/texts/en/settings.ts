@@ -65,6 +65,10 @@ export const settings = {
     notReady: 'would not take over',
     since: 'Since',
     handOver: 'Hand over',
+    learning: 'It is learning the open connections.',
+    unsure: 'It may not know all open connections.',
+    drill: 'Drill: there and back',
+    drilled: 'The virtual IPs went to another director and back',
     handedOver: (name: string) => `${name} has handed its virtual IPs over`,
     unprotected: (addresses: readonly string[]) =>
       `Only one director can have ${addresses.join(', ')}: they stay away when it dies.`,

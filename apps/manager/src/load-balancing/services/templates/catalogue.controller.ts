@@ -3,6 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import { RequireScope } from '../../../platform/actor/auth.decorators.js';
 import { Refuses, Shows } from '../../../platform/http/openapi.js';
 import { CapabilitiesView, SchedulersView, ServiceTemplatesView } from './catalogue.dto.js';
+import { PairScheduler } from '../pair-scheduler.js';
 import { Catalogue } from './catalogue.service.js';
 import { PERSISTENCE_PRESETS, TEMPLATES } from './service-templates.js';
 
@@ -10,14 +11,17 @@ import { PERSISTENCE_PRESETS, TEMPLATES } from './service-templates.js';
 @RequireScope('services:read')
 @Controller('api/v1')
 export class CatalogueController {
-  constructor(private readonly catalogue: Catalogue) {}
+  constructor(
+    private readonly catalogue: Catalogue,
+    private readonly pair: PairScheduler,
+  ) {}
 
   /** Lists the schedulers in plain words, and whether the directors' kernels have them. */
   @Get('schedulers')
   @Shows(SchedulersView)
   @Refuses()
   async listSchedulers(): Promise<SchedulersView> {
-    return { items: await this.catalogue.schedulers() };
+    return { items: await this.catalogue.schedulers(), isPaired: await this.pair.isPaired() };
   }
 
   /** Lists the templates of services and the ready-made lengths of persistence. */

@@ -30,6 +30,9 @@ export class SchedulerView {
   @ApiProperty({ example: 'Best when all servers are equal and requests are short and alike.' })
   bestWhen!: string;
 
+  /** What it costs when another director takes over. */
+  atTakeover!: string;
+
   /** What it looks at when it picks a server. */
   @ApiProperty({ type: [String] })
   looksAt!: string[];
@@ -48,6 +51,9 @@ export class SchedulerView {
 export class SchedulersView {
   @ApiProperty({ type: [SchedulerView] })
   items!: SchedulerView[];
+
+  /** Whether directors take over from each other and all have mh, so that it suits new services best. */
+  isPaired!: boolean;
 }
 
 export class TemplateServiceView {

@@ -5,6 +5,8 @@ export interface SchedulerHelp {
   readonly title: string;
   /** One sentence: when to take it. */
   readonly bestWhen: string;
+  /** What it costs when another director takes over. */
+  readonly atTakeover: string;
   /** What it looks at when it picks a server. */
   readonly looksAt: readonly ('weight' | 'connections' | 'client address' | 'virtual address' | 'nothing')[];
   readonly flags: readonly SchedulerFlag[];
@@ -91,7 +93,18 @@ const FACTS: readonly Facts[] = [
   ],
 ];
 
+/** Connection sync lags by up to two seconds. What a director was not told lives on only if it picks the same server. */
+const BY_SYNC_ALONE = 'Connections younger than two seconds may break.';
+const BY_POSITION = 'All connections live on if both directors list the servers in the same order.';
+const AT_TAKEOVER: Partial<Record<Scheduler, string>> = {
+  mh: 'The youngest connections live on too: the other director works out the same server.',
+  sh: BY_POSITION,
+  dh: BY_POSITION,
+  fo: 'All connections live on if one server has the highest weight.',
+};
+
 /** Each scheduler in plain words; ipvsadm(8) and the kernel's ip_vs_*.c. */
 export const SCHEDULER_HELP: readonly SchedulerHelp[] = FACTS.map(([name, title, looksAt, bestWhen, flags = []]) => ({
   ...{ name, title, looksAt, bestWhen, flags },
+  atTakeover: AT_TAKEOVER[name] ?? BY_SYNC_ALONE,
 }));

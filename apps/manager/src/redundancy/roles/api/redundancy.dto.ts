@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsIn, IsObject, ValidateNested } from 'class-validator';
+import { IsBoolean, IsIn, IsObject, ValidateNested } from 'class-validator';
 import { HEARTBEAT_KINDS } from '#libs/contracts';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { Nullable, Optional } from '../../../platform/http/bodies/text.js';
@@ -14,7 +14,7 @@ const VOTER_STATES = ['starting', 'follower', 'leader', 'failed', 'unknown'] as 
 const VERDICTS = ['well', 'path-cut', 'service-down', 'peer-gone', 'cut-apart', 'isolated'] as const;
 const ADDRESS_STATES = ['answering', 'blocked', 'absent', 'unknown'] as const;
 
-/** The hour of each week in which all roles are drilled, one after the other. */
+/** The hour of each week in which all roles and directors are drilled, one after the other. */
 export class DrillSchedule {
   @ApiProperty({ enum: WEEKDAYS })
   @IsIn(WEEKDAYS)
@@ -54,6 +54,11 @@ export class DisableRedundancy {
 
   @IsReason()
   reason!: string;
+
+  /** True: shared virtual IPs stay with the director that has them now, even if it dies. */
+  @Optional()
+  @IsBoolean()
+  includesVirtualIps?: boolean;
 }
 
 export class RedundancySpecView {
@@ -78,6 +83,12 @@ export class TakeoverTimeView {
   worstSeconds!: number;
 }
 
+/** Virtual IPs, and the only director that may have them. */
+export class PinnedVirtualIpsView extends RoleNodeView {
+  @ApiProperty({ type: [String] })
+  addresses!: string[];
+}
+
 export class RedundancyDisabledView {
   @ApiProperty({ type: 'string', format: 'date-time' })
   until!: string;
@@ -86,6 +97,10 @@ export class RedundancyDisabledView {
 
   /** The user who disabled it. */
   by!: string;
+
+  /** Absent: directors go on taking virtual IPs over. */
+  @ApiPropertyOptional({ type: [PinnedVirtualIpsView] })
+  virtualIps?: PinnedVirtualIpsView[];
 }
 
 export class VoterView extends RoleNodeView {

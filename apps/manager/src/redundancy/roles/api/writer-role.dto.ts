@@ -156,9 +156,13 @@ export class WriterRoleView {
   lastDrill!: RoleDrillView | null;
 }
 
-/** The certificate of a switch: how a role came to a node. */
+/** The certificate of a switch: how a role, or virtual IPs that directors share, came to a node. */
 export class RoleSwitchView {
   id!: string;
+
+  /** Virtual IPs have the epoch 0, their addresses as `roleName`, and a `roleId` that only serves as a filter. */
+  @ApiProperty({ enum: ['writer-role', 'virtual-ips'] })
+  kind!: 'writer-role' | 'virtual-ips';
 
   roleId!: string;
 
@@ -182,11 +186,19 @@ export class RoleSwitchView {
 
   isDrill!: boolean;
 
-  /** The user who ordered it; null: the new holder decided, with a majority of the voters. */
+  /** The user who ordered it; null: the new holder decided, with a majority of the voters or by VRRP. */
   @ApiProperty({ type: 'string', nullable: true })
   orderedBy!: string | null;
 
-  /** From the last answer of its address on the former holder to the open gate on the new one; null: not measured. */
+  /** From the last answer of its address on the former holder to the open gate on the new one; of virtual IPs, from the last advert to their announcement. Null: not measured. */
   @ApiProperty({ type: 'integer', nullable: true })
   gapMs!: number | null;
+
+  /** Established connections that the new director knew; null: not known. */
+  @ApiProperty({ type: 'integer', nullable: true })
+  connectionsKept!: number | null;
+
+  /** Those that only the former director knew; null: not known, as after its death. */
+  @ApiProperty({ type: 'integer', nullable: true })
+  connectionsLost!: number | null;
 }

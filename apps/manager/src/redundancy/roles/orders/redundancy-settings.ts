@@ -3,6 +3,7 @@ import type { FenceDevice } from '#libs/contracts';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
 import { hideSealed } from '../../../changes/revisions/hide-sealed.js';
+import { Failover } from '../../../load-balancing/failover/failover.service.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
 import { canonicalJson } from '../../../platform/common/canonical-json.js';
@@ -15,6 +16,7 @@ import { inForce } from '../record/orders.js';
 import { readSettings, REDUNDANCY, type RedundancySettingsEntity } from '../record/settings.entity.js';
 import { RoleStatus } from '../status/role-status.js';
 import { disabledText } from '../status/role-views.js';
+import { pinsOf } from '../virtual-ips/pins.js';
 
 type Frame = Pick<Change<unknown>, 'actor' | 'dryRun' | 'action' | 'title'>;
 type Settings = Pick<RedundancySettingsEntity, 'spec' | 'disabled' | 'fenceDevices'>;
@@ -31,6 +33,7 @@ export class RedundancySettings {
   constructor(
     private readonly changes: ChangesService,
     private readonly status: RoleStatus,
+    private readonly failover: Failover,
     private readonly events: EventsService,
     private readonly clock: Clock,
   ) {}
@@ -69,10 +72,11 @@ export class RedundancySettings {
     });
   }
 
-  disable(actor: Actor, { minutes, reason }: DisableRedundancy, dryRun: boolean): Result {
+  async disable(actor: Actor, { minutes, reason, includesVirtualIps }: DisableRedundancy, dryRun: boolean): Result {
     const frame = { actor, dryRun, action: 'redundancy.disable', title: 'Disable the takeover of roles' };
     const until = new Date(this.clock.now().getTime() + minutes * 60_000).toISOString();
-    return this.change(frame, () => ({ disabled: { until, reason: reason.trim(), by: actor.userName } }));
+    const pins = includesVirtualIps === true ? { virtualIps: pinsOf(await this.failover.view()) } : {};
+    return this.change(frame, () => ({ disabled: { until, reason: reason.trim(), by: actor.userName, ...pins } }));
   }
 
   enable(actor: Actor, dryRun: boolean): Result {

@@ -8,6 +8,9 @@ import type { RoleSwitchesQuery, RoleSwitchView } from '../api/writer-role.dto.j
 const KEPT_PER_ROLE = 1000;
 const TIMELINE = new Timeline('role-switches', 'id:desc');
 
+/** What holds for every switch of a writer role; older certificates lack it. */
+export const OF_A_ROLE = { kind: 'writer-role', connectionsKept: null, connectionsLost: null } as const;
+
 /** An epoch alone does not name a switch: a new arbiter counts from the beginning. */
 export const fingerprintOf = ({ epoch, at }: Pick<RoleSwitchView, 'epoch' | 'at'>): string => `${epoch} ${at}`;
 
@@ -35,7 +38,7 @@ export async function pageOfSwitches(tx: EntityManager, query: RoleSwitchesQuery
      WHERE ($1::bpchar IS NULL OR id < $1) AND ($2::bpchar IS NULL OR role_id = $2) ORDER BY id DESC LIMIT $3`,
     [TIMELINE.start(query), query.roleId ?? null, query.limit + 1],
   );
-  const found = rows.map(({ certificate }) => certificate);
+  const found = rows.map(({ certificate }) => Object.assign({}, OF_A_ROLE, certificate));
   return TIMELINE.page(found, query.limit, ({ id }) => id);
 }
 

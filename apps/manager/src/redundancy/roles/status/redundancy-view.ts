@@ -4,6 +4,7 @@ import type { RedundancyView, RoleAddressNodeView, RoleAddressView } from '../ap
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce } from '../record/orders.js';
 import { leaseSecondsOf } from '../record/role-section.js';
+import { withAdverts } from './advert-views.js';
 import { heartbeatViews } from './heartbeat-views.js';
 import { fenceViews, lacksWitness, withoutWitness } from './partnership-views.js';
 import { roleViews } from './role-views.js';
@@ -29,7 +30,7 @@ export function redundancyView(scene: Scene, obstacle: string | null): Redundanc
     voters: voterViews(scene),
     withoutWitness: withoutWitness(scene),
     fenceDevices: fenceViews(scene),
-    heartbeats: heartbeatViews(scene),
+    heartbeats: withAdverts(scene, heartbeatViews(scene)),
     addresses: roles.flatMap((role) => addressViews(scene, role)),
   };
   return { id, revision, createdAt, updatedAt, spec, status };

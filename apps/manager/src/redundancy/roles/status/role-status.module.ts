@@ -20,5 +20,6 @@ import { RoleStatus } from './role-status.js';
 export class RoleStatusModule {
   constructor(view: ClusterViewReader, status: RoleStatus) {
     view.contributeSections((tx, context) => status.sections(tx, context));
+    view.contribute({ pins: (tx) => status.pins(tx) });
   }
 }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
-import type { MachineSections, SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
+import type { MachineSections, SectionContext, VirtualIpPin } from '../../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
 import { ObservationStore } from '../../../fleet/observations/observation-store.js';
 import { Clock } from '../../../platform/config/clock.js';
@@ -41,6 +41,11 @@ export class RoleStatus {
     const definitions = await this.sources.read(tx, context);
     if (definitions.length === 0) return new Map();
     return byMachine(sectionOf(definitions, context, await readSettings(tx, this.clock.now()), await readOrders(tx)));
+  }
+
+  async pins(tx: EntityManager): Promise<VirtualIpPin[]> {
+    const { disabled } = await readSettings(tx, this.clock.now());
+    return disabled?.virtualIps?.map(({ nodeId, addresses }) => ({ nodeId, addresses, until: disabled.until })) ?? [];
   }
 
   async scene(tx: EntityManager = this.transactor.reader): Promise<Scene> {

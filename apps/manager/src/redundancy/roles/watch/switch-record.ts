@@ -7,7 +7,7 @@ import type { NewEvent } from '../../../records/events/event.js';
 import { EventsService } from '../../../records/events/events.service.js';
 import type { RoleSwitchesQuery, RoleSwitchView } from '../api/writer-role.dto.js';
 import { NO_ORDERS } from '../record/orders.js';
-import { fingerprintOf, insertSwitch, pageOfSwitches } from '../record/switches.js';
+import { fingerprintOf, insertSwitch, OF_A_ROLE, pageOfSwitches } from '../record/switches.js';
 import { nodeIn, type Scene } from '../status/scene.js';
 
 type Told = Omit<RoleSwitchView, 'id'>;
@@ -58,6 +58,7 @@ function switchesOf(scene: Scene, { id: roleId, name: roleName, candidates }: Wr
       const handover = cause === 'handover' && move?.to.nodeId === machineId && epoch > move.fromEpoch ? move : null;
       const order = cause === 'lock' && lock?.nodeId === machineId ? lock : handover;
       return {
+        ...OF_A_ROLE,
         ...{ roleId, roleName, epoch, at, cause, gapMs },
         from: fromMachineId === null ? null : nodeIn(scene, fromMachineId),
         to: nodeIn(scene, machineId),

@@ -1,0 +1,89 @@
+import { Injectable } from '@nestjs/common';
+import type { MachineReport, VirtualIpSwitch } from '#libs/contracts';
+import type { EntityManager } from 'typeorm';
+import { MachineRepository } from '../../../fleet/machines/machine.repository.js';
+import { ReportNews } from '../../../fleet/observations/report-news.js';
+import { DRILL, HAND_OVER } from '../../../load-balancing/failover/failover.service.js';
+import { BackgroundLoop } from '../../../platform/common/background-loop.js';
+import { newId } from '../../../platform/common/new-id.js';
+import { Clock } from '../../../platform/config/clock.js';
+import { rowsOf } from '../../../platform/database/rows-of.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import { insertSwitch } from '../record/switches.js';
+
+const RETRY_MS = 10_000;
+
+/** Writes a certificate for each move of shared virtual IPs, once, also for those that happened while no manager ran. */
+@Injectable()
+export class VirtualIpSwitches extends BackgroundLoop {
+  /** By director: they repeat their last switches in every report. */
+  private readonly known = new Map<string, ReadonlySet<string>>();
+  private readonly unwritten = new Map<VirtualIpSwitch, string>();
+
+  constructor(
+    private readonly news: ReportNews,
+    private readonly machines: MachineRepository,
+    private readonly transactor: Transactor,
+    private readonly clock: Clock,
+  ) {
+    super(RETRY_MS, 0, 'Certificates of virtual IPs wait');
+  }
+
+  override onApplicationBootstrap(): void {
+    this.news.listen((machineId, report) => this.hear(machineId, report));
+    super.onApplicationBootstrap();
+  }
+
+  private hear(machineId: string, { failover }: MachineReport): void {
+    const keyOf = ({ routerId, at }: VirtualIpSwitch): string => `${routerId} ${at}`;
+    const told = failover?.switches ?? [];
+    const fresh = told.filter((one) => this.known.get(machineId)?.has(keyOf(one)) !== true);
+    if (fresh.length === 0) return;
+    this.known.set(machineId, new Set(told.map(keyOf)));
+    for (const one of fresh) this.unwritten.set(one, machineId);
+    this.runSoon();
+  }
+
+  protected async work(): Promise<void> {
+    for (const [told, machineId] of this.unwritten) {
+      await this.transactor.run((tx) => this.write(tx, machineId, told));
+      this.unwritten.delete(told);
+    }
+  }
+
+  private async write(
+    tx: EntityManager,
+    machineId: string,
+    { routerId, name, ...told }: VirtualIpSwitch,
+  ): Promise<void> {
+    const nodes = (await this.machines.list(tx)).map((machine) => ({ nodeId: machine.id, name: machine.name }));
+    const to = nodes.find(({ nodeId }) => nodeId === machineId);
+    if (to === undefined) return;
+    const from = nodes.find((node) => node.name === told.from) ?? null;
+    const order = from !== null && told.cause === 'handover' ? await orderAt(tx, from.nodeId, told.at) : undefined;
+    await insertSwitch(tx, {
+      ...told,
+      ...{ id: newId(this.clock.now()), roleId: `VRRP${routerId}`.padStart(26, '0'), roleName: name, from, to },
+      ...{ isDrill: order?.kind === DRILL, orderedBy: order?.name ?? null },
+      kind: 'virtual-ips',
+      epoch: 0,
+    });
+  }
+}
+
+/** The operation that made a director let go at that moment. Its clock is not quite the manager's. */
+async function orderAt(
+  tx: EntityManager,
+  nodeId: string,
+  at: string,
+): Promise<{ kind: string; name: string } | undefined> {
+  const [order] = await rowsOf<{ kind: string; name: string }>(
+    tx,
+    `SELECT kind, actor->>'userName' AS name FROM operation
+     WHERE subject_type = 'node' AND subject_id = $1 AND kind = ANY ($2)
+       AND $3::timestamptz BETWEEN created_at - interval '5 s' AND coalesce(finished_at, 'infinity') + interval '5 s'
+     ORDER BY abs(extract(epoch FROM $3::timestamptz - created_at)) LIMIT 1`,
+    [nodeId, [HAND_OVER, DRILL, 'node.start-maintenance'], at],
+  );
+  return order;
+}
