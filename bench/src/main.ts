@@ -23,10 +23,11 @@ import { smsIn } from './sms/sms-in.js';
 import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
+import { takeover } from './takeover/takeover.js';
 
 const BENCHES: readonly Bench[] = [
   ...[...failoverBenches, checks10k, ...tableBenches],
-  ...[roles, managerTakeover],
+  ...[takeover, roles, managerTakeover],
   ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, sites, siteBatch, smppSession, smsIn, smsMemory],
 ];
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));

@@ -6,6 +6,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { demonstrations } from './demonstration/demonstration-suite.js';
+import { directorPair } from './directors/directors-suite.js';
 import { managerPair } from './manager-pair/pair-suite.js';
 import { twoMachines } from './manager-pair/two-machines.js';
 import { redundancyGroups } from './redundancy/groups-suite.js';
@@ -16,10 +17,8 @@ import { addressConflict } from './scenarios/address-conflict.js';
 import { adopt } from './scenarios/adopt.js';
 import { checks } from './scenarios/checks.js';
 import { drain } from './scenarios/drain.js';
-import { directors } from './scenarios/directors.js';
 import { drift } from './scenarios/drift.js';
 import { firewall } from './scenarios/firewall.js';
-import { frozenAgent } from './scenarios/frozen-agent.js';
 import { forwarding } from './scenarios/forwarding.js';
 import { hostContract } from './scenarios/host-contract.js';
 import { hungMount } from './scenarios/hung-mount.js';
@@ -84,7 +83,7 @@ const SCENARIOS: readonly Scenario[] = [
   storageLocal,
 ];
 /** Not among `all`, for the time that they take: run by name before a release that touches what they prove. */
-const BY_NAME: readonly Scenario[] = [storeMove, directors, frozenAgent];
+const BY_NAME: readonly Scenario[] = [storeMove];
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
 const started = performance.now();
 
@@ -104,6 +103,7 @@ const BALANCING: Suite<ScenarioCluster> = {
 };
 const SUITES: readonly Suite<unknown>[] = [
   BALANCING,
+  directorPair,
   demonstrations,
   redundancyGroups,
   smsPairs,

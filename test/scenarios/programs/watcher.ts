@@ -2,20 +2,22 @@
  * Sends numbered datagrams to the responder at some addresses until SIGTERM, and then prints what it saw of each as JSON. A responder
  * answers from its machine's own address, which shows who has an alias. Prints `answered` at the first answer.
  *
- * usage: node watcher.js <port> <address>…
+ * usage: [BEAT_MS=20] node watcher.js <port> <address>…
  */
 import { createSocket } from 'node:dgram';
 
 export interface Watched {
   /** The longest time between two questions that were answered, with a lost one in between. */
   readonly gapMs: number;
+  /** From the last question that was answered to the end. */
+  readonly silentMs: number;
   /** Questions that two machines answered. */
   readonly doubles: number;
   /** Who answered, in order. */
   readonly sources: readonly string[];
 }
 
-const BEAT_MS = 20;
+const BEAT_MS = Number(process.env['BEAT_MS'] ?? 20);
 const LONGEST_MS = 600_000;
 const [port = '', ...addresses] = process.argv.slice(2);
 
@@ -37,6 +39,7 @@ function watch(address: string): () => Watched {
     const all = answered.flatMap(({ sources }) => [...sources]);
     return {
       gapMs: Math.round(Math.max(0, ...gaps)),
+      silentMs: Math.round(performance.now() - (answered.at(-1)?.atMs ?? 0)),
       doubles: answered.filter(({ sources }) => sources.size > 1).length,
       sources: all.filter((source, at) => source !== all[at - 1]).slice(0, 50),
     };

@@ -14,6 +14,8 @@ export interface ClusterPlace {
   readonly say: (line: string) => void;
   /** Further machines on the segment, without agents. */
   readonly machines?: readonly MachineSpec[];
+  /** A smaller cluster: the name of its lab, and its members. */
+  readonly only?: { readonly name: string; readonly members: readonly ScenarioMember[] };
 }
 
 interface Session {
@@ -41,8 +43,8 @@ export class ScenarioCluster {
     const lab = await Lab.up({
       stateDir: labDir,
       kernelDir: join(place.stateDir, '..', 'kernel'),
-      name: 'dscn',
-      machines: labMachines(place.machines),
+      name: place.only?.name ?? 'dscn',
+      machines: labMachines(place.machines, place.only?.members),
       onStep: ({ title, state, elapsedMs }) => {
         if (state !== 'started') place.say(`  ${title}: ${state} after ${elapsedMs} ms`);
       },
@@ -96,7 +98,7 @@ export class ScenarioCluster {
   }
 
   program(
-    name: 'client' | 'responder' | 'message-centre' | 'prober' | 'examiner' | 'sms-provider' | 'sms-sender',
+    name: 'client' | 'holder' | 'responder' | 'message-centre' | 'prober' | 'examiner' | 'sms-provider' | 'sms-sender',
   ): string {
     return join(this.place.projectDir, `dist/test/scenarios/programs/${name}.js`);
   }
@@ -121,14 +123,6 @@ export class ScenarioCluster {
     await this.join(member);
   }
 
-  /** Takes a machine that was enlisted out of the cluster again. */
-  async dismiss(member: ScenarioMember): Promise<void> {
-    const path = `/nodes/${this.nodeId(member)}?drainSeconds=0`;
-    await this.api.finish(await this.api.change('DELETE', path), 120_000);
-    await this.agent(member).stop();
-    this.#nodeIds.delete(member.name);
-  }
-
   /** Asks the director's kernel, with Debian's own program. */
   async ipvsadm(...args: string[]): Promise<string> {
     const answer = await this.director.exec(['ipvsadm', ...args]);
@@ -148,7 +142,8 @@ export class ScenarioCluster {
   }
 
   async #bringUp(): Promise<void> {
-    const members = [DIRECTOR, ...NODES, SPARE];
+    const members = this.place.only?.members ?? [DIRECTOR, ...NODES, SPARE];
+    const joining = members.filter((member) => member !== SPARE);
     for (const member of members) {
       await this.#newAgent(member).prepare();
     }
@@ -162,8 +157,9 @@ export class ScenarioCluster {
         spec: { quorumIp: MANAGER.quorumIp, topology: 'one-nic' },
       }),
     );
-    await Promise.all([DIRECTOR, ...NODES].map((member) => this.join(member)));
-    await Promise.all(NODES.map((member) => this.#startResponder(member)));
+    await Promise.all(joining.map((member) => this.join(member)));
+    const servers = joining.filter(({ roles }) => roles.includes('app-server'));
+    await Promise.all(servers.map((member) => this.#startResponder(member)));
   }
 
   #newAgent(member: ScenarioMember): ScenarioAgent {

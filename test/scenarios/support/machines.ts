@@ -42,18 +42,20 @@ export const SPARE = member('spare', 40, 'app-server', 'host');
 /** Keeps stores for the nodes; joins in the first scenario that needs one. */
 export const KEEPER = member('keeper', 50, 'storage', 'guest');
 
-/** Takes virtual IPs over; joins in the first scenario that needs a pair, and leaves after it. */
-export const SECOND_DIRECTOR = member('director-2', 21, 'director', 'guest');
+export const ALL_MEMBERS = [DIRECTOR, ...NODES, SPARE, KEEPER] as const;
 
-export const ALL_MEMBERS = [DIRECTOR, ...NODES, SPARE, KEEPER, SECOND_DIRECTOR] as const;
-
-export function labMachines(more: readonly MachineSpec[] = []): MachineSpec[] {
+/** `only`: these members in place of all the usual machines. */
+export function labMachines(more: readonly MachineSpec[] = [], only?: readonly ScenarioMember[]): MachineSpec[] {
   const both = ({ ipv4, ipv6 }: { ipv4: string; ipv6: string }): string[] => [`${ipv4}/24`, `${ipv6}/64`];
   return [
     { name: MANAGER.name, placement: 'host', addresses: [...both(MANAGER), `${MANAGER.quorumIp}/24`] },
     { name: CLIENT.name, placement: 'host', addresses: both(CLIENT) },
-    ...[BARE, STORE, FILER].map((one) => ({ name: one.name, placement: 'guest' as const, addresses: both(one) })),
-    ...ALL_MEMBERS.map((one) => ({ name: one.name, placement: one.placement, addresses: both(one) })),
+    ...(only === undefined ? [BARE, STORE, FILER] : []).map((one) => ({
+      name: one.name,
+      placement: 'guest' as const,
+      addresses: both(one),
+    })),
+    ...(only ?? ALL_MEMBERS).map((one) => ({ name: one.name, placement: one.placement, addresses: both(one) })),
     ...more,
   ];
 }

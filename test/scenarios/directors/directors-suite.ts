@@ -1,0 +1,135 @@
+import type { Schemas } from '#libs/api-client';
+import { RESPONDER_PORT } from '../support/agent.js';
+import { eventually, expect, expectEqual, type Measure, sleep, type Suite } from '../support/scenario.js';
+import { echo } from '../support/traffic.js';
+import { connectionsSurvive } from './connections-survive.js';
+import { ADVERT_MS, DirectorPair, VIRTUAL_IPS } from './director-pair.js';
+
+/** An emulated machine is slow; `npm run bench -- takeover` has the times. */
+const DEATH_LIMIT_MS = 5000;
+
+async function proveBothFamilies({ cluster }: DirectorPair): Promise<void> {
+  await echo(cluster, VIRTUAL_IPS.ipv4, RESPONDER_PORT);
+  await echo(cluster, VIRTUAL_IPS.ipv6, RESPONDER_PORT);
+}
+
+/** The link of whoever has the addresses is cut; it comes back and leaves them where they are. */
+async function proveDeath(pair: DirectorPair, measure: Measure): Promise<void> {
+  const dead = await pair.untilProtected();
+  const heir = pair.otherThan(dead);
+  await eventually('adverts among the heartbeats', 20_000, async () => {
+    const { status } = await pair.cluster.api.get<Schemas['RedundancyView']>('/redundancy');
+    return status.heartbeats.some(
+      ({ to, beats }) => to.name === dead.name && beats.some(({ kind, isHeard }) => kind === 'vrrp' && isHeard),
+    );
+  });
+  try {
+    const { from, cause, gapMs, connectionsLost } = await pair.certificateOf(heir, async () => {
+      const outage = await pair.outage(() => pair.cut(dead).then(() => pair.untilCarriedBy(heir)));
+      measure(`${dead.name} dead (link cut): ${outage} ms without an answer, at adverts of ${ADVERT_MS} ms`);
+      expect(outage < DEATH_LIMIT_MS, `${outage} ms without an answer`);
+    });
+    measure(`its certificate says ${gapMs} ms`);
+    expectEqual([from?.name, cause, connectionsLost], [dead.name, 'failure', null], 'the certificate');
+    expect(gapMs !== null && gapMs >= ADVERT_MS * 3 && gapMs < DEATH_LIMIT_MS, `a gap of ${gapMs} ms`);
+    await proveBothFamilies(pair);
+  } finally {
+    await pair.mend(dead);
+  }
+  expectEqual((await pair.untilProtected()).name, heir.name, 'who has the addresses after the return');
+}
+
+async function proveDrill(pair: DirectorPair, measure: Measure): Promise<void> {
+  const giver = await pair.untilProtected();
+  const { cause, isDrill, orderedBy, gapMs } = await pair.certificateOf(giver, async () => {
+    const outage = await pair.outage(async () => {
+      const { status, body } = await pair.cluster.api.call('POST', '/redundancy/director-drill');
+      expect(status === 200, `drill: ${JSON.stringify(body)}`);
+    });
+    measure(`handed over and back in a drill: ${outage} ms without an answer`);
+  });
+  measure(`the certificate of the way back says ${gapMs} ms`);
+  expectEqual([cause, isDrill, orderedBy], ['handover', true, 'admin'], 'the certificate');
+  await proveBothFamilies(pair);
+}
+
+async function proveDisabled(pair: DirectorPair, measure: Measure): Promise<void> {
+  const { api } = pair.cluster;
+  const dead = await pair.untilProtected();
+  const heir = pair.otherThan(dead);
+  await api.finish(
+    await api.call('POST', '/redundancy/disable', { minutes: 5, reason: 'lab', includesVirtualIps: true }),
+  );
+  await eventually('the order to hold', 30_000, async () => (await pair.group())?.reason?.includes('disabled'));
+  await pair.cut(dead);
+  try {
+    await sleep(DEATH_LIMIT_MS);
+    const didTake = await pair.carries(heir);
+    await api.call('POST', '/redundancy/enable');
+    expect(!didTake, `${heir.name} took over although that was disabled`);
+    measure(
+      `disabled: ${heir.name} takes nothing; armed again, it has them after ${await pair.untilCarriedBy(heir)} ms`,
+    );
+  } finally {
+    await pair.mend(dead);
+  }
+}
+
+async function proveDeaf(pair: DirectorPair, measure: Measure): Promise<void> {
+  const deaf = await pair.untilProtected();
+  const heir = pair.otherThan(deaf);
+  const chain = '{ type filter hook ingress device eth0 priority 0; policy drop; }';
+  await pair.run(deaf, `nft 'add table netdev deaf; add chain netdev deaf in ${chain}'`);
+  try {
+    const { cause, gapMs } = await pair.certificateOf(heir, async () => {
+      measure(`${deaf.name} hears nothing: ${heir.name} has its addresses after ${await pair.untilCarriedBy(heir)} ms`);
+      await proveBothFamilies(pair);
+    });
+    expectEqual([cause, gapMs], ['failure', null], 'the certificate');
+  } finally {
+    await pair.run(deaf, 'nft delete table netdev deaf');
+  }
+  expectEqual((await pair.untilProtected()).name, heir.name, 'who has the addresses when it hears again');
+}
+
+async function proveFrozen(pair: DirectorPair, measure: Measure): Promise<void> {
+  const frozen = await pair.untilProtected();
+  const heir = pair.otherThan(frozen);
+  await pair.cluster.agent(frozen).signal('SIGSTOP');
+  try {
+    measure(
+      `agent of ${frozen.name} frozen: ${heir.name} has its addresses after ${await pair.untilCarriedBy(heir)} ms`,
+    );
+    await proveBothFamilies(pair);
+  } finally {
+    await pair.cluster.agent(frozen).signal('SIGCONT');
+  }
+  expectEqual((await pair.untilProtected()).name, heir.name, 'who has the addresses when it goes on');
+}
+
+export const directorPair: Suite<DirectorPair> = {
+  scenarios: [
+    {
+      name: 'vip-failover',
+      about:
+        'a director dies, returns, is drilled, is told to wait: its virtual IPs move, with a certificate each time',
+      run: async (pair, measure) => {
+        for (const prove of [proveDeath, proveDrill, proveDisabled]) await prove(pair, measure);
+      },
+    },
+    connectionsSurvive,
+    {
+      name: 'deaf-director',
+      about: 'a director sends but hears nothing: the other has its virtual IPs',
+      run: proveDeaf,
+    },
+    {
+      name: 'frozen-agent',
+      about: 'the agent of a director stands still: the other has its virtual IPs',
+      run: proveFrozen,
+    },
+  ],
+  up: (place) => DirectorPair.up(place),
+  traces: async (pair) => JSON.stringify(await Promise.allSettled([pair.group(), pair.switches()])),
+  down: ({ cluster }) => cluster.down(),
+};
