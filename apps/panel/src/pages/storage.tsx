@@ -83,7 +83,7 @@ function Replica({ name, replica }: { name: string; replica: Schemas['StoreRepli
   const { state, reason, syncPercent } = replica;
   return (
     <>
-      {t.replica.states[state]} <span className="soft">{reason}</span>
+      {t.replica.states[state]}: <span className="soft">{reason}</span>
       {syncPercent !== null && (
         <Progress aria-label={t.replica.progress(name)} value={syncPercent} size="sm" measureLocation="outside" />
       )}

@@ -77,7 +77,8 @@ export class NfsServer {
 
   async stop(): Promise<void> {
     if (hasSystemd()) {
-      await this.run('systemctl', 'stop', UNIT, TRACKING_UNIT);
+      const wasNamed = (await this.files.read(WAITING_FILE)) !== WAITING;
+      await this.run('systemctl', 'stop', UNIT, ...(wasNamed ? [TRACKING_UNIT] : []));
       await this.files.remove(WAITING_FILE);
       await this.run('systemctl', 'daemon-reload');
     } else {
