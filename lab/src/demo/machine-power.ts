@@ -1,5 +1,5 @@
 import type { Lab } from '../lab.js';
-import { resetNetwork, unplug } from '../machines/power.js';
+import { resetNetwork, unplug } from '../host/power.js';
 import type { Power } from './guide/guide.js';
 import type { Managers } from './managers.js';
 import type { Members } from './members.js';

@@ -2,7 +2,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ManagerStack } from '../../../lab/src/demo/manager-stack.js';
 import { Lab, type LabMachine, type MachineSpec } from '../../../lab/src/index.js';
-import { resetNetwork } from '../../../lab/src/machines/power.js';
+import { resetNetwork } from '../../../lab/src/host/power.js';
 import { ownTapName } from '../../../lab/src/host/ip-batch.js';
 import { ScenarioAgent } from '../support/agent.js';
 import { Api } from '../support/api.js';

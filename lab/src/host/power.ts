@@ -1,4 +1,4 @@
-import { machineBatch } from '../host/ip-batch.js';
+import { machineBatch } from './ip-batch.js';
 import { mustRun } from '../programs/runner.js';
 import type { LabMachine } from '../types.js';
 
