@@ -84,7 +84,7 @@ describe('the options of commands', () => {
   const NO_CHANGE =
     /^(list|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|diagnosis|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|balance|takeovers|route-test|received|heartbeats|what-if|roles|switches)$/;
   const AT_ONCE =
-    /^(login|logout|password|invite|acknowledge|cancel|confirm|create|add|take-out|discard|release|set-mode|readmit|resume|skip|test|restart|stay|replay|zero|probe|try-check|prove|send|resend|let-go|handover|rebalance)$/;
+    /^(login|logout|password|invite|acknowledge|cancel|confirm|create|add|take-out|discard|release|set-mode|readmit|resume|skip|test|restart|stay|replay|zero|probe|try-check|prove|send|resend|let-go|handover|rebalance|test-fence|vote-alone)$/;
 
   it('have --dry-run and --wait wherever something changes that can be rehearsed', () => {
     const lacking = leaves.filter(({ name, path, options }) => {
