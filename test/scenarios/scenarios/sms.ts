@@ -1,11 +1,12 @@
+import { SMS_CHECK_SYSTEM_ID, SMS_PORTS } from '#libs/contracts';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_C, SPARE, virtualIp } from '../support/machines.js';
-import type { Measure, Scenario } from '../support/scenario.js';
+import { eventually, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 
 const ADDRESS = virtualIp('ipv4', 75);
-const API_PORT = 9180;
+const BIND_ADDRESS = virtualIp('ipv4', 89);
 /** The best one for the bind first. Both live where programs are quick: an emulated one hears too late that it is alive. */
 const [HOLDER, OTHER] = [NODE_C, SPARE];
 const NODES = [HOLDER, OTHER];
@@ -17,17 +18,35 @@ const setRoles = async (cluster: ScenarioCluster, roles: readonly string[]): Pro
   }
 };
 
+async function balanceBinds(cluster: ScenarioCluster, traffic: SmsTraffic): Promise<void> {
+  const serviceId = await makeService(cluster, {
+    ...{ name: 'sms-binds', address: BIND_ADDRESS, port: SMS_PORTS.smpp, method: 'direct-routing' },
+    health: { checks: [{ kind: 'smpp', systemId: SMS_CHECK_SYSTEM_ID }] },
+    servers: NODES.map((member) => ({ member })),
+  });
+  await untilUp(cluster, serviceId);
+  const hasOneEach = async (): Promise<boolean> => {
+    const table = await cluster.ipvsadm('-Ln', '-t', `${BIND_ADDRESS}:${SMS_PORTS.smpp}`);
+    // Method, weight, active connections.
+    return table.match(/Route +1 +1 /g)?.length === NODES.length;
+  };
+  await traffic.bySmpp(BIND_ADDRESS, NODES.length, () => eventually('a bind at each gateway', 30_000, hasOneEach));
+  await removeService(cluster, serviceId);
+}
+
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const traffic = new SmsTraffic(cluster.client, cluster.api);
   await cluster.join(SPARE);
   await setRoles(cluster, ['app-server', 'sms']);
   await traffic.start(NODES.map((node) => cluster.nodeId(node)));
   const serviceId = await makeService(cluster, {
-    ...{ name: 'sms', address: ADDRESS, port: API_PORT, method: 'direct-routing', health: { checks: [CHECK] } },
+    ...{ name: 'sms', address: ADDRESS, port: SMS_PORTS.http, method: 'direct-routing', health: { checks: [CHECK] } },
     servers: NODES.map((member) => ({ member })),
   });
   await untilUp(cluster, serviceId);
   await traffic.untilBoundBy(HOLDER);
+  await balanceBinds(cluster, traffic);
+  measure('binds by SMPP through a virtual IP reach both gateways, and their messages the provider');
 
   const holder = cluster.lab.machine(HOLDER.name);
   const death = await traffic.during(ADDRESS, () => holder.exec(['ip', 'link', 'set', 'eth0', 'down']));

@@ -110,6 +110,20 @@ export class SmsTraffic {
     }
   }
 
+  /** Sends a message on each of so many binds; `look` is called when the provider has all, while the binds stand. */
+  async bySmpp(address: string, binds: number, look: () => Promise<unknown>): Promise<void> {
+    const binder = await this.#spawn('sms-binder', [address, 'shop', PASSWORD, String(binds), 'bound'], []);
+    try {
+      await until(
+        'a message of each bind',
+        () => this.#of('message').filter(({ text }) => text === 'bound').length === binds,
+      );
+      await look();
+    } finally {
+      await binder.kill('SIGKILL');
+    }
+  }
+
   async #checkDoubles(arrived: readonly Line[]): Promise<number> {
     const late = this.#of('message').filter(({ bind }, place, all) => bind < (all[place - 1]?.bind ?? 0));
     expectEqual(late.length, 0, 'messages by a bind whose time was over');

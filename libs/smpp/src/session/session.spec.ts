@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { encodePdu, type PduOf } from '../wire/pdu.js';
 import { STATUS } from '../wire/statuses.js';
 import { AdaptiveWindow } from './adaptive-window.js';
@@ -60,6 +60,17 @@ describe(Session.name, () => {
     expect(answers.map(({ body }) => body.messageId)).toEqual(texts);
     expect(most).toBeLessThanOrEqual(7);
     expect([client.inFlight, client.queued]).toEqual([0, 0]);
+  });
+
+  it('writes what is asked at the same time in one piece', async () => {
+    const [near] = await pair();
+    const write = vi.spyOn(near, 'write');
+    const client = new Session(near, { window: 50 });
+    const settled = Promise.allSettled(Array.from({ length: 50 }, () => client.request('submit_sm', message('a'))));
+    await expect.poll(() => client.inFlight).toBe(50);
+    expect(write).toHaveBeenCalledTimes(1);
+    client.close('done');
+    await settled;
   });
 
   it('settles everything when the connection ends, and tells what the peer may have got', async () => {
