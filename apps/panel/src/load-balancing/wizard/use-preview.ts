@@ -17,7 +17,9 @@ export interface Preview {
 
 export function usePreview(draft: ServiceDraft): Preview {
   const may = useMay('services:write');
-  const settled = useSettled(draft, PAUSE_MS);
+  const text = JSON.stringify(draft);
+  const settledText = useSettled(text, PAUSE_MS);
+  const settled = JSON.parse(settledText) as ServiceDraft;
   const { data, error, isFetching } = useQuery({
     queryKey: ['preview', 'create', settled],
     queryFn: () => create(settled, true, { dryRun: true }),
@@ -25,5 +27,5 @@ export function usePreview(draft: ServiceDraft): Preview {
     gcTime: 0,
     enabled: may && missingOf(settled) === null,
   });
-  return { answer: data ?? null, error, isCurrent: settled === draft && !isFetching };
+  return { answer: data ?? null, error, isCurrent: settledText === text && !isFetching };
 }
