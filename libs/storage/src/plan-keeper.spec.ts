@@ -37,7 +37,7 @@ const keeperWith = (fileSystem: Partial<ObservedFileSystem>, more: Partial<Obser
   ...more,
 });
 const plan = (observed: ObservedKeeper, desired: readonly KeptStore[] = [store], managed: readonly string[] = ['s1']) =>
-  planKeeper({ desired, managed, today: '2026-01-02' }, observed);
+  planKeeper({ desired, managed, made: new Map(), today: '2026-01-02' }, observed);
 const stepsOf = (...asked: Parameters<typeof plan>) => plan(...asked).steps.map(describeKeeperStep);
 
 describe(planKeeper.name, () => {
@@ -68,6 +68,16 @@ describe(planKeeper.name, () => {
     const { steps, refusals } = plan(keeperWith({ backing: { kind: 'foreign', what }, isMounted: false }), [device]);
     expect(steps.map(({ kind }) => kind)).toEqual(['write-exports']);
     expect(refusals).toEqual([{ store: 's1', message: expect.stringContaining(what) as string }]);
+  });
+
+  it.each([
+    [{ kind: 'empty', sizeBytes: MEBIBYTE }, false, 'has lost its file system. Is its disk mounted?'],
+    [{ kind: 'absent' }, true, 'is gone. The sites are still in /srv/exported-stores/s1'],
+  ] as const)('makes no second file system for a store that has had one: %j', (backing, isMounted, words) => {
+    const aim = { desired: [store], managed: ['s1'], made: new Map([['s1', '/mark']]), today: '2026-01-02' };
+    const { steps, refusals } = planKeeper(aim, keeperWith({ backing, isMounted }));
+    expect(steps.map(({ kind }) => kind)).toEqual(['write-exports']);
+    expect(refusals[0]?.message).toContain(words);
   });
 
   it('takes a device that is empty, and refuses one that is not there', () => {

@@ -18,6 +18,8 @@ export interface KeeperAim {
   readonly desired: readonly KeptStore[];
   /** Names of the stores that were mounted here before. */
   readonly managed: readonly string[];
+  /** Stores that have had their file system here: name → the file that says so. */
+  readonly made: ReadonlyMap<string, string>;
   /** `2026-12-21`; part of the names of what is put aside. */
   readonly today: string;
 }
@@ -29,14 +31,14 @@ const GROWTH_BYTES = 130 * 1024 ** 2;
  * The ordered steps from the machine as it is to the stores that it shall keep. Only what is mounted is exported, so a plan is done when the
  * next one is empty. No file system is made where anything else is, and no data is taken away but what somebody purged.
  */
-export function planKeeper({ desired, managed, today }: KeeperAim, observed: ObservedKeeper): KeeperPlan {
+export function planKeeper({ desired, managed, made, today }: KeeperAim, observed: ObservedKeeper): KeeperPlan {
   if (desired.length === 0) return { steps: planEnd(managed, observed), refusals: [] };
   const machineRefusal = refusalOfMachine(observed);
   if (machineRefusal !== null) {
     return { steps: [], refusals: desired.map(({ name }) => ({ store: name, message: machineRefusal })) };
   }
   const refusals = desired.flatMap((store): StoreRefusal[] => {
-    const message = refusalOf(store, observed.fileSystems[store.name]);
+    const message = refusalOf(store, observed.fileSystems[store.name], made.get(store.name));
     return message === null ? [] : [{ store: store.name, message }];
   });
   const possible = desired.filter(({ name }) => !refusals.some(({ store }) => store === name));
@@ -64,7 +66,7 @@ function refusalOfMachine({ missingPackages, foreignExports }: ObservedKeeper): 
   return `This machine exports ${paths} by NFS already, which could not be mounted any more beside a store. Take that out of /etc/exports first, or keep the store on another machine.`;
 }
 
-function refusalOf(store: KeptStore, found: ObservedFileSystem | undefined): string | null {
+function refusalOf(store: KeptStore, found: ObservedFileSystem | undefined, mark: string | undefined): string | null {
   const path = sourceOf(store);
   const backing = found?.backing ?? { kind: 'absent' };
   if (backing.kind === 'foreign') {
@@ -72,7 +74,11 @@ function refusalOf(store: KeptStore, found: ObservedFileSystem | undefined): str
   }
   if (backing.kind === 'empty' && store.floatingAddress !== undefined) return `${path} has lost its file system.`;
   if (backing.kind === 'absent' && store.backing.kind === 'device') return `This machine has no device ${path}.`;
-  return null;
+  if (backing.kind === 'ours' || mark === undefined) return null;
+  const loss = `${path} ${backing.kind === 'absent' ? 'is gone' : 'has lost its file system'}.`;
+  return found?.isMounted === true
+    ? `${loss} The sites are still in ${keptAt(store.name)}: copy them before this machine restarts.`
+    : `${loss} Is its disk mounted? To begin with an empty store, delete ${mark}.`;
 }
 
 function planFileSystem(store: KeptStore, found: ObservedFileSystem | undefined): KeeperStep[] {

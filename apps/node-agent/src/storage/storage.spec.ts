@@ -112,6 +112,27 @@ describe(composeStorage.name, () => {
     expect([...host.keeper.disks.values()][0]?.folders.size).toBe(1);
   });
 
+  it('puts no empty store in the place of one that is gone, until the admin says so', async () => {
+    await reconcile(documentWith([kept], []));
+    host = new FakeHost();
+    await compose();
+    const [message] = failuresOf(await reconcile(documentWith([kept], [])));
+    expect(message).toContain('/var/lib/directorate/stores/s1.img is gone');
+    expect(message).toContain(`delete ${path}/store-s1.made`);
+    expect(storage.report().stores?.[0]).toMatchObject({ state: 'failed', detail: message });
+    expect(host.keeper.disks.size).toBe(0);
+    await rm(join(path, 'store-s1.made'));
+    expect(failuresOf(await reconcile(documentWith([kept], [])))).toEqual([]);
+    expect(host.keeper.disks.size).toBe(1);
+  });
+
+  it('makes a new store that has the name of one that is gone', async () => {
+    await reconcile(documentWith([kept], []));
+    host = new FakeHost();
+    await compose();
+    expect(failuresOf(await reconcile(documentWith([{ ...kept, id: remote.id }], [])))).toEqual([]);
+  });
+
   it('says of each store alone why it is not kept', async () => {
     const device: KeptStore = {
       ...{ ...kept, id: '01K0C0NTRACT0F8T0RAGE00003', name: 's3', fsid: 103 },

@@ -9,6 +9,8 @@ import { oneLine } from '../shared/one-line.js';
 import type { StateFolder } from '../shared/state-folder.js';
 
 const FILE = 'kept-stores.json';
+/** Holds the id of a store that has had its file system here. */
+const markOf = (name: string): string => `store-${name}.made`;
 const keptStores = z.strictObject({ stores: z.array(z.string()) });
 /** Only what is mounted is exported, and folders are made in what is mounted: a new store takes two rounds, and one to see that it is done. */
 const MOST_ROUNDS = 5;
@@ -86,7 +88,8 @@ export class StoresPart implements MachinePart {
     for (let round = 1; ; round += 1) {
       const observed = await keeper.observe(desired, others);
       const today = clock.now().toISOString().slice(0, 10);
-      const plan = planKeeper({ desired, managed: this.managed, today }, observed);
+      const made = await this.marks(desired, observed);
+      const plan = planKeeper({ desired, managed: this.managed, made, today }, observed);
       for (const { store, message } of plan.refusals) troubles.set(store, message);
       const steps = plan.steps.filter(({ store }) => !troubles.has(store ?? ''));
       if (steps.length === 0 || round === MOST_ROUNDS) return { steps: done, troubles, observed };
@@ -96,6 +99,17 @@ export class StoresPart implements MachinePart {
         await keeper.apply(step).catch((error: unknown) => troubles.set(step.store ?? '', messageOf(error)));
       }
     }
+  }
+
+  /** Read anew each time: the admin gives a lost store up by deleting its mark. */
+  private async marks(desired: readonly KeptStore[], observed: ObservedKeeper): Promise<Map<string, string>> {
+    const { folder } = this.options;
+    const made = new Map<string, string>();
+    for (const { id, name } of desired) {
+      if ((await folder.read(markOf(name))) === id) made.set(name, folder.pathOf(markOf(name)));
+      else if (observed.fileSystems[name]?.backing.kind === 'ours') await folder.write(markOf(name), id);
+    }
+    return made;
   }
 
   private failureOf(store: string, message: string, desired: readonly KeptStore[]): Failure {
@@ -153,6 +167,7 @@ export class StoresPart implements MachinePart {
 
   private async record(stores: readonly string[]): Promise<void> {
     if (JSON.stringify(stores) === JSON.stringify(this.managed)) return;
+    for (const name of this.managed) if (!stores.includes(name)) await this.options.folder.remove(markOf(name));
     await this.options.folder.write(FILE, JSON.stringify({ stores }));
     this.managed = stores;
   }

@@ -31,7 +31,10 @@ async function bring({ keeper }: StorageBench, desired: readonly KeptStore[]): P
   const kinds: string[] = [];
   for (let round = 0; round < MOST_ROUNDS; round += 1) {
     const observed = await keeper.observe(desired, desired.length === 0 ? [NAME] : []);
-    const { steps, refusals } = planKeeper({ desired, managed: [NAME], today: '2026-01-02' }, observed);
+    const { steps, refusals } = planKeeper(
+      { desired, managed: [NAME], made: new Map(), today: '2026-01-02' },
+      observed,
+    );
     deepEqual(refusals, []);
     if (steps.length === 0) return kinds;
     for (const step of steps) {
@@ -103,7 +106,10 @@ export const storageContract: readonly ContractCase<StorageBench>[] = [
     name: 'says of a store of another id what is there, and leaves it alone',
     run: async ({ keeper }) => {
       const other = { ...store, id: '01K0C0NTRACT0F8T0RAGE00001' };
-      const plan = planKeeper({ desired: [other], managed: [], today: '' }, await keeper.observe([other], []));
+      const plan = planKeeper(
+        { desired: [other], managed: [], made: new Map(), today: '' },
+        await keeper.observe([other], []),
+      );
       ok(plan.refusals[0]?.message.includes('TYPE=ext4'));
       ok(!plan.steps.some(({ kind }) => kind === 'make-file-system'));
     },
