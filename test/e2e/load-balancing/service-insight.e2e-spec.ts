@@ -411,9 +411,11 @@ describe('actions', () => {
     });
     const { realServers } = (await admin.get(path)).body as { realServers: { id: string }[] };
     const probe = `${path}/real-servers/${realServers[0]?.id ?? ''}/probe`;
-    expect((await admin.post(probe, { check: 'check' }, wait)).body).toMatchObject({
-      operation: { state: 'succeeded', result: { probes: [{ ok: true, raw: 'hello' }] } },
-    });
+    const answered = { operation: { state: 'succeeded', result: { probes: [{ ok: true, raw: 'hello' }] } } };
+    expect((await admin.post(probe, { check: 'check' }, wait)).body).toMatchObject(answered);
+    // A document that is due goes out with the same operation.
+    await manager.query('UPDATE real_server SET weight = weight + 1');
+    expect((await admin.post(probe, { check: 'check' }, wait)).body).toMatchObject(answered);
     expect(problemOf(await admin.post(probe, { check: 'other' })).errors).toMatchObject([{ pointer: '/check' }]);
   });
 

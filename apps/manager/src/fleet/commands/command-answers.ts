@@ -22,6 +22,14 @@ const ASKED: readonly CommandType[] = [
   'site.import',
 ];
 
+const isDecisive = ({ outcome }: Command): boolean => outcome !== null && !isRefusedForItsEpoch(outcome);
+
+/** The answer to the one question of an operation. Documents that were due may have gone out with it. */
+function resultOf(commands: readonly Command[]): object | null {
+  const [only, ...others] = commands.filter((command) => isDecisive(command) && ASKED.includes(command.type));
+  return others.length === 0 ? (only?.outcome?.result ?? null) : null;
+}
+
 /** How far a machine is with a command. */
 interface Progress {
   readonly commandId: string;
@@ -110,15 +118,17 @@ export class CommandAnswers {
     if (await this.commands.isDriven(tx, operationId)) return;
     const commands = await this.commands.ofOperation(tx, operationId);
     if (commands.some(({ finishedAt }) => finishedAt === null)) return;
-    const decisive = commands.filter(({ outcome }) => outcome !== null && !isRefusedForItsEpoch(outcome));
-    const failed = decisive.find(({ outcome }) => outcome?.outcome !== 'succeeded');
+    const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
     if (failed?.outcome) {
       await this.operations.fail(operationId, failureOf(failed.machineName, failed.outcome), tx);
       return;
     }
     if (await this.commands.isAwaited(tx, operationId)) return;
-    const only = decisive.length === 1 ? decisive[0] : undefined;
-    const isAsked = only !== undefined && ASKED.includes(only.type);
-    await this.operations.succeed(operationId, isAsked ? (only.outcome?.result ?? null) : null, tx);
+    await this.operations.succeed(operationId, resultOf(commands), tx);
+  }
+
+  /** Ends an operation without the machines that have not answered; `warning` names them. */
+  async endEarly(tx: EntityManager, operationId: string, warning: string): Promise<void> {
+    await this.operations.succeed(operationId, resultOf(await this.commands.ofOperation(tx, operationId)), tx, warning);
   }
 }

@@ -5,6 +5,7 @@ import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { OperationsService } from '../../../records/operations/operations.service.js';
+import { CommandAnswers } from '../../commands/command-answers.js';
 import { isFresh, silenceSince } from '../freshness.js';
 import { ObservationStore } from '../observation-store.js';
 
@@ -38,6 +39,7 @@ export class SilentMachines extends BackgroundLoop {
     private readonly transactor: Transactor,
     private readonly store: ObservationStore,
     private readonly operations: OperationsService,
+    private readonly answers: CommandAnswers,
     private readonly clock: Clock,
   ) {
     super(LOOK_MS);
@@ -72,7 +74,7 @@ export class SilentMachines extends BackgroundLoop {
       for (const { step, reason } of reasons) await this.operations.explain(id, step, reason, tx);
       if (!isDone) return;
       for (const { step, reason } of reasons) await this.operations.skip(id, step, reason, tx);
-      await this.operations.succeed(id, null, tx, reasons.map(({ reason }) => reason).join(' '));
+      await this.answers.endEarly(tx, id, reasons.map(({ reason }) => reason).join(' '));
     });
     this.said.set(id, text);
   }
