@@ -7,10 +7,12 @@ import type { Clock } from '../../shared/clock.js';
 import type { Arrivals } from './arrivals.js';
 import { SiteCopier } from './site-copier.js';
 
+type Receiver = Extract<SiteCopy['to'], { kind: 'machine' }>;
+
 export interface CopiesPartOptions {
   readonly copier: CopyPort;
   readonly arrivals: Arrivals;
-  readonly connect: (copyId: string, to: Extract<SiteCopy['to'], { kind: 'machine' }>) => Promise<Duplex>;
+  readonly connect: (copyId: string, to: Receiver) => Promise<Duplex>;
   readonly clock: Clock;
   readonly onChange: () => void;
 }
@@ -20,12 +22,17 @@ export class CopiesPart implements MachinePart {
   readonly id = 'copies';
   readonly name = 'moves of sites';
   private readonly copies = new Map<string, SiteCopier>();
+  /** By copy. A replicated store may get another holder during a move. */
+  private receivers: ReadonlyMap<string, Receiver> = new Map();
 
   constructor(private readonly options: CopiesPartOptions) {}
 
   /** When it has ended, nothing writes any more to a copy that is not in the document. */
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const wanted = [...(document?.sections?.copies ?? []), ...(document?.sections?.outsideCopies ?? [])];
+    this.receivers = new Map(
+      document?.sections?.copies?.flatMap(({ id, to }) => (to.kind === 'machine' ? [[id, to] as const] : [])),
+    );
     const unwanted = [...this.copies].filter(([id]) => !wanted.some((copy) => copy.id === id));
     for (const [id] of unwanted) this.copies.delete(id);
     await Promise.all([
@@ -61,7 +68,7 @@ export class CopiesPart implements MachinePart {
       return new SiteCopier(copy, { copier, from, to, outside, clock, onChange });
     }
     const { id, site, from, to } = copy;
-    const way = to.kind === 'own' ? `${keptAt(to.store)}/${site}` : () => connect(id, to);
+    const way = to.kind === 'own' ? `${keptAt(to.store)}/${site}` : () => connect(id, this.receivers.get(id) ?? to);
     return new SiteCopier(copy, { copier, from: `${keptAt(from)}/${site}`, to: way, clock, onChange });
   }
 }

@@ -98,6 +98,20 @@ describe(CopiesPart.name, () => {
     expect(await seen()).toMatchObject({ state: 'failed', detail: 'The other store is full.' });
   });
 
+  it('follows a replicated store to its new holder', async () => {
+    const arrivals = new Arrivals({ copier, document: () => null, log: silent });
+    part = new CopiesPart({
+      ...{ copier, arrivals, clock, onChange: () => undefined },
+      connect: (_id, { machineId }) => Promise.reject(new Error(`${machineId} is asked`)),
+    });
+    for (const machineId of [ulid(), ulid()]) {
+      await follow({ ...copy, to: { kind: 'machine', machineId, addresses: ['127.0.0.1'], port: 7480 } });
+      await seen();
+      const to = copier.rounds.at(-1)?.to;
+      await expect(typeof to === 'function' && to()).rejects.toThrow(`${machineId} is asked`);
+    }
+  });
+
   it('has ended all writing when a copy is not wanted any more', async () => {
     await follow(copy);
     await seen();
