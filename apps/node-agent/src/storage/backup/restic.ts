@@ -46,7 +46,7 @@ export class Restic {
     private readonly niceness = 10,
   ) {}
 
-  /** Makes the repository where there is none yet. */
+  /** Makes the repository where there is none yet, and drops the locks of runs that were killed; those of living ones stay. */
   async prepare(store: string): Promise<void> {
     const { to } = this.access;
     await mkdir(this.folder, { recursive: true, mode: 0o700 });
@@ -55,7 +55,7 @@ export class Restic {
         hint: 'Mount its disk, or make the folder if it shall be on this disk.',
       });
     }
-    await this.run(store, ['cat', 'config']).catch((error: unknown) => {
+    await this.run(store, ['unlock']).catch((error: unknown) => {
       if (NO_RESTIC.test(messageOf(error))) {
         throw new DomainError('conflict', 'restic is not installed on this machine: apt install restic', {
           cause: error,

@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,7 +39,16 @@ describe(Restic.name, () => {
     passwordFile: join(base, 'secret/password'),
   });
 
-  it('saves a store, and brings a site back in place of what it has', async () => {
+  /** As a takeover or a loss of power does. */
+  const killABackup = async (): Promise<void> => {
+    const repository = join(base, 'disk/main');
+    const child = spawn('restic', ['--no-cache', '-r', repository, '-p', access().passwordFile, 'backup', '--stdin']);
+    const isLocked = async () => (await readdir(join(repository, 'locks'))).some((name) => /^\w{64}$/.test(name));
+    await vi.waitUntil(isLocked, { timeout: 60_000 }).finally(() => child.kill('SIGKILL'));
+    await once(child, 'close');
+  };
+
+  it('saves a store, also after a killed backup, and brings a site back in place of what it has', async () => {
     const restic = new Restic(access(), join(base, 'state'), 0);
     expect([await ensurePassword(access().passwordFile), await ensurePassword(access().passwordFile)]).toEqual([
       true,
@@ -45,6 +56,8 @@ describe(Restic.name, () => {
     ]);
     await expect(restic.prepare('main')).rejects.toThrow('There is no folder');
     await mkdir(join(base, 'disk'));
+    await restic.prepare('main');
+    await killABackup();
     await restic.prepare('main');
     await chmod(join(home, 'html/index.html'), 0o640);
     expect(await restic.save('main', join(base, 'main'))).toMatchObject({ files: 1, bytes: 5, isWhole: true });
