@@ -106,6 +106,8 @@ export const observedReplica = z.object({
   isHeir: z.boolean(),
   /** Why it is not as large as it shall be. */
   growthFault: line(300).optional(),
+  /** Whether this machine makes backups while it is the holder. */
+  makesBackups: z.boolean().optional(),
 });
 
 /** A store that this machine uses, as `/srv/stores/<name>`. */

@@ -128,7 +128,7 @@ export function composeStorage(context: StorageContext): Storage {
       const [copied, used, storeReplica] = [copies.report(), seen.report(), driver.report()];
       return {
         ...(kept.length === 0 ? {} : { stores: kept }),
-        ...(storeReplica === undefined ? {} : { storeReplica }),
+        ...(storeReplica === undefined ? {} : { storeReplica: { ...storeReplica, makesBackups: backups !== null } }),
         ...(copied.length === 0 ? {} : { copies: copied }),
         ...(used.length === 0 ? {} : { mounts: used }),
       };

@@ -1,7 +1,7 @@
 import type { ObservedStore } from '#libs/contracts';
 import { type HeardMachine, knows } from '../reports.js';
 import { keeperOf, livingReplica } from './replica.js';
-import { replicaStatus } from './replica-status.js';
+import { replicaStatus, wordOf } from './replica-status.js';
 import type { MountState, StoreMountView, StoreReplicaView, StoreState } from './store.dto.js';
 import type { StoreEntity } from './store.entity.js';
 
@@ -19,6 +19,8 @@ export interface StoreCondition {
   readonly mounts: readonly StoreMountView[];
   /** Absent: it has none. */
   readonly replica?: StoreReplicaView;
+  /** The two nodes of a replicated one; `makesBackups` is undefined for one that has not told. */
+  readonly keepers?: readonly { readonly name: string; readonly makesBackups: boolean | undefined }[];
 }
 
 type Known = Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId' | 'replica'>;
@@ -29,7 +31,10 @@ export function conditionOf(store: Known, machines: readonly HeardMachine[]): St
   if (living === null) return condition;
   const replica = replicaStatus(living, machines);
   const isUnserved = condition.observed === null && condition.state === 'preparing';
-  return { ...condition, replica, reason: isUnserved ? replica.reason : condition.reason };
+  const keepers = living.copies
+    .map(({ nodeId }) => wordOf(living, nodeId, machines))
+    .map(({ name, copy }) => ({ name, makesBackups: copy?.makesBackups }));
+  return { ...condition, replica, keepers, reason: isUnserved ? replica.reason : condition.reason };
 }
 
 function servedCondition(store: Known, machines: readonly HeardMachine[]): StoreCondition {

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { MountState, StoreState } from '../stores/store.dto.js';
-import { backupMissing, certificateEnding, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
+import {
+  backupMissing,
+  backupOneSided,
+  certificateEnding,
+  siteFull,
+  storeFull,
+  storeTrouble,
+} from './storage-alarms.js';
 
 const STORE = { id: 'S', name: 'main' };
 const condition = (state: StoreState, ...mounts: MountState[]) => ({
@@ -71,6 +78,21 @@ describe(certificateEnding.name, () => {
   ])('%s: %s', (expiresAt, said) => {
     const alarm = certificateEnding({ id: 'S', domains: ['shop.example'] }, new Date(expiresAt), now);
     expect(alarm === null ? null : `${alarm.severity}: ${alarm.message}`).toBe(said);
+  });
+});
+
+describe(backupOneSided.name, () => {
+  const SAID = 'The store main is not backed up while filer-2 serves it.';
+  it.each([
+    [[true, false], false, SAID],
+    [[undefined, false], true, SAID],
+    [[undefined, false], false, null],
+    [[true, undefined], false, null],
+    [[true, true], true, null],
+    [[false, false], true, null],
+  ])('backups %j, raised %s: %s', (told, isRaised, said) => {
+    const keepers = told.map((makesBackups, at) => ({ name: `filer-${at + 1}`, makesBackups }));
+    expect(backupOneSided(STORE, { keepers }, isRaised)?.message ?? null).toBe(said);
   });
 });
 

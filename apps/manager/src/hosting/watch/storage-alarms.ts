@@ -145,6 +145,23 @@ export function backupMissing(
   };
 }
 
+/** Tells when a takeover would end the backups of a replicated store, or has ended them. */
+export function backupOneSided(
+  { id, name }: Store,
+  { keepers = [] }: Pick<StoreCondition, 'keepers'>,
+  isRaised: boolean,
+): NewAlarm | null {
+  const [bare, ...more] = keepers.filter(({ makesBackups }) => makesBackups === false);
+  // It stays raised when the node that made them falls silent.
+  const areWanted = isRaised || keepers.some(({ makesBackups }) => makesBackups === true);
+  if (bare === undefined || more.length > 0 || !areWanted) return null;
+  return {
+    ...{ code: 'store-backup', severity: 'warning', subject: { type: 'store', id, name } },
+    message: `The store ${name} is not backed up while ${bare.name} serves it.`,
+    hint: `Give ${bare.name} the DIRECTORATE_AGENT_BACKUP_TO and the password file of the other node, and restart its agent.`,
+  };
+}
+
 const percentOf = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.floor((part / whole) * 100));
 
 function severityOf(

@@ -13,7 +13,7 @@ import { forecastOf } from '../stores/forecast.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { conditionOf, type StoreCondition } from '../stores/store-status.js';
 import { UsageHistory } from '../stores/usage-history.js';
-import { backupMissing, replicaBehind, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
+import { backupMissing, backupOneSided, replicaBehind, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
 import { tellAlarm } from './tell-alarm.js';
 
 const INTERVAL_MS = 10_000;
@@ -73,7 +73,9 @@ export class StorageWatch extends BackgroundLoop {
       const forecast = room === null ? null : forecastOf(samples.get(store.id) ?? [], room.freeBytes);
       const full = room === null ? null : storeFull(store, { ...room, forecast }, isRaised('store-full', store.id));
       const isLate = isRaised('store-backup', store.id);
-      const backup = backupMissing(store, condition.observed?.backup, isLate, this.clock.now());
+      const backup =
+        backupMissing(store, condition.observed?.backup, isLate, this.clock.now()) ??
+        backupOneSided(store, condition, isLate);
       const isLasting = this.behind.has(store.id) || isRaised('store-replica', store.id);
       const replica = isLasting ? replicaBehind(store, condition) : null;
       return [storeTrouble(store, condition), replica, full, backup].filter((alarm) => alarm !== null);
