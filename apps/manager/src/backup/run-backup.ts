@@ -10,7 +10,7 @@ import { restoreReport } from './report.js';
 import { forgetFormer, restore, undoRestore } from './restore/restore.js';
 import { exchangeSettings, restoreSettings } from './restore/restored-settings.js';
 import { copyBackup } from './elsewhere/copy-backup.js';
-import { backUpAsScheduled } from './scheduled.js';
+import { backUpAsScheduled, isRestingStandby } from './scheduled.js';
 
 export const BACKUP_USAGE = `directorate-manager backup FILE | --scheduled
   writes database, certificates, keys and settings into one file; the manager goes on working
@@ -49,6 +49,11 @@ export async function runBackup(args: readonly string[]): Promise<number> {
   if (more.length > 0 || (file === undefined) !== isScheduled) return misused(BACKUP_USAGE);
   const site = installedSite();
   const config = await siteConfig(site, processEnvironment());
+  if (isScheduled && (await isRestingStandby(config))) {
+    return print(
+      'No backup was made: this manager stands by and its database is stopped. The one that serves makes them.',
+    );
+  }
   const passphraseFile = values['passphrase-file'] ?? (isScheduled ? config.backupPassphraseFile : undefined);
   const passphrase = await readPassphrase(passphraseFile);
   const written =

@@ -1,14 +1,23 @@
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { ManagerConfig } from '#libs/config';
+import { type ManagerConfig, readPairOrder } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { asOwnerOf, ownerOf } from '#libs/installation';
 import { storageSpace } from '../fleet/cluster/storage-space.js';
+import { withDatabase } from '../installation/database.js';
 import type { Site } from '../installation/site.js';
 import { backUp, type WrittenBackup } from './back-up.js';
 import { backupsIn } from '../fleet/backups/backup-folder.js';
 
 const MIB = 1024 ** 2;
+
+/** The database of a former standby is stopped for good; that of a present one has an alarm of its own when it does not run. */
+export async function isRestingStandby(config: ManagerConfig): Promise<boolean> {
+  if (readPairOrder(config.stateDir)?.mode !== 'standby') return false;
+  return withDatabase(config, await ownerOf(config.stateDir), () => Promise.resolve(false)).catch((error: unknown) =>
+    ['ENOENT', 'ECONNREFUSED'].includes((error as NodeJS.ErrnoException).code ?? ''),
+  );
+}
 
 /** Adds a backup to the folder of the regular ones, and takes the oldest away when there are more than shall be kept. */
 export async function backUpAsScheduled(
