@@ -9,7 +9,7 @@ const host = new Runner(new LocalPrograms());
 const MINUTE_MS = 60_000;
 
 /** What the manuals let an admin use with the packages. */
-const BESIDE = ['curl', 'openssl', 'openssh-server', 'ufw'];
+const BESIDE = ['curl', 'openssl', 'openssh-server', 'ufw', 'etcd-server', 'fence-agents'];
 
 type Say = (line: string) => void;
 

@@ -72,5 +72,7 @@ export interface Chapter {
   readonly about: string;
   /** Without it nothing that follows can be tried. */
   readonly isGround?: boolean;
+  /** It begins on the ground alone, so it is no part of a whole run. */
+  readonly isByName?: boolean;
   run(installation: Installation, measure: Measure): Promise<void>;
 }

@@ -9,7 +9,7 @@ import { OwnKernel } from './own-kernel.js';
 const host = new Runner(new LocalPrograms());
 const SWITCH = 'switch';
 /** Of the visitors, who are at the switch. */
-const SWITCH_ADDRESS = '10.77.0.100/24';
+export const SWITCH_ADDRESS = '10.77.0.100';
 const BOOT_MS = 120_000;
 /** An emulated one is some twenty times slower. */
 const EMULATED_BOOT_MS = 900_000;
@@ -33,7 +33,7 @@ export async function makeSwitch(): Promise<void> {
   await mkdir('/run/netns');
   await mustRun(host, ['ip', 'netns', 'add', SWITCH]);
   await mustRun(host, ['ip', '-n', SWITCH, 'link', 'add', 'br0', 'type', 'bridge']);
-  await mustRun(host, ['ip', '-n', SWITCH, 'address', 'add', SWITCH_ADDRESS, 'dev', 'br0']);
+  await mustRun(host, ['ip', '-n', SWITCH, 'address', 'add', `${SWITCH_ADDRESS}/24`, 'dev', 'br0']);
   for (const device of ['lo', 'br0']) await mustRun(host, ['ip', '-n', SWITCH, 'link', 'set', device, 'up']);
 }
 
