@@ -1,4 +1,5 @@
 import { director } from './chapters/director.js';
+import { directorPair } from './chapters/director-pair.js';
 import { door } from './chapters/door.js';
 import { firewall } from './chapters/firewall.js';
 import { install } from './chapters/install.js';
@@ -16,7 +17,7 @@ import type { Chapter } from './support/installation.js';
 /** In this order: each begins where the one before has ended. */
 export const CHAPTERS: readonly Chapter[] = [
   ...[install, join, service, director, look, door, firewall, reboot, restore, upgrade, npm, remove],
-  managerPair,
+  ...[directorPair, managerPair],
 ];
 
 /** The named ones and their ground, or all that need no naming. Throws for a name that is none. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type ExecOptions, type LabProcess, LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { eventually, expect } from '../../scenarios/support/scenario.js';
+import { eventually, expect, sleep } from '../../scenarios/support/scenario.js';
 import { makeCgroups } from './cgroups.js';
 import { OwnKernel } from './own-kernel.js';
 
@@ -138,6 +138,14 @@ export class Machine {
       const { stdout } = await this.inside.exec(['systemctl', 'is-system-running']);
       return ['running', 'degraded'].includes(stdout.trim());
     });
+  }
+
+  /** At the switch: its link stays up. A port that left the bridge would still answer for the switch's address. */
+  async unplugFor(ms: number): Promise<void> {
+    const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.name, 'state'];
+    await mustRun(host, [...setState, 'disabled']);
+    await sleep(ms);
+    await mustRun(host, [...setState, 'forwarding']);
   }
 
   async cutPower(): Promise<void> {

@@ -21,6 +21,7 @@ describe(FailoverWatch.name, () => {
   let document: MachineState;
   let carried: OwnAddress[];
   let isDeaf: boolean;
+  let wasLeftAlone: boolean;
   let isElsewhere: boolean;
   let isInSync: boolean;
   let aheadMs: number;
@@ -33,7 +34,7 @@ describe(FailoverWatch.name, () => {
     path = await mkdtemp(join(tmpdir(), 'directorate-watch-'));
     document = documentOf(1, { sections: { failover: sharedIps() } });
     [carried, isDeaf, isElsewhere, events] = [[], false, false, []];
-    [isInSync, aheadMs] = [true, 0];
+    [isInSync, wasLeftAlone, aheadMs] = [true, false, 0];
     const clock = {
       ...systemClock,
       now: () => new Date(Date.now() + aheadMs),
@@ -53,7 +54,7 @@ describe(FailoverWatch.name, () => {
         pursue: () => Promise.resolve(),
       },
       signs: new LifeSigns(path),
-      hearing: { isDeaf: () => isDeaf, listen: () => Promise.resolve() },
+      hearing: { isDeaf: () => isDeaf, wasLeftAlone: () => wasLeftAlone, listen: () => Promise.resolve() },
       isElsewhere: () => Promise.resolve(isElsewhere),
       document: () => document,
       ...{ clock, log: silent, onChange: () => undefined },
@@ -80,6 +81,13 @@ describe(FailoverWatch.name, () => {
     await isTold('lower', '-150');
     await vi.waitFor(() => expect(watch.report()?.trouble).toContain('arrives here'));
     isDeaf = false;
+    await isTold('lower', '0');
+  });
+
+  it('keeps what it carries against a director that was away, but takes nothing from it', async () => {
+    [carried, wasLeftAlone] = [[virtual], true];
+    await isTold('lower', '3');
+    carried = [];
     await isTold('lower', '0');
   });
 

@@ -20,7 +20,7 @@ import type { SwitchLog } from './switch-log.js';
 export interface FailoverWatchOptions {
   readonly part: Pick<FailoverPart, 'carried' | 'isRunning' | 'isLinked'>;
   readonly signs: LifeSigns;
-  readonly hearing: Pick<Hearing, 'isDeaf' | 'listen'>;
+  readonly hearing: Pick<Hearing, 'isDeaf' | 'wasLeftAlone' | 'listen'>;
   readonly adverts: Pick<Adverts, 'report' | 'close'>;
   readonly switches: Pick<SwitchLog, 'look' | 'report'>;
   readonly line: Pick<PeerLine, 'follow'>;
@@ -40,6 +40,8 @@ const LOOK_MS = 500;
 const LISTEN_MS = 1000;
 /** Below a director that only lacks its agent. */
 const DEAF = 150;
+/** Above a preferred director, too: one that never noticed its cut lacks the connections that were opened meanwhile. */
+const LEFT_ALONE = 3;
 /** So long after its start a director checks its servers before it takes addresses back. */
 const RETURN_MS = 20_000;
 /** A handover does not wait longer for a large table to be told. */
@@ -179,7 +181,8 @@ export class FailoverWatch {
     const isCutOff = hearing.isDeaf() || !part.isLinked(section);
     if (isCutOff) catchUp.fallBehind();
     const isReturning = carried.size === 0 && this.isReturning(section);
-    await signs.lowerBy((hearing.isDeaf() ? DEAF : 0) + (isReturning ? RETURNING : 0));
+    const lead = carried.size > 0 && hearing.wasLeftAlone() ? LEFT_ALONE : 0;
+    await signs.lowerBy((hearing.isDeaf() ? DEAF : 0) + (isReturning ? RETURNING : 0) - lead);
     this.trouble = await this.troubleOf();
     line.follow(section.groups);
     // keepalived starts after the table and the sync daemons.
@@ -236,6 +239,8 @@ export class FailoverWatch {
 
   private async listen(): Promise<void> {
     const [section, document] = [this.section(), this.options.document()];
-    if (section !== undefined && document !== null) await this.options.hearing.listen(section, document);
+    if (section === undefined || document === null) return;
+    await this.options.hearing.listen(section, document);
+    if (this.options.hearing.wasLeftAlone()) void this.looking.wake();
   }
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { FakeHost } from '#libs/host-testing';
 import { documentOf } from '../testing/machine-rig.js';
 import { sharedIps } from '../testing/shared-ips.js';
@@ -16,6 +16,21 @@ describe(Hearing.name, () => {
     await hearing.listen(sharedIps(), documentOf(1));
     return hearing.isDeaf();
   };
+
+  it('is not left alone by a cut of its own that heals while it asks', async () => {
+    vi.spyOn(network, 'probeNeighbour').mockResolvedValueOnce(null);
+    await listen('10.0.0.3', '10.0.0.12');
+    expect(hearing.wasLeftAlone()).toBe(false);
+  });
+
+  it('is left alone while only servers answer, and for some rounds more', async () => {
+    const seen = [];
+    for (const last of [12, 3, 3, 3, 3, 12, 99]) {
+      await listen(`10.0.0.${last}`);
+      seen.push(hearing.wasLeftAlone());
+    }
+    expect(seen).toEqual([true, true, true, true, false, true, false]);
+  });
 
   it('is deaf when neither directors nor servers answer, twice', async () => {
     expect(await listen('10.0.0.3')).toBe(false);

@@ -13,6 +13,8 @@ const SERVERS = 8;
 /** Somewhere that only the gateway leads to (RFC 5737, RFC 3849). */
 const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 const DEAF_AFTER = 2;
+/** Rounds in which a director that is back hears this one, steps down, and finds that it is behind. */
+const ALONE_FOR = 4;
 
 /**
  * Finds out whether anything that others send arrives here. A director whose link only sends goes on telling the others that it works, and
@@ -20,6 +22,7 @@ const DEAF_AFTER = 2;
  */
 export class Hearing {
   private silences = 0;
+  private aloneRounds = 0;
 
   constructor(private readonly options: HearingOptions) {}
 
@@ -27,13 +30,23 @@ export class Hearing {
     return this.silences >= DEAF_AFTER;
   }
 
+  /** Whether the segment answered here while no other director did, now or a moment ago: so it is they who were away. */
+  wasLeftAlone(): boolean {
+    return this.aloneRounds > 0;
+  }
+
   async listen(section: FailoverSection, document: MachineState): Promise<void> {
     const [group] = section.groups;
     const own = this.options.ownAddresses().find(({ address }) => address === group?.ownAddress);
     if (group === undefined || own === undefined) return;
     const others = group.others.map(({ address }) => address);
-    const doesHear = (await this.hasAnswer(others, own)) || (await this.hasAnswer(await this.more(own, document), own));
+    const hearsOthers = await this.hasAnswer(others, own);
+    const doesHear = hearsOthers || (await this.hasAnswer(await this.more(own, document), own));
     this.silences = doesHear ? 0 : this.silences + 1;
+    if (!doesHear) this.aloneRounds = 0;
+    else if (hearsOthers) this.aloneRounds = Math.max(0, this.aloneRounds - 1);
+    // Asked again: a cut of its own may have healed between the two questions.
+    else if (this.wasLeftAlone() || !(await this.hasAnswer(others, own))) this.aloneRounds = ALONE_FOR;
   }
 
   private async more(own: OwnAddress, document: MachineState): Promise<string[]> {

@@ -62,7 +62,7 @@ export class LifeSigns {
     return /^\d{1,14}\n$/.test(text) ? Number(text) : null;
   }
 
-  /** Below others by so much: it still takes over when nobody else can. */
+  /** Below others by so much, or above them if it is negative: it still takes over when nobody else can. */
   lowerBy(priority: number): Promise<void> {
     return this.write('lower', String(0 - priority));
   }
