@@ -35,7 +35,7 @@ async function addNode(number: number): Promise<void> {
     { address: `fd77::1${number}`, prefixLength: 64 },
   ];
   await insertMachine(database, { id: node(number), name: `node-${number}`, roles: [], addresses });
-  const facts = { agentVersion: '0.2.0', links: [], sections: number === OLD ? [] : KNOWN_SECTIONS };
+  const facts = { agentVersion: '0.2.0', links: [], sections: number === OLD ? ['stores'] : KNOWN_SECTIONS };
   await database.rows('UPDATE machine SET facts = $2 WHERE id = $1', [node(number), JSON.stringify(facts)]);
 }
 
@@ -136,6 +136,12 @@ describe('a redundancy group', () => {
   ])('is refused with "%s"', async (text, body) => {
     const { errors } = problemOf(await admin.post(PATH, body));
     expect(errors?.map(({ message }) => message)).toEqual([expect.stringContaining(text)]);
+  });
+
+  it('does not call an agent too old that has yet to tell what it knows', async () => {
+    await database.rows(`UPDATE machine SET facts = facts - 'sections' WHERE id = $1`, [node(OLD)]);
+    const { errors } = problemOf(await admin.post(PATH, second({ nodeId: node(OLD) })));
+    expect(errors?.[0]?.message).toContain('has not finished joining');
   });
 
   it('keeps its aliases from becoming virtual IPs', async () => {

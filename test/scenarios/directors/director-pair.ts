@@ -36,6 +36,8 @@ const POLL_MS = 700;
 /** Milliseconds between two questions of `outage`. */
 const BEAT_MS = 20;
 
+const taken = ({ status, body }: ApiAnswer): void => expect(status < 300, JSON.stringify(body));
+
 /** Two directors that take virtual IPs over from each other. Only they need IPVS; their two servers live on the host. */
 export class DirectorPair {
   private constructor(readonly cluster: ScenarioCluster) {}
@@ -49,7 +51,7 @@ export class DirectorPair {
     place.say('  All have joined');
     try {
       const failover = { isEnabled: true, advertMilliseconds: ADVERT_MS };
-      await pair.#send(() => api.change('PATCH', '/director-settings', { spec: { failover } }));
+      taken(await api.change('PATCH', '/director-settings', { spec: { failover } }));
       const ids: string[] = [];
       for (const spec of SERVICES) ids.push(await pair.#serve(`pair-${ids.length}`, spec));
       for (const id of ids) await untilUp(pair.cluster, id, READY_MS);
@@ -154,22 +156,12 @@ export class DirectorPair {
     expect(answer.status === 200, `hand over: ${answer.status} ${JSON.stringify(answer.body)}`);
   }
 
-  /** Just after machines have joined, a change may meet one of the manager's own, and is asked to come again. */
-  async #send(request: () => Promise<ApiAnswer>): Promise<void> {
-    const { value } = await eventually('a change to be taken', 30_000, async () => {
-      const answer = await request();
-      expect(answer.status !== 409, JSON.stringify(answer.body));
-      return answer;
-    });
-    expect(value.status < 300, JSON.stringify(value.body));
-  }
-
   async #serve(name: string, spec: { readonly address: string }): Promise<string> {
     const { api } = this.cluster;
     const realServers = SERVERS.map(({ ipv4, ipv6 }) => ({
       spec: { address: spec.address.includes(':') ? ipv6 : ipv4, forwardingMethod: 'direct-routing' },
     }));
-    await this.#send(() => api.call('POST', '/virtual-services', { name, createAddress: true, spec, realServers }));
+    taken(await api.call('POST', '/virtual-services', { name, createAddress: true, spec, realServers }));
     return (await api.get<{ id: string }>(`/virtual-services/by-name/${name}`)).id;
   }
 }

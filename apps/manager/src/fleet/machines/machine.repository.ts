@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -16,6 +17,12 @@ const LIST: ListRules<MachineEntity> = {
   search: 'name',
   hasTags: true,
 };
+
+/**
+ * A change locks its machine first and the documents last. Whoever has the documents meanwhile writes rows that refer to this machine,
+ * which `FOR UPDATE` would keep waiting: a deadlock.
+ */
+const ROW_LOCK = { mode: 'for_no_key_update' } as const;
 
 type MachineCredentials = Pick<Machine, 'certificateSerial' | 'certificateExpiresAt' | 'redisHash'>;
 
@@ -40,7 +47,7 @@ export class MachineRepository {
 
   /** Locked until the transaction ends. */
   async lock(tx: EntityManager, id: string): Promise<Machine | null> {
-    return tx.findOne(MachineEntity, { where: { id }, lock: { mode: 'pessimistic_write' } });
+    return tx.findOne(MachineEntity, { where: { id }, lock: ROW_LOCK });
   }
 
   async named(name: string, manager: EntityManager = this.transactor.reader): Promise<Machine | null> {
@@ -60,7 +67,9 @@ export class MachineRepository {
 
   /** Changes what is given, and the revision with it. */
   async change(tx: EntityManager, id: string, change: MachineChange): Promise<Machine> {
-    const row = await tx.findOneOrFail(MachineEntity, { where: { id }, lock: { mode: 'pessimistic_write' } });
+    const row = await tx.findOneOrFail(MachineEntity, { where: { id }, lock: ROW_LOCK });
+    // The name is a key, and writing it locks as `FOR UPDATE` does.
+    if (change.name !== undefined && change.name !== row.name) await lockUntilCommit(tx, 'machine-documents');
     // Its timer ends with the maintenance, whoever ends it.
     if (change.isInMaintenance === false) await tx.query('DELETE FROM node_maintenance WHERE machine_id = $1', [id]);
     return tx.save(Object.assign(row, mutable(change)));

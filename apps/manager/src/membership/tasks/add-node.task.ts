@@ -58,7 +58,10 @@ export class AddNodeTask extends TaskHandler {
     if (machine.state === 'joining') await this.enrol(task, machine);
     else for (const name of STEPS_OF_ENROLMENT) await this.operations.complete(operationId, name);
     await this.step(operationId, 'first-contact', () => this.machineWait.forReport(operationId, machineId));
-    await this.step(operationId, 'configuration', () => this.machineWait.forAnswers(operationId));
+    await this.step(operationId, 'configuration', async () => {
+      await this.machineWait.forAnswers(operationId);
+      await this.machineWait.forSections(operationId, machineId);
+    });
     await this.operations.succeed(operationId, { nodeId: machineId });
   }
 

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { messagesVersionOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { isRefusedForItsEpoch } from '../../fleet/commands/command-ending.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
@@ -31,6 +32,17 @@ export class MachineWait {
     if (heard !== null) return;
     throw new DomainError('node-unreachable', `${name} is enrolled, but it has not spoken through its queue.`, {
       hint: 'Look whether the node reaches the port of Redis on the manager, then send the same request again.',
+    });
+  }
+
+  /**
+   * Until it is on record which sections of a document the agent knows: it tells them only after its first document. One that never
+   * does is a member all the same.
+   */
+  async forSections(operationId: string, machineId: string): Promise<void> {
+    await this.pace.until(operationId, CONTACT_PATIENCE_MS, 200, async () => {
+      const { facts } = await this.machines.get(machineId);
+      return messagesVersionOf(facts?.agentVersion) < 2 || (facts?.sections ?? []).length > 0 ? true : null;
     });
   }
 
