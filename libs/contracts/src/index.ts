@@ -28,3 +28,4 @@ export * from './report-stream.js';
 export * from './node-load.js';
 export * from './join.js';
 export * from './leaving.js';
+export * from './alarm-ways.js';

@@ -5,3 +5,5 @@ export * from './address.js';
 export * from './kernel-settings.js';
 export * from './kernel-values.js';
 export * from './ulid.js';
+export * from './is-within.js';
+export * from './duration.js';

@@ -2,5 +2,4 @@ export { Complaints } from './complaints.js';
 export { NestLogger } from './nest-logger.js';
 export { problemOf, type ProblemBody } from './problem.js';
 export { schemaFaults } from './schema-faults.js';
-export { type Mail, sendMail } from './send-mail.js';
 export { wrongType } from './wrong-type.js';

@@ -1,6 +1,7 @@
 import type { SmsNotice } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { type Complaints, sendMail } from '#libs/nest-kit';
+import type { Complaints } from '#libs/nest-kit';
+import { sendMail } from '#libs/notify';
 import type { Settled } from '../configuration/configuration.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import { waitMs } from '../shared/backoff.js';

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { isWithin } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -9,7 +10,6 @@ import { ROLE_SCOPES, type Scope, type UserRole } from '../../platform/actor/sco
 import { bearerHash, bearerKind } from '../../platform/secrets/bearer.js';
 import type { SessionKind } from './session.entity.js';
 import { assertNotForged } from './forgery.js';
-import { isWithin } from './networks.js';
 
 export interface Caller {
   readonly remoteAddress: string;

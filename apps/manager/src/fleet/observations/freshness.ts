@@ -1,5 +1,5 @@
 import { OBSERVATION_TTL_SECONDS, type MachineReport } from '#libs/contracts';
-import { durationText, timeOfDay } from '../../platform/common/duration.js';
+import { durationText, timeOfDay } from '#libs/domain';
 
 /** The newest whole report of a machine, and when it was made by the manager's own clock. */
 export interface Observation {

@@ -1,5 +1,5 @@
 import type { ObservedCopy } from '#libs/contracts';
-import { durationText } from '../../platform/common/duration.js';
+import { durationText } from '#libs/domain';
 import type { MovePhase, SiteMove } from '../move-record/site-move.js';
 
 /** A machine that has not done yet what the present phase needs of it. */

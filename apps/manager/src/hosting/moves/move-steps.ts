@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { durationText } from '#libs/domain';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
-import { durationText } from '../../platform/common/duration.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import type { OperationStep } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';

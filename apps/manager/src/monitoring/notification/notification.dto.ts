@@ -16,9 +16,9 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
+import { type Way, WAYS } from '#libs/notify';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, Nullable, Optional } from '../../platform/http/bodies/text.js';
-import { type Way, WAYS } from './notices.js';
 import {
   AlarmEscalation,
   AlarmProviderSpec,

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { recipientsOf, shownAs } from '#libs/notify';
 import { readPhoneNumber, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
@@ -12,7 +13,6 @@ import { assertMatches, type Precondition } from '../../platform/http/headers/et
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { readSmsSettings } from '../../sms/configuration/settings/read-settings.js';
 import type { Reach } from './courier.js';
-import { recipientsOf, shownAs } from './notices.js';
 import type { NotificationSpecPatch, NotificationSpecView, NotificationView } from './notification.dto.js';
 import { type MailServer, NOTIFICATION_ID, NotificationEntity } from './notification.entity.js';
 import { NoticeOutbox } from './outbox.js';

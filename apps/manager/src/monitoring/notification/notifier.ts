@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { newsOf, noticesOf } from '#libs/notify';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { OutgoingMessages } from '../../sms/messages/outgoing.js';
 import type { Reach } from './courier.js';
-import { newsOf } from './news.js';
-import { noticesOf } from './notices.js';
 import { NotificationService } from './notification.service.js';
 import { NoticeOutbox } from './outbox.js';
 import { markTold, watchedAlarms } from './told-alarms.js';

@@ -1,9 +1,9 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { keyOf, type Notice, type Recipient } from '#libs/notify';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Courier, type Reach } from './courier.js';
-import { keyOf, type Notice, type Recipient } from './notices.js';
 import type { WaitingNoticesView } from './ways.dto.js';
 
 /** Traps keep their order: an end must not overtake its beginning. */

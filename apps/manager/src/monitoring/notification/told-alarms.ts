@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
+import type { News, WatchedAlarm } from '#libs/notify';
 import { rowsOf } from '../../platform/database/rows-of.js';
-import type { News, WatchedAlarm } from './news.js';
 
 const WATCHED = `SELECT id, code, alarm.severity, subject_name AS subject, message, created_at AS "raisedAt",
     cleared_at AS "clearedAt", acknowledged_at IS NOT NULL AS "isAcknowledged",

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { type Recipient, recipientsOf, shownAs, type Way } from '#libs/notify';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { OutgoingMessages } from '../../sms/messages/outgoing.js';
 import { Courier, type Reach } from './courier.js';
-import { type Recipient, recipientsOf, shownAs, type Way } from './notices.js';
 import type { NotifiedView } from './notification.dto.js';
 import { NotificationService } from './notification.service.js';
 

@@ -1,10 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { readReceiver, urlFault } from '#libs/notify';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SecretSeal } from '../../platform/secrets/secret-seal.js';
-import { urlFault } from '../webhooks/target.js';
 import type { Provider, Snmp } from './notification.entity.js';
-import { readReceiver } from './snmp.js';
 import type { AlarmProviderSpec, AlarmSnmpSpec } from './ways.dto.js';
 
 /** Net-SNMP's branch for local use; Directorate has no enterprise number. */

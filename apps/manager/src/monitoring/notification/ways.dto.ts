@@ -14,8 +14,8 @@ import {
   MaxLength,
   Min,
 } from 'class-validator';
+import { type Way, WAYS } from '#libs/notify';
 import { IsLine, Nullable, Optional } from '../../platform/http/bodies/text.js';
-import { type Way, WAYS } from './notices.js';
 
 export const TARGETS_MAX = 20;
 export const DAY_MINUTES = 1440;

@@ -1,15 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
+import { post, type PostAnswer, resolveTarget } from '#libs/notify';
 import { Clock } from '../../platform/config/clock.js';
 import { SecretSeal } from '../../platform/secrets/secret-seal.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { VERSION } from '../../platform/documentation/version.js';
 import { DeliveryRepository } from './delivery.repository.js';
-import { post, type PostAnswer } from './post.js';
 import { pauseAfter } from './retry.js';
 import { activeSecrets, signedHeaders } from './signing.js';
-import { resolveTarget } from './target.js';
 import { type Attempt, type DeliveryEntity, WebhookEntity } from './webhook.entity.js';
 
 const GONE = 410;

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
+import { urlFault } from '#libs/notify';
 import type { Actor } from '../../platform/actor/actor.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -13,7 +14,6 @@ import { SecretSeal } from '../../platform/secrets/secret-seal.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { activeSecrets, newSecret, type SealedSecret } from './signing.js';
-import { urlFault } from './target.js';
 import type { CreateWebhook, PatchWebhook, WebhooksQuery } from './webhook.dto.js';
 import { WebhookEntity } from './webhook.entity.js';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { durationText } from '../../platform/common/duration.js';
+import { durationText } from '#libs/domain';
 import { EventsService } from '../events/events.service.js';
 import type { Alarm, AlarmCode, NewAlarm } from './alarm.js';
 import { AlarmRepository } from './alarm.repository.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { observedSmsGateway, type ObservedSmsGateway } from '#libs/contracts';
+import { durationText } from '#libs/domain';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
-import { durationText } from '../../platform/common/duration.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { SmsLinkEntity } from '../configuration/links/link.entity.js';

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { durationText } from '#libs/domain';
 import type { Alarm, NewAlarm } from '../../../records/alarms/alarm.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { Transactor } from '../../../platform/database/transactor.js';
-import { durationText } from '../../../platform/common/duration.js';
 import { EventsService } from '../../../records/events/events.service.js';
 import type { Condition } from '../machine-condition.js';
 import { SETTLING_MS } from './settling.js';

@@ -1,4 +1,4 @@
-import { durationText } from '../../../platform/common/duration.js';
+import { durationText } from '#libs/domain';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import type { Move } from '../record/orders.js';
 

@@ -1,5 +1,3 @@
-import { createTransport } from 'nodemailer';
-
 const TIMEOUT_MS = 10_000;
 
 interface MailServer {
@@ -18,6 +16,8 @@ export interface Mail {
 
 /** Hands a mail to its server; throws with the reason when that does not take it. */
 export async function sendMail({ host, port, from }: MailServer, mail: Mail): Promise<void> {
+  // Most agents never send one.
+  const { createTransport } = await import('nodemailer');
   const times = { connectionTimeout: TIMEOUT_MS, greetingTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS };
   // A server in the same network often has a certificate of its own making: encrypted is better than plain.
   const transport = createTransport({ host, port, ...times, tls: { rejectUnauthorized: false } });

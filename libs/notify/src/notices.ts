@@ -1,13 +1,18 @@
-import { durationText } from '../../platform/common/duration.js';
-import { newId } from '../../platform/common/new-id.js';
+import { ulid } from 'ulid';
+import type { AlarmAudience } from '#libs/contracts';
+import { durationText } from '#libs/domain';
 import type { News } from './news.js';
-import type { NotificationEntity } from './notification.entity.js';
 import type { Trap } from './snmp.js';
-import { wordingOf } from './wording.js';
+import { type Line, wordingOf } from './wording.js';
 
-/** `sms`: through the cluster's gateways. `provider`: an SMS that the manager hands to a provider itself. */
+/** `sms`: through the cluster's gateways. `provider`: an SMS that is handed to a provider directly. */
 export const WAYS = ['sms', 'mail', 'provider', 'snmp'] as const;
 export type Way = (typeof WAYS)[number];
+
+export interface Addressees extends AlarmAudience {
+  readonly provider: object | null;
+  readonly snmp: { readonly receivers: string[] } | null;
+}
 
 export interface Recipient {
   readonly way: Way;
@@ -26,7 +31,7 @@ export const keyOf = ({ way, to }: Recipient): string => `${way} ${to}`;
 export const shownAs = ({ way, to }: Recipient): string => (way === 'sms' || way === 'provider' ? `+${to}` : to);
 
 /** Everybody once on each way; `isFurther`: only told of what was escalated. */
-export function recipientsOf(settings: NotificationEntity): (Recipient & { isFurther: boolean })[] {
+export function recipientsOf(settings: Addressees): (Recipient & { isFurther: boolean })[] {
   const { phones, emails, escalation, provider, snmp } = settings;
   const on = (way: Way, first: string[], further: string[] = []): ReturnType<typeof recipientsOf> =>
     [...new Set([...first, ...further])].map((to) => ({ way, to, isFurther: !first.includes(to) }));
@@ -39,7 +44,7 @@ export function recipientsOf(settings: NotificationEntity): (Recipient & { isFur
 }
 
 interface Occasion {
-  readonly settings: NotificationEntity;
+  readonly settings: Addressees;
   readonly cluster: string;
   readonly now: Date;
   /** Those for whom something waits get no reminders on top of it. */
@@ -64,7 +69,7 @@ export function noticesOf(news: readonly News[], { settings, cluster, now, waiti
           severity,
           subject,
         };
-        return { id: newId(now), way, to, subject, text: lineOf(one, now).message, trap };
+        return { id: ulid(now.getTime()), way, to, subject, text: lineOf(one, now).message, trap };
       });
     }
     const { subject, mail, sms } = wordingOf(
@@ -72,11 +77,11 @@ export function noticesOf(news: readonly News[], { settings, cluster, now, waiti
       own.map((one) => lineOf(one, now)),
     );
     const text = way === 'mail' ? mail : sms;
-    return own.length === 0 || text === null ? [] : [{ id: newId(now), way, to, subject, text, trap: null }];
+    return own.length === 0 || text === null ? [] : [{ id: ulid(now.getTime()), way, to, subject, text, trap: null }];
   });
 }
 
-function lineOf({ kind, alarm }: News, now: Date): Parameters<typeof wordingOf>[1][number] {
+function lineOf({ kind, alarm }: News, now: Date): Line {
   const { raisedAt, clearedAt, message } = alarm;
   if (kind === 'raised') return { type: 'alarm-raised', at: raisedAt, message };
   const at = clearedAt ?? now;

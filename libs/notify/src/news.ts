@@ -1,7 +1,14 @@
-import type { NotificationEntity } from './notification.entity.js';
+import type { AlarmAudience } from '#libs/contracts';
 
-type Severity = NotificationEntity['leastSeverity'];
-type Policy = Pick<NotificationEntity, 'leastSeverity' | 'repeatMinutes' | 'escalation' | 'mutedUntil'>;
+type Severity = 'warning' | 'error';
+
+/** When people are told. */
+export interface Policy {
+  readonly leastSeverity: Severity;
+  readonly repeatMinutes: number | null;
+  readonly escalation: AlarmAudience['escalation'];
+  readonly mutedUntil: Date | null;
+}
 
 /** What people have heard of an alarm. */
 export interface Told {

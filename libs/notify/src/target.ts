@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
 import ipaddr from 'ipaddr.js';
-import { isWithin } from '../../access/authentication/networks.js';
+import { isWithin } from '#libs/domain';
 
 const LOOK_UP_MS = 5000;
 const PROTOCOLS = ['https:', 'http:'];

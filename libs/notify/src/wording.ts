@@ -1,6 +1,10 @@
-import type { RecordedEvent } from '../../records/events/event.js';
-
 const SMS_CHARACTERS = 300;
+
+export interface Line {
+  readonly type: 'alarm-raised' | 'alarm-cleared';
+  readonly at: Date;
+  readonly message: string;
+}
 
 export interface Wording {
   readonly subject: string;
@@ -10,7 +14,7 @@ export interface Wording {
 }
 
 /** What is said of alarms that came or ended together: one message, however many they are. */
-export function wordingOf(cluster: string, events: readonly Pick<RecordedEvent, 'type' | 'at' | 'message'>[]): Wording {
+export function wordingOf(cluster: string, events: readonly Line[]): Wording {
   const raised = events.filter(({ type }) => type === 'alarm-raised');
   const first = (raised[0] ?? events[0])?.message ?? '';
   const more = raised.length > 1 ? ` (and ${raised.length - 1} more)` : '';

@@ -1,0 +1,60 @@
+import { ulid } from 'ulid';
+import { newsOf, type Policy, type WatchedAlarm } from './news.js';
+import { type Addressees, keyOf, type Notice, noticesOf, recipientsOf } from './notices.js';
+
+interface Round {
+  readonly settings: Addressees & Policy;
+  readonly cluster: string;
+  readonly now: Date;
+  /** Null: it was taken. */
+  readonly deliver: (notice: Notice) => Promise<string | null>;
+}
+
+/** An alarm about an outage in which nothing can be written down. It is told, repeated and escalated from memory. */
+export class UnwrittenAlarm {
+  private alarm: WatchedAlarm | null = null;
+  private waiting: Notice[] = [];
+
+  /** Does nothing while it is raised. */
+  raise(what: Pick<WatchedAlarm, 'code' | 'subject' | 'message' | 'raisedAt'>): void {
+    this.alarm ??= {
+      ...{ ...what, id: ulid(), severity: 'error', clearedAt: null },
+      ...{ isAcknowledged: false, isInMaintenance: false, told: null },
+    };
+  }
+
+  clear(now: Date): void {
+    this.alarm &&= { ...this.alarm, clearedAt: now };
+  }
+
+  isRaised(): boolean {
+    return this.alarm !== null;
+  }
+
+  hasReachedAll(): boolean {
+    return this.alarm !== null && this.alarm.told !== null && this.waiting.length === 0;
+  }
+
+  dropWaiting(): void {
+    this.waiting = [];
+  }
+
+  /** Sends what is due, and again what was not taken. */
+  async tell({ settings, cluster, now, deliver }: Round): Promise<void> {
+    if (this.alarm !== null) {
+      const news = newsOf(this.alarm, settings, now);
+      const notices = noticesOf(news, { settings, cluster, now, waiting: this.waiting });
+      this.waiting.push(...notices.filter(({ way }) => way !== 'sms'));
+      this.alarm = this.alarm.clearedAt === null ? { ...this.alarm, told: news.at(-1)?.told ?? this.alarm.told } : null;
+    }
+    const left = await Promise.all(recipientsOf(settings).map((one) => this.sendTo(keyOf(one), deliver)));
+    this.waiting = left.flat();
+  }
+
+  /** Gives what was not taken. */
+  private async sendTo(key: string, deliver: Round['deliver']): Promise<Notice[]> {
+    const own = this.waiting.filter((notice) => keyOf(notice) === key);
+    for (const [at, notice] of own.entries()) if ((await deliver(notice)) !== null) return own.slice(at);
+    return [];
+  }
+}
