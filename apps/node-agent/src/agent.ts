@@ -9,6 +9,7 @@ import type { CopyCheck } from './identity/copy-check.js';
 import type { IdentityStore } from './identity/identity.store.js';
 import type { JoinServer } from './join/join-server.js';
 import type { LocalPage } from './join/local-page.js';
+import type { Lookout } from './lookout/lookout.js';
 import type { DocumentStore } from './machine-state/document.store.js';
 import type { Failure } from './machine-state/part.js';
 import type { Reconciler } from './machine-state/reconciler.js';
@@ -51,6 +52,7 @@ export interface AgentParts {
   readonly reporter: Reporter;
   readonly statistics: StatisticsCollector;
   readonly queue: QueueConnection;
+  readonly lookout: Lookout;
   readonly leaveCluster: LeaveCluster;
   readonly joinServer: JoinServer;
   readonly listeners: Listeners;
@@ -93,6 +95,7 @@ export class Agent {
     parts.addressWatch.start();
     parts.failover.watch.start();
     parts.statistics.start();
+    parts.lookout.start();
     await parts.listeners.open(parts.joinServer);
     if (parts.page !== null) await parts.listeners.open(parts.page);
     if (parts.identity.member()?.isLeaving === true) void this.resumeLeave();
@@ -114,7 +117,7 @@ export class Agent {
     await parts.reconciler.stop();
     await parts.redundancy.stop();
     await parts.outbox.flushed();
-    await parts.queue.stop();
+    await Promise.all([parts.lookout.stop(), parts.queue.stop()]);
     await parts.journal.close();
     parts.log.info('the agent has stopped');
   }

@@ -26,6 +26,7 @@ import { readBoard } from './identity/hardware.js';
 import { IdentityStore } from './identity/identity.store.js';
 import { composeJoin } from './join/compose-join.js';
 import { systemLoad } from './load/load-reader.js';
+import { composeLookout } from './lookout/compose-lookout.js';
 import { DocumentStore } from './machine-state/document.store.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { PresentModules } from './machine/present-modules.js';
@@ -301,6 +302,10 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     random,
     onConnected: () => reporter.wake(),
   });
+  const lookout = composeLookout({
+    ...{ documents, queue, clock, log },
+    member: () => (copyCheck.reason() === null ? identity.member() : null),
+  });
   const { joinServer, page } = composeJoin({
     config,
     host,
@@ -310,6 +315,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
     arrivals: storage.arrivals,
+    lookout: () => lookout.word(),
     requestCertificate: () => renewal.request(),
     onNewMember: async () => {
       await documents.remove();
@@ -364,6 +370,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     reporter,
     statistics,
     queue,
+    lookout,
     leaveCluster,
     joinServer,
     listeners,

@@ -55,6 +55,12 @@ const managerFields = z.object({
   DIRECTORATE_METRICS_ON_LOOPBACK: yesOrNo.default(false),
   DIRECTORATE_METRICS_MAX_SERVERS: z.coerce.number().int().min(0).default(10_000),
   DIRECTORATE_WEBHOOK_NETWORKS: networkList.default([]),
+  DIRECTORATE_LOOKOUT_SECONDS: z.coerce
+    .number()
+    .int()
+    .max(86_400)
+    .refine((seconds) => seconds === 0 || seconds >= 15, 'must be 0, or 15 at least')
+    .default(120),
   DIRECTORATE_REQUESTS_PER_MINUTE: z.coerce.number().int().min(1).default(6000),
   DIRECTORATE_BACKUPS_KEPT: z.coerce.number().int().min(1).max(1000).default(14),
   DIRECTORATE_BACKUP_PASSPHRASE_FILE: z.string().startsWith('/').optional(),
@@ -98,6 +104,8 @@ const managerEnvironment = managerFields.transform((env) => ({
   metricsMaxServers: env.DIRECTORATE_METRICS_MAX_SERVERS,
   /** Networks to which webhooks may go although they are not public, and without TLS. */
   webhookNetworks: env.DIRECTORATE_WEBHOOK_NETWORKS,
+  /** For how long no manager may serve before nodes tell people; 0: they never do. */
+  lookoutSeconds: env.DIRECTORATE_LOOKOUT_SECONDS,
   /** Per token or session. */
   requestsPerMinute: env.DIRECTORATE_REQUESTS_PER_MINUTE,
   /** How many of the regular backups stay. */

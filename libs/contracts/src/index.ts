@@ -29,3 +29,4 @@ export * from './node-load.js';
 export * from './join.js';
 export * from './leaving.js';
 export * from './alarm-ways.js';
+export * from './lookout.js';

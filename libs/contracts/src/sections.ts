@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { failoverSection } from './failover.js';
+import { lookoutSection } from './lookout.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
 import { partnershipSection } from './redundancy/partnership.js';
@@ -37,6 +38,8 @@ export const documentSections = z.object({
   managerPair: managerPairSection.optional(),
   /** What it may do while no other machine does. */
   writerRoles: writerRolesSection.optional(),
+  /** Whom it tells when no manager serves. */
+  lookout: lookoutSection.optional(),
 });
 export type DocumentSections = z.infer<typeof documentSections>;
 
@@ -54,6 +57,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   partnership: 'voting without a witness',
   managerPair: 'manager pair',
   writerRoles: 'writer roles',
+  lookout: 'alarms while no manager serves',
 };
 
 /** The sections that a program of this release knows. */

@@ -22,16 +22,16 @@ export class JoinableCluster {
 
   private constructor(
     readonly stores: Stores,
-    private readonly apiPort: number,
+    private readonly settings: Record<string, string>,
     public manager: TestManager,
     public admin: ApiClient,
   ) {}
 
-  static async start(redisTls = queueTls): Promise<JoinableCluster> {
+  static async start(redisTls = queueTls, more: Record<string, string> = {}): Promise<JoinableCluster> {
     const stores = await Stores.start({ redisTls });
-    const apiPort = await freePort();
-    const manager = await TestManager.start(stores, environment(apiPort));
-    const cluster = new JoinableCluster(stores, apiPort, manager, await manager.logIn());
+    const settings = { ...environment(await freePort()), ...more };
+    const manager = await TestManager.start(stores, settings);
+    const cluster = new JoinableCluster(stores, settings, manager, await manager.logIn());
     // Loopback cannot be a quorum IP; the agents of these specs find the manager by its configured address.
     await manager.app
       .get(Transactor, { strict: false })
@@ -44,7 +44,7 @@ export class JoinableCluster {
   async restart(meanwhile: () => Promise<unknown> = () => Promise.resolve()): Promise<void> {
     await this.close();
     await meanwhile();
-    this.manager = await TestManager.start(this.stores, environment(this.apiPort));
+    this.manager = await TestManager.start(this.stores, this.settings);
     this.admin = await this.manager.logIn();
     await this.open();
   }

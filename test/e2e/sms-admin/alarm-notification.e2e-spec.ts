@@ -1,31 +1,17 @@
-import { once } from 'node:events';
-import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { AlarmNotifier } from '../../../apps/manager/src/monitoring/notification/notifier.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { AlarmsService } from '../../../apps/manager/src/records/alarms/alarms.service.js';
 import { problemOf } from '../harness/api-client.js';
+import { MailServer } from '../harness/mail-server.js';
 import { SmallCluster } from '../harness/small-cluster.js';
 
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3CA';
 
 let cluster: SmallCluster;
-let server: Server;
 let mail: { host: string; port: number; from: string };
-/** What the mail server has taken. */
-const mails: string[] = [];
-let isClosed = false;
-
-/** As much of SMTP (RFC 5321) as a mail needs. */
-function talk(line: string, text: string[] | null): { answer: string | null; text: string[] | null } {
-  if (text !== null && line === '.') {
-    mails.push(text.join('\n'));
-    return { answer: '250 taken', text: null };
-  }
-  if (text !== null) return { answer: null, text: [...text, line] };
-  if (line === 'DATA') return { answer: '354 go on', text: [] };
-  return { answer: line === 'QUIT' ? '221 bye' : isClosed ? '451 later' : '250 good', text: null };
-}
+const server = new MailServer();
+const { mails } = server;
 
 const texts = async (): Promise<string[]> => {
   const { items } = (await cluster.admin.get('/sms/messages')).body as { items: { text: string }[] };
@@ -42,29 +28,14 @@ const raise = async (message: string, severity: 'warning' | 'error'): Promise<vo
 const notify = (): Promise<void> => cluster.manager.app.get(AlarmNotifier, { strict: false }).work();
 
 beforeAll(async () => {
-  server = createServer((socket) => {
-    let [rest, text]: [string, string[] | null] = ['', null];
-    socket.write('220 mail.example\r\n');
-    socket.on('error', () => undefined);
-    socket.on('data', (bytes) => {
-      const lines = `${rest}${bytes.toString()}`.split('\r\n');
-      rest = lines.pop() ?? '';
-      for (const line of lines) {
-        const next = talk(line, text);
-        text = next.text;
-        if (next.answer !== null) socket.write(`${next.answer}\r\n`);
-      }
-    });
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  mail = { host: '127.0.0.1', port: (server.address() as AddressInfo).port, from: 'directorate@shop.example' };
+  mail = await server.listen();
   cluster = await SmallCluster.start([{ id: NODE, name: 'sms-1', role: 'sms', address: '10.77.0.51' }]);
   // The tests run its rounds; one of its own at the same time would send a mail twice.
   await cluster.manager.app.get(AlarmNotifier, { strict: false }).onApplicationShutdown();
 });
 afterAll(async () => {
   await cluster.stop();
-  await new Promise((resolve) => server.close(resolve));
+  await server.close();
 });
 
 describe('notifications of alarms', () => {
@@ -101,12 +72,12 @@ describe('notifications of alarms', () => {
   });
 
   it('are tried again when the mail server does not take them', async () => {
-    isClosed = true;
+    server.isClosed = true;
     await cluster.database.rows(`UPDATE alarm SET cleared_at = now()`);
     await raise('sms-1 is down again', 'error');
     await notify();
     expect(mails).toHaveLength(1);
-    isClosed = false;
+    server.isClosed = false;
     await cluster.database.rows('UPDATE alarm_notice SET due_at = now()');
     await notify();
     expect(mails).toHaveLength(2);

@@ -31,6 +31,7 @@ export interface JoinParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly arrivals: JoinServerOptions['arrivals'];
+  readonly lookout: JoinServerOptions['lookout'];
   readonly requestCertificate: () => Promise<string>;
   readonly onNewMember: () => Promise<void>;
   readonly isConnected: () => boolean;
@@ -82,6 +83,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     test: (request) => runChecks(checks, request),
     load: () => load.read(),
     arrivals: parts.arrivals,
+    lookout: parts.lookout,
     log,
   });
   const keys = composeKeyMaker(parts, offers);

@@ -9,10 +9,12 @@ import {
   JOIN_SECRET_HEADER,
   joinTestRequest,
   LOAD_PATH,
+  LOOKOUT_PATH,
   managerEndpoints,
   MEMBER_PATHS,
   type CheckResult,
   type JoinTestRequest,
+  type LookoutWord,
   type NodeFacts,
   type NodeLoad,
 } from '#libs/contracts';
@@ -36,6 +38,7 @@ export interface JoinServerOptions {
   readonly facts: () => Promise<NodeFacts>;
   readonly test: (request: JoinTestRequest) => Promise<CheckResult[]>;
   readonly load: () => Promise<NodeLoad>;
+  readonly lookout: () => LookoutWord;
   /** Takes connections that are upgraded: files of sites come over them. */
   readonly arrivals: {
     take(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void>;
@@ -149,23 +152,26 @@ export class JoinServer {
       case MEMBER_PATHS.managerMoved:
         return this.managerMoved(request);
       case LOAD_PATH:
-        return this.load(request);
+        this.admitMachine(request, 'its load');
+        return options.load();
+      case LOOKOUT_PATH:
+        this.admitMachine(request, 'what it hears of the manager');
+        return options.lookout();
       default:
         throw new JoinRefusal('invalid-input', 'There is no such path', NEW_KEY_HINT);
     }
   }
 
   /** For machines of the cluster only, its directors among them. */
-  private load(request: IncomingMessage): Promise<NodeLoad> {
+  private admitMachine(request: IncomingMessage, what: string): void {
     const member = this.options.identity.member();
     if (member === null || !peerNames(request).some((name) => isMachineName(name, member.clusterId))) {
       throw new JoinRefusal(
         'join-key-foreign',
-        "Only machines of this node's cluster may ask for its load",
+        `Only machines of this node's cluster may ask for ${what}`,
         'Call with the certificate of a machine, under the server name of the node.',
       );
     }
-    return this.options.load();
   }
 
   private async managerMoved(request: IncomingMessage): Promise<{ sequence: number }> {

@@ -17,6 +17,7 @@ import {
   signCsr,
   type CaFiles,
 } from '#libs/pki';
+import type { AgentTarget } from '../identity/ask-agent.js';
 import type { Membership } from '../identity/identity.js';
 import { IdentityStore } from '../identity/identity.store.js';
 import { EnrolmentService } from '../join/enrolment.service.js';
@@ -26,7 +27,7 @@ import { JoinServer } from '../join/join-server.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { StateFolder } from '../shared/state-folder.js';
-import { LoadClient, type LoadTarget } from './load-client.js';
+import { LoadClient } from './load-client.js';
 import { LoadReader, systemLoad } from './load-reader.js';
 
 const silent = new Log('error', () => undefined, () => new Date()); // prettier-ignore
@@ -144,7 +145,7 @@ describe('the load of a node, over TLS', () => {
   let director: Membership;
   let folder: string;
   let server: JoinServer;
-  const target = (): LoadTarget => ({ machineId: nodeId, address: '127.0.0.1', port: server.port() });
+  const target = (): AgentTarget => ({ machineId: nodeId, address: '127.0.0.1', port: server.port() });
   const ask = (member: Membership | null, to = target()): ReturnType<LoadClient['ask']> =>
     new LoadClient(() => member, 1000).ask(to);
 
@@ -162,6 +163,7 @@ describe('the load of a node, over TLS', () => {
     const offers = new JoinOfferStore(state, (days) => createSelfSigned({ commonName: 'node', now: new Date(), days }));
     const unused = (): never => expect.unreachable('only the load is asked for');
     server = new JoinServer({
+      lookout: () => ({ heardAgoMs: null, hasTold: false }),
       port: 0,
       identity,
       offers,
@@ -214,7 +216,7 @@ describe('the load of a node, over TLS', () => {
 
   describe('from a node that is out of order', () => {
     let odd: Server;
-    const answering = async (listener: RequestListener): Promise<LoadTarget> => {
+    const answering = async (listener: RequestListener): Promise<AgentTarget> => {
       odd = createServer({ key: node.keyPem, cert: node.certificatePem }, listener);
       await new Promise<void>((resolve) => odd.listen(0, '127.0.0.1', resolve));
       return { ...target(), port: (odd.address() as AddressInfo).port };

@@ -1,8 +1,9 @@
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { poolPolicy, serviceHealth, type DirectorRealServer, type DirectorVirtualService } from '#libs/contracts';
+import type { AgentTarget } from '../identity/ask-agent.js';
 import { Log } from '../shared/log.js';
-import type { LoadAnswer, LoadTarget } from './load-client.js';
+import type { LoadAnswer } from './load-client.js';
 import { NodeLoads } from './node-loads.js';
 
 const server = (agent: DirectorRealServer['agent']): DirectorRealServer => ({
@@ -64,7 +65,7 @@ describe(NodeLoads.name, () => {
     lines = [];
     answer = told;
     loads = new NodeLoads({
-      ask: ({ machineId }: LoadTarget) => {
+      ask: ({ machineId }: AgentTarget) => {
         asked.push([Date.now() / 1000, machineId]);
         return Promise.resolve(answer);
       },

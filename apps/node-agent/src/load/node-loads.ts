@@ -1,17 +1,18 @@
 import type { DirectorRealServer, DirectorVirtualService, NodeLoad } from '#libs/contracts';
+import type { AgentTarget } from '../identity/ask-agent.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
-import type { LoadAnswer, LoadTarget } from './load-client.js';
+import type { LoadAnswer } from './load-client.js';
 
 export interface NodeLoadsOptions {
-  readonly ask: (target: LoadTarget) => Promise<LoadAnswer>;
+  readonly ask: (target: AgentTarget) => Promise<LoadAnswer>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 interface Asked {
-  readonly target: LoadTarget;
+  readonly target: AgentTarget;
   intervalMs: number;
   askedMs: number;
   answeredMs: number;
@@ -20,7 +21,7 @@ interface Asked {
   silence: string | null;
 }
 
-const silent = (target: LoadTarget): Asked => ({
+const silent = (target: AgentTarget): Asked => ({
   target,
   intervalMs: Infinity,
   askedMs: -Infinity,
@@ -82,7 +83,7 @@ export class NodeLoads {
     await this.loop.stop();
   }
 
-  private known({ machineId, address, port }: LoadTarget): Asked | undefined {
+  private known({ machineId, address, port }: AgentTarget): Asked | undefined {
     const asked = this.asked.get(machineId);
     return asked?.target.address === address && asked.target.port === port ? asked : undefined;
   }

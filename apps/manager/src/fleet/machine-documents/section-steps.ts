@@ -26,6 +26,7 @@ export function sectionSteps(before: DocumentSections, after: DocumentSections):
     ...failoverSteps(before.failover, after.failover),
     ...arbiterSteps(before.arbiter, after.arbiter),
     ...roleSteps(before.writerRoles, after.writerRoles),
+    ...lookoutSteps(before.lookout, after.lookout),
   ];
 }
 
@@ -81,6 +82,12 @@ function replicaSteps(was: DocumentSections['storeReplica'], is: DocumentSection
   return is.isFounder
     ? [step(`replicate the store to ${name} at ${address}`, 'sites wait while DRBD is put below it')]
     : [step(`copy the store from ${name} at ${address}`, 'an earlier copy on this machine is overwritten')];
+}
+
+function lookoutSteps(was: DocumentSections['lookout'], is: DocumentSections['lookout']): PlannedStep[] {
+  if (isDeepStrictEqual(was, is)) return [];
+  if (is === undefined) return [step('forget who is told of alarms', 'it is a lookout no longer')];
+  return [step('note who is told when no manager serves', 'it is a lookout')];
 }
 
 function folderStep(store: string, was: StoreFolder | undefined, is: StoreFolder): PlannedStep {

@@ -1,11 +1,14 @@
 import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChangesModule } from '../../changes/changes.module.js';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
 import { Courier } from './courier.js';
 import { DatabaseWatch } from './database-watch.js';
+import { LookoutSections } from './lookout-sections.js';
 import { NotificationController } from './notification.controller.js';
 import { NotificationEntity } from './notification.entity.js';
 import { NotificationService } from './notification.service.js';
@@ -16,8 +19,28 @@ import { WaySettings } from './way-settings.js';
 
 /** Tells people of alarms, by mail, SMS and SNMP. */
 @Module({
-  imports: [DatabaseModule, ChangesModule, SecretsModule, SmsModule, TypeOrmModule.forFeature([NotificationEntity])],
+  imports: [
+    DatabaseModule,
+    ChangesModule,
+    MachineStatesModule,
+    SecretsModule,
+    SmsModule,
+    TypeOrmModule.forFeature([NotificationEntity]),
+  ],
   controllers: [NotificationController],
-  providers: [NotificationService, WaySettings, NotificationTrial, AlarmNotifier, DatabaseWatch, NoticeOutbox, Courier],
+  providers: [
+    NotificationService,
+    WaySettings,
+    NotificationTrial,
+    AlarmNotifier,
+    DatabaseWatch,
+    NoticeOutbox,
+    Courier,
+    LookoutSections,
+  ],
 })
-export class NotificationModule {}
+export class NotificationModule {
+  constructor(view: ClusterViewReader, lookouts: LookoutSections) {
+    view.contributeSections((tx, context) => lookouts.read(tx, context));
+  }
+}

@@ -23,7 +23,7 @@ const SMTP_PORT = 25;
 /** As many letters as a sender may have. */
 const SENDER = 'Directorate';
 
-/** Who is told of alarms; nothing else changes with it. */
+/** Who is told of alarms; of the machines, only the lookouts follow it. */
 @Injectable()
 export class NotificationService {
   constructor(
@@ -52,7 +52,7 @@ export class NotificationService {
     precondition: Precondition,
     dryRun: boolean,
   ): Promise<ChangeResult<NotificationEntity>> {
-    return this.changes.store({
+    return this.changes.apply({
       ...{ actor, dryRun, action: 'alarm-notification.update', title: 'Change who is told of alarms' },
       work: async (tx) => {
         const row = await this.get(tx);
@@ -85,16 +85,15 @@ export class NotificationService {
     };
   }
 
-  async reachIfEnabled(): Promise<Reach | null> {
-    const settings = await this.get();
-    return settings.isEnabled ? this.reachOf(settings) : null;
+  async reachIfEnabled(tx: EntityManager = this.transactor.reader): Promise<Reach | null> {
+    const settings = await this.get(tx);
+    return settings.isEnabled ? this.reachOf(settings, tx) : null;
   }
 
-  async reachOf(settings: NotificationEntity): Promise<Reach> {
-    const { reader } = this.transactor;
-    const cluster = (await readCluster(reader)).name ?? SENDER;
-    const mail = settings.mail ?? (await readSmsSettings(reader)).mail;
-    const gateways = await rowsOf(reader, `SELECT id FROM machine WHERE 'sms' = ANY(roles) LIMIT 1`);
+  async reachOf(settings: NotificationEntity, tx: EntityManager = this.transactor.reader): Promise<Reach> {
+    const cluster = (await readCluster(tx)).name ?? SENDER;
+    const mail = settings.mail ?? (await readSmsSettings(tx)).mail;
+    const gateways = await rowsOf(tx, `SELECT id FROM machine WHERE 'sms' = ANY(roles) LIMIT 1`);
     return { settings, cluster, mail, usesGateways: gateways.length > 0 || settings.provider === null };
   }
 

@@ -1,4 +1,4 @@
-import type { ArbiterSection, MachineState, PartnershipSection, ServiceHealth } from '#libs/contracts';
+import type { ArbiterSection, LookoutSection, MachineState, PartnershipSection, ServiceHealth } from '#libs/contracts';
 import { mapSecrets, secretsIn } from './check-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
@@ -23,6 +23,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   const keys = (sections?.sites?.served ?? []).flatMap(({ tls }) => (tls === null ? [] : tls.keyPem));
   if (sections?.arbiter !== undefined) keys.push(sections.arbiter.tls.keyPem);
   if (sections?.partnership?.fence) keys.push(sections.partnership.fence.password);
+  if (sections?.lookout !== undefined) inLookout(sections.lookout, (secret) => (keys.push(secret), secret));
   const inGateway: string[] = [];
   if (sections?.sms !== undefined) inSms(sections.sms, (secret) => (inGateway.push(secret), secret));
   return new Set([...secretsIn(healths), ...keys, ...inGateway].filter((secret) => secret.startsWith(SEALED)));
@@ -51,6 +52,19 @@ const inSections = (
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),
   ...(sections.partnership === undefined ? {} : { partnership: inPartnership(sections.partnership, change) }),
+  ...(sections.lookout === undefined ? {} : { lookout: inLookout(sections.lookout, change.password) }),
+});
+
+const inLookout = (
+  { ways: { mail, provider, snmp }, ...rest }: LookoutSection,
+  change: Change['password'],
+): LookoutSection => ({
+  ...rest,
+  ways: {
+    mail,
+    provider: provider && { ...provider, secret: provider.secret === null ? null : change(provider.secret) },
+    snmp: snmp && { ...snmp, community: change(snmp.community) },
+  },
 });
 
 const inPartnership = ({ fence, ...rest }: PartnershipSection, { password }: Change): PartnershipSection => ({

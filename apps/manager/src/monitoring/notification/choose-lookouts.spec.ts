@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { AlarmWays } from '#libs/contracts';
+import type { MachineRole } from '#libs/domain';
+import { chooseLookouts } from './choose-lookouts.js';
+
+const WAYS: AlarmWays = {
+  mail: { host: 'mail.example', port: 25, from: 'directorate@shop.example' },
+  provider: null,
+  snmp: { receivers: ['monitor.example'], inform: false, oid: '1.3', community: 'secret' },
+};
+const node = (id: string, role: MachineRole, sections = ['lookout']) => ({ id, roles: [role], sections });
+const MACHINES = [
+  node('web', 'app-server'),
+  node('old', 'director', []),
+  node('front', 'director'),
+  node('filer', 'storage'),
+  node('second', 'standby'),
+];
+const chosen = (given: AlarmWays): string[] =>
+  chooseLookouts(MACHINES, ['second'], given).map(
+    ({ machine, ways }) => `${machine.id} ${ways.snmp?.community ?? '-'}`,
+  );
+
+it('takes three, and gives no secret to one that only fills up', () => {
+  expect(chosen(WAYS)).toEqual(['front secret', 'second secret', 'web -']);
+});
+
+it('takes none that would have no way', () => {
+  expect(chosen({ ...WAYS, mail: null })).toEqual(['front secret', 'second secret']);
+});

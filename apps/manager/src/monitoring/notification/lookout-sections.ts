@@ -1,0 +1,53 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { LookoutSection } from '#libs/contracts';
+import { recipientsOf } from '#libs/notify';
+import type { EntityManager } from 'typeorm';
+import { livingPair } from '../../fleet/cluster/manager-pair.js';
+import { readCluster } from '../../fleet/cluster/read-cluster.js';
+import type { MachineSections, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { chooseLookouts } from './choose-lookouts.js';
+import { Courier } from './courier.js';
+import { NotificationService } from './notification.service.js';
+
+/** What a few machines must know beforehand to tell people that no manager serves. */
+@Injectable()
+export class LookoutSections {
+  constructor(
+    private readonly notification: NotificationService,
+    private readonly courier: Courier,
+    @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+  ) {}
+
+  async read(tx: EntityManager, { machines }: SectionContext): Promise<Map<string, MachineSections>> {
+    const reach = this.config.lookoutSeconds === 0 ? null : await this.notification.reachIfEnabled(tx);
+    if (reach === null || recipientsOf(reach.settings).every(({ way }) => way === 'sms')) return new Map();
+    const pair = livingPair(await readCluster(tx));
+    const managers = machines.filter(({ id, roles }) =>
+      pair === null ? roles.includes('manager') : [pair.primaryId, pair.secondaryId].includes(id),
+    );
+    const lockedOut = await rowsOf<{ id: string }>(tx, `SELECT id FROM machine WHERE state = 'quarantined'`);
+    const members = machines.filter((one) => lockedOut.every(({ id }) => id !== one.id));
+    const chosen = chooseLookouts(
+      members,
+      managers.map(({ id }) => id),
+      this.courier.waysOf(reach),
+    );
+    const { emails, phones, escalation, repeatMinutes, mutedUntil } = reach.settings;
+    const common: Omit<LookoutSection, 'ways'> = {
+      lookouts: chosen.map(({ machine: { id, addresses, agentPort } }) => ({
+        machineId: id,
+        addresses: addresses.map(({ address }) => address),
+        agentPort,
+      })),
+      patienceSeconds: this.config.lookoutSeconds,
+      cluster: reach.cluster,
+      audience: { emails, phones, escalation },
+      repeatMinutes,
+      mutedUntil: mutedUntil?.toISOString() ?? null,
+      isInMaintenance: managers.length > 0 && managers.every(({ isInMaintenance }) => isInMaintenance),
+    };
+    return new Map(chosen.map(({ machine, ways }) => [machine.id, { lookout: { ...common, ways } }]));
+  }
+}

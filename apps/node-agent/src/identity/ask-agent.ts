@@ -1,0 +1,56 @@
+import { request } from 'node:https';
+import { nodeServerName } from '#libs/pki';
+import type { Membership } from './identity.js';
+
+/** A node's agent as the document names it. */
+export interface AgentTarget {
+  readonly machineId: string;
+  readonly address: string;
+  readonly port: number;
+}
+
+const BODY_BYTES_MAX = 4096;
+
+/** Asks another agent over TLS: both show certificates of the cluster's authority, the other one with its own name. */
+export function askAgent(
+  member: Membership,
+  { machineId, address, port }: AgentTarget,
+  path: string,
+  timeoutMs: number,
+): Promise<string> {
+  const { clusterId, caPem, certificatePem, keyPem } = member;
+  return new Promise((resolve, reject) => {
+    const outgoing = request(
+      {
+        host: address,
+        port,
+        path,
+        agent: false,
+        servername: nodeServerName(machineId, clusterId),
+        ca: caPem,
+        cert: certificatePem,
+        key: keyPem,
+        minVersion: 'TLSv1.2',
+        signal: AbortSignal.timeout(timeoutMs),
+      },
+      (response) => {
+        const chunks: Buffer[] = [];
+        let size = 0;
+        response.on('data', (chunk: Buffer) => {
+          size += chunk.length;
+          chunks.push(chunk);
+          if (size > BODY_BYTES_MAX) outgoing.destroy(new Error(`its answer is longer than ${BODY_BYTES_MAX} bytes`));
+        });
+        response.on('error', reject);
+        response.on('end', () => {
+          if (response.statusCode === 200) resolve(Buffer.concat(chunks).toString('utf8'));
+          else reject(new Error(`it answered with status ${response.statusCode ?? 0}`));
+        });
+      },
+    );
+    outgoing.on('error', (error) =>
+      reject(error.name === 'AbortError' ? new Error(`no answer in ${timeoutMs} ms`) : error),
+    );
+    outgoing.end();
+  });
+}

@@ -1,0 +1,28 @@
+import { LOOKOUT_PATH, lookoutWord, reportsTaken } from '#libs/contracts';
+import { deliver } from '#libs/notify';
+import { askAgent } from '../identity/ask-agent.js';
+import type { Membership } from '../identity/identity.js';
+import type { DocumentStore } from '../machine-state/document.store.js';
+import type { QueueConnection } from '../queue/queue-connection.js';
+import { Lookout, type LookoutOptions } from './lookout.js';
+
+const ANSWER_MS = 3000;
+
+interface LookoutContext extends Pick<LookoutOptions, 'clock' | 'log'> {
+  readonly member: () => Membership | null;
+  readonly documents: DocumentStore;
+  readonly queue: QueueConnection;
+}
+
+export function composeLookout({ member, documents, queue, clock, log }: LookoutContext): Lookout {
+  return new Lookout({
+    ...{ deliver, clock, log },
+    document: () => (member() === null ? null : documents.current()),
+    lastTaken: (machineId) => queue.read(reportsTaken(machineId)),
+    ask: async (target) => {
+      const own = member();
+      if (own === null) throw new Error('this machine is no member of a cluster');
+      return lookoutWord.parse(JSON.parse(await askAgent(own, target, LOOKOUT_PATH, ANSWER_MS)));
+    },
+  });
+}

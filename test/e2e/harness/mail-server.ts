@@ -1,0 +1,43 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+
+/** As much of SMTP (RFC 5321) as a mail needs, on loopback. */
+export class MailServer {
+  /** What it has taken. */
+  readonly mails: string[] = [];
+  isClosed = false;
+  private readonly server = createServer((socket) => {
+    let [rest, text]: [string, string[] | null] = ['', null];
+    socket.write('220 mail.example\r\n');
+    socket.on('error', () => undefined);
+    socket.on('data', (bytes) => {
+      const lines = `${rest}${bytes.toString()}`.split('\r\n');
+      rest = lines.pop() ?? '';
+      for (const line of lines) {
+        const next = this.talk(line, text);
+        text = next.text;
+        if (next.answer !== null) socket.write(`${next.answer}\r\n`);
+      }
+    });
+  });
+
+  /** Gives the settings that lead to it. */
+  async listen(): Promise<{ host: string; port: number; from: string }> {
+    await once(this.server.listen(0, '127.0.0.1'), 'listening');
+    return { host: '127.0.0.1', port: (this.server.address() as AddressInfo).port, from: 'directorate@shop.example' };
+  }
+
+  async close(): Promise<void> {
+    await once(this.server.close(), 'close');
+  }
+
+  private talk(line: string, text: string[] | null): { answer: string | null; text: string[] | null } {
+    if (text !== null && line === '.') {
+      this.mails.push(text.join('\n'));
+      return { answer: '250 taken', text: null };
+    }
+    if (text !== null) return { answer: null, text: [...text, line] };
+    if (line === 'DATA') return { answer: '354 go on', text: [] };
+    return { answer: line === 'QUIT' ? '221 bye' : this.isClosed ? '451 later' : '250 good', text: null };
+  }
+}
