@@ -7293,8 +7293,15 @@ export interface components {
             to: components["schemas"]["RoleNodeView"];
             /** @enum {string} */
             cause: "start" | "failure" | "handover" | "fallback" | "preemption" | "lock";
-            /** @description The user who ordered it; null: the new holder decided, with a majority of the voters or by VRRP. */
+            /** @description The user who ordered it; null: nobody did. */
             orderedBy: string | null;
+            /**
+             * @description A majority of the `voters`, the `directors` by VRRP, or one voter alone: by its `casting-vote`, after a `fence`, or after an admin's `confirmation`. `unknown`: it was not recorded.
+             * @enum {string}
+             */
+            decidedBy: "voters" | "directors" | "casting-vote" | "fence" | "confirmation" | "unknown";
+            /** @description The user who had just confirmed that the other voters were off; null: none, or root on the voter itself. */
+            confirmedBy: string | null;
             /** @description From the last answer of its address on the former holder to the open gate on the new one; of virtual IPs, from the last advert to their announcement. Null: not measured. */
             gapMs: number | null;
             /** @description Established connections that the new director knew; null: not known. */

@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import {
   KNOWN_SECTIONS,
+  type LoneGround,
   type MachineReport,
   type MachineResources,
   type MachineState,
@@ -67,6 +68,7 @@ export class KeepingNode {
   heartbeats: ObservedArbiter['heartbeats'] = [];
   /** What it says as a voter, where that is not the usual. */
   voting: Partial<ObservedArbiter> = {};
+  aloneBy: LoneGround | undefined;
   resources: MachineResources | undefined;
   isSilent = false;
   /** Addresses that other machines of its segment have, with their MACs. */
@@ -96,6 +98,7 @@ export class KeepingNode {
       ...{ machineId: machine.id, store, clock: systemClock },
       gate: { guard: done, carry, open: () => undefined, shut: () => undefined, announce: done },
       drivers: { identity: driver, store: driver },
+      aloneBy: () => this.aloneBy,
       gapMs: (_role, from) => (from === null ? null : 120),
     });
   }

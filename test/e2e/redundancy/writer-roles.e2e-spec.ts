@@ -232,9 +232,14 @@ describe('writer roles', () => {
 
   it('raise one alarm when the regular node is lost', async () => {
     regular.isStuck = true;
+    standby.aloneBy = 'fence';
     await regular.keeper.stop();
     await until('the certificate', async () => (await itemsOf('/events?type=role-switched')).length === 8);
-    expect(await itemsOf('/redundancy/switches?limit=1')).toMatchObject([{ cause: 'failure', orderedBy: null }]);
+    expect(await itemsOf('/redundancy/switches?limit=2')).toMatchObject([
+      { cause: 'failure', orderedBy: null, decidedBy: 'fence', confirmedBy: null },
+      { decidedBy: 'voters' },
+    ]);
+    expect(await redundancy('switches mail')).toMatch(/failure.* fence/);
     expect(await alarms()).toEqual(['role-on-standby']);
   });
 

@@ -99,6 +99,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       new RoleKeeper({
         ...{ machineId: ownId, store: arbiter.store, gate, drivers, clock },
         lacksWitness: () => partnership.lacksWitness(),
+        aloneBy: () => arbiter.aloneBy(),
         deadPortLagMs: (role) => checks.deadPortLagMs(role),
         gapMs: (role) => gaps.take(role),
         onEvent: ({ role, state, epoch, reason }) => {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { id, instant, ip, line, name, port } from '../values.js';
+import { LONE_GROUNDS } from './arbiter.js';
 
 /** What only one machine may do at a time: be the manager with its database, be the identity of a protected server, serve a replicated store. */
 export const WRITER_ROLE_KINDS = ['manager', 'identity', 'store'] as const;
@@ -64,6 +65,8 @@ export const roleSwitch = z.object({
   at: instant,
   /** From the last answer of its address on the former holder to the open gate here; null: not measured. */
   gapMs: z.int().min(0).nullable(),
+  /** It was the only voter then. */
+  aloneBy: z.enum(LONE_GROUNDS).optional(),
 });
 
 /** What a candidate says of a role. */

@@ -1,4 +1,4 @@
-import type { ObservedWriterRole, WriterRole, WriterRoleKind } from '#libs/contracts';
+import type { LoneGround, ObservedWriterRole, WriterRole, WriterRoleKind } from '#libs/contracts';
 import type { Clock, Gate, LeaseStore, RoleDriver } from '../ports.js';
 
 /** A role has changed its state on this machine. */
@@ -17,6 +17,8 @@ export interface KeeperOptions {
   readonly drivers: Partial<Record<WriterRoleKind, RoleDriver>>;
   /** Whether the voters are fewer than three. The lease is longer then, so that it lasts while one goes on alone. */
   readonly lacksWitness?: () => boolean;
+  /** Why this machine votes alone; undefined: it does not. */
+  readonly aloneBy?: () => LoneGround | undefined;
   /** For how long the role's port had been dead when the driver noticed it; null: that is not its trouble. */
   readonly deadPortLagMs?: (role: WriterRole) => number | null;
   /** Must not throw. */

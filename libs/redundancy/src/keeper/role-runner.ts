@@ -216,6 +216,7 @@ export class RoleRunner {
 
   private async activate(tenure: Tenure): Promise<void> {
     const { gates, clock, enforce, gapMs } = this.context;
+    const aloneBy = this.context.aloneBy?.();
     await gates.arrange();
     enforce();
     if (tenure.isOver()) return;
@@ -230,7 +231,7 @@ export class RoleRunner {
     this.announce();
     const { fromMachineId, cause } = tenure.won.win;
     const measured = { at: clock.now().toISOString(), gapMs: gapMs?.(role, fromMachineId) ?? null };
-    this.switches = [{ epoch: tenure.won.epoch, fromMachineId, cause, ...measured }, ...this.switches];
+    this.switches = [{ epoch: tenure.won.epoch, fromMachineId, cause, aloneBy, ...measured }, ...this.switches];
     this.switches.splice(SWITCHES_KEPT);
     this.enter('active', tenure, 'It has started.');
   }

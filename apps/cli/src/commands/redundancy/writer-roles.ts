@@ -34,6 +34,10 @@ const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
   { heading: 'GAP MS', cell: ({ gapMs }) => gapMs ?? 'unknown' },
   { heading: 'KEPT', cell: ({ connectionsKept }) => connectionsKept ?? 'unknown' },
   { heading: 'LOST', cell: ({ connectionsLost }) => connectionsLost ?? 'unknown' },
+  {
+    heading: 'DECIDED BY',
+    cell: ({ decidedBy, confirmedBy }) => (confirmedBy ? `${decidedBy} by ${confirmedBy}` : decidedBy),
+  },
 ];
 const MOVES = [
   ['handover', 'give a role to another node; --dry-run names every obstacle, or the gap to expect'],

@@ -1,4 +1,4 @@
-import { type ObservedArbiter, VOTERS_NEEDED } from '#libs/contracts';
+import { type LoneGround, type ObservedArbiter, VOTERS_NEEDED } from '#libs/contracts';
 import { EtcdLeaseStore } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
 import type { Condition, LeaseStore, OwnVoter, Write } from '#libs/redundancy';
@@ -25,6 +25,7 @@ export interface Arbiter {
   readonly part: ArbiterPart;
   readonly store: LeaseStore;
   readonly voter: OwnVoter;
+  aloneBy(): LoneGround | undefined;
   load(): Promise<void>;
   report(): ObservedArbiter | undefined;
   /** Passes etcd's lead from this machine to a voter that holds no role: a takeover takes twice as long when the leader dies, too. Never rejects. */
@@ -61,6 +62,7 @@ export function composeArbiter({ folder, bootId, clock, log, random, onService, 
       hearsOthers: () => part.hearsOthers(),
       goAlone: (ground, mayStill) => part.goAlone(ground, mayStill),
     },
+    aloneBy: () => lone.ground(),
     load: () => server.load().then(() => lone.load()),
     report: () => part.report(),
     leadElsewhere: (holderIds = []) => part.leadElsewhere(holderIds),

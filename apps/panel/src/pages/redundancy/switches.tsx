@@ -17,7 +17,11 @@ const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
   { heading: t.from, cell: ({ from }) => from?.name ?? '–' },
   { heading: t.to, cell: ({ to }) => to.name },
   { heading: t.cause, cell: ({ cause, isDrill }) => (isDrill ? t.drill : t.causes[cause]) },
-  { heading: t.by, cell: ({ kind, orderedBy }) => orderedBy ?? (kind === 'virtual-ips' ? t.directors : t.voters) },
+  {
+    heading: t.by,
+    cell: ({ orderedBy, decidedBy, confirmedBy }) =>
+      orderedBy ?? (confirmedBy === null ? t.deciders[decidedBy] : t.confirmedBy(confirmedBy)),
+  },
   { heading: t.epoch, cell: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
   { heading: t.gap, cell: ({ gapMs }) => t.gapOf(gapMs) },
   { heading: t.kept, cell: ({ connectionsKept }) => connectionsKept ?? t.unknown },

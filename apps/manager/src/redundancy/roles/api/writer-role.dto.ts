@@ -1,6 +1,8 @@
 import { ApiProperty } from '@nestjs/swagger';
 import {
   FALLBACKS,
+  LONE_GROUNDS,
+  type LoneGround,
   type RoleCandidate,
   type RoleSwitch,
   SWITCH_CAUSES,
@@ -186,9 +188,17 @@ export class RoleSwitchView {
 
   isDrill!: boolean;
 
-  /** The user who ordered it; null: the new holder decided, with a majority of the voters or by VRRP. */
+  /** The user who ordered it; null: nobody did. */
   @ApiProperty({ type: 'string', nullable: true })
   orderedBy!: string | null;
+
+  /** A majority of the `voters`, the `directors` by VRRP, or one voter alone: by its `casting-vote`, after a `fence`, or after an admin's `confirmation`. `unknown`: it was not recorded. */
+  @ApiProperty({ enum: ['voters', 'directors', ...LONE_GROUNDS, 'unknown'] })
+  decidedBy!: 'voters' | 'directors' | LoneGround | 'unknown';
+
+  /** The user who had just confirmed that the other voters were off; null: none, or root on the voter itself. */
+  @ApiProperty({ type: 'string', nullable: true })
+  confirmedBy!: string | null;
 
   /** From the last answer of its address on the former holder to the open gate on the new one; of virtual IPs, from the last advert to their announcement. Null: not measured. */
   @ApiProperty({ type: 'integer', nullable: true })

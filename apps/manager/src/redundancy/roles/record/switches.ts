@@ -38,7 +38,10 @@ export async function pageOfSwitches(tx: EntityManager, query: RoleSwitchesQuery
      WHERE ($1::bpchar IS NULL OR id < $1) AND ($2::bpchar IS NULL OR role_id = $2) ORDER BY id DESC LIMIT $3`,
     [TIMELINE.start(query), query.roleId ?? null, query.limit + 1],
   );
-  const found = rows.map(({ certificate }) => Object.assign({}, OF_A_ROLE, certificate));
+  const found = rows.map(({ certificate }) => {
+    const decidedBy = certificate.kind === 'virtual-ips' ? 'directors' : 'unknown';
+    return Object.assign({ decidedBy, confirmedBy: null }, OF_A_ROLE, certificate);
+  });
   return TIMELINE.page(found, query.limit, ({ id }) => id);
 }
 

@@ -16,7 +16,8 @@ export const lacksWitness = ({ voterIds, machines }: Scene): boolean =>
 export const partnerOf = (scene: Scene, nodeId: string): string | undefined =>
   lacksWitness(scene) && scene.voterIds.includes(nodeId) ? scene.voterIds.find((id) => id !== nodeId) : undefined;
 
-const groundOf = (scene: Scene, nodeId: string): LoneGround | undefined => reportIn(scene, nodeId)?.arbiter?.aloneBy;
+export const groundOf = (scene: Scene, nodeId: string): LoneGround | undefined =>
+  reportIn(scene, nodeId)?.arbiter?.aloneBy;
 
 /** Whether a voter would go on without a majority if this node died now. */
 export function goesOnWithout(scene: Scene, nodeId: string): boolean {

@@ -66,6 +66,8 @@ export class VirtualIpSwitches extends BackgroundLoop {
       ...{ id: newId(this.clock.now()), roleId: `VRRP${routerId}`.padStart(26, '0'), roleName: name, from, to },
       ...{ isDrill: order?.kind === DRILL, orderedBy: order?.name ?? null },
       kind: 'virtual-ips',
+      decidedBy: 'directors',
+      confirmedBy: null,
       epoch: 0,
     });
   }

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { RoleSwitch, WriterRole } from '#libs/contracts';
+import type { EntityManager } from 'typeorm';
 import { newId } from '../../../platform/common/new-id.js';
+import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { Page } from '../../../platform/http/lists/paginate.js';
 import type { NewEvent } from '../../../records/events/event.js';
@@ -8,9 +10,10 @@ import { EventsService } from '../../../records/events/events.service.js';
 import type { RoleSwitchesQuery, RoleSwitchView } from '../api/writer-role.dto.js';
 import { NO_ORDERS } from '../record/orders.js';
 import { fingerprintOf, insertSwitch, OF_A_ROLE, pageOfSwitches } from '../record/switches.js';
+import { groundOf } from '../status/partnership-views.js';
 import { nodeIn, type Scene } from '../status/scene.js';
 
-type Told = Omit<RoleSwitchView, 'id'>;
+type Told = Omit<RoleSwitchView, 'id' | 'confirmedBy'>;
 
 const CAUSES: Readonly<Record<RoleSwitch['cause'], string>> = {
   start: 'at its start',
@@ -43,7 +46,9 @@ export class SwitchRecord {
     for (const one of told) {
       if (this.written.has(keyOf(one))) continue;
       await this.transactor.run(async (tx) => {
-        if (await insertSwitch(tx, { id: newId(scene.now), ...one })) await this.events.record(tx, eventOf(one));
+        const confirmedBy = one.decidedBy === 'confirmation' ? await confirmerAt(tx, one.at) : null;
+        if (await insertSwitch(tx, { id: newId(scene.now), ...one, confirmedBy }))
+          await this.events.record(tx, eventOf(one));
       });
     }
     this.written = new Set(told.map(keyOf));
@@ -54,7 +59,11 @@ function switchesOf(scene: Scene, { id: roleId, name: roleName, candidates }: Wr
   const { lock, move } = scene.orders.get(roleId) ?? NO_ORDERS;
   return candidates.flatMap(({ machineId }) => {
     const word = scene.observations.get(machineId)?.report.writerRoles?.find(({ id }) => id === roleId);
-    return (word?.switches ?? []).map(({ epoch, at, cause, gapMs, fromMachineId }) => {
+    // A holder that is no voter does not know how many have voted.
+    const [ofVoter] = scene.voterIds.includes(machineId)
+      ? []
+      : scene.voterIds.flatMap((id) => groundOf(scene, id) ?? []);
+    return (word?.switches ?? []).map(({ epoch, at, cause, gapMs, fromMachineId, aloneBy }) => {
       const handover = cause === 'handover' && move?.to.nodeId === machineId && epoch > move.fromEpoch ? move : null;
       const order = cause === 'lock' && lock?.nodeId === machineId ? lock : handover;
       return {
@@ -64,9 +73,22 @@ function switchesOf(scene: Scene, { id: roleId, name: roleName, candidates }: Wr
         to: nodeIn(scene, machineId),
         isDrill: handover?.isDrill ?? false,
         orderedBy: order?.by ?? null,
+        decidedBy: aloneBy ?? ofVoter ?? 'voters',
       };
     });
   });
+}
+
+/** A role may take ten minutes to start, and the clock of its holder is not quite the manager's. */
+async function confirmerAt(tx: EntityManager, at: string): Promise<string | null> {
+  const [order] = await rowsOf<{ name: string }>(
+    tx,
+    `SELECT actor->>'userName' AS name FROM operation WHERE kind = 'arbiter.vote-alone' AND state IN ('running', 'succeeded')
+       AND $1::timestamptz BETWEEN created_at - interval '5 s' AND created_at + interval '11 min'
+     ORDER BY created_at DESC LIMIT 1`,
+    [at],
+  );
+  return order?.name ?? null;
 }
 
 function eventOf({ roleId, roleName, from, to, cause, isDrill, epoch, gapMs }: Told): NewEvent {
