@@ -1,7 +1,6 @@
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
-import type { ChangeResult } from '../../../changes/changes.service.js';
 import { hideSealed } from '../../../changes/revisions/hide-sealed.js';
 import type { ConfigurationType } from '../../../fleet/revision-record/configuration-tables.js';
 import type { Actor } from '../../../platform/actor/actor.js';
@@ -60,24 +59,6 @@ export abstract class SmsObjects<
     const [object] = await readEntities(tx, this.kind.rules.entity, 'WHERE id = $1', [id]);
     if (object === undefined) throw this.unknown(id);
     return object;
-  }
-
-  create(actor: Actor, input: NewSmsObject<Written>, terms: ChangeTerms): Promise<ChangeResult<Row>> {
-    return this.parts.changes.apply(this.creation(actor, input, terms));
-  }
-
-  patch(
-    actor: Actor,
-    id: string,
-    input: ChangedSmsObject<Written>,
-    precondition: Precondition,
-    terms: ChangeTerms,
-  ): Promise<ChangeResult<Row>> {
-    return this.parts.changes.apply(this.modification(actor, id, input, precondition, terms));
-  }
-
-  remove(actor: Actor, id: string, precondition: Precondition, terms: ChangeTerms): Promise<ChangeResult<Row>> {
-    return this.parts.changes.apply(this.removal(actor, id, precondition, terms));
   }
 
   /** The change that adds an object; `id`: the one that it shall get. */

@@ -1,0 +1,148 @@
+import { Body, Delete, Get, HttpCode, Inject, Patch, Post, Query, Res, type Type } from '@nestjs/common';
+import { ApiOperation } from '@nestjs/swagger';
+import type { FastifyReply } from 'fastify';
+import type { ErrorCode } from '#libs/errors';
+import type { Actor } from '../platform/actor/actor.js';
+import { CurrentActor, RequireScope } from '../platform/actor/auth.decorators.js';
+import type { Scope } from '../platform/actor/scopes.js';
+import { ControlledChangeQuery } from '../platform/http/bodies/change.dto.js';
+import { IdParam } from '../platform/http/bodies/id-param.js';
+import { etagOf, IfMatch, type Precondition } from '../platform/http/headers/etag.js';
+import { PreferWait } from '../platform/http/headers/prefer.js';
+import { ListQuery } from '../platform/http/lists/list.dto.js';
+import type { Page } from '../platform/http/lists/paginate.js';
+import { Changes, Creates, Lists, Refuses, Shows } from '../platform/http/openapi.js';
+import { ChangeAnswers, type OperationAnswer } from './change-answers.js';
+import type { Change, ChangeTerms } from './change.js';
+import { ChangesService } from './changes.service.js';
+import { Operates } from './operates.js';
+
+interface Description<New, Patched, View, Item> {
+  readonly types: { create: Type<New>; patch: Type<Patched>; view: Type<View>; item: Type<Item> };
+  readonly scopes: { read: Scope; write: Scope };
+  /** Of creations and changes, besides the usual ones. */
+  readonly refusals: readonly ErrorCode[];
+  readonly summaries: Readonly<Record<'list' | 'get' | 'create' | 'patch' | 'remove', string>>;
+}
+
+interface Objects<Row, New, Patched> {
+  list(query: ListQuery): Promise<Page<Row>>;
+  get(id: string): Promise<Row>;
+  creation(actor: Actor, input: New, terms: ChangeTerms): Change<Row>;
+  modification(actor: Actor, id: string, input: Patched, precondition: Precondition, terms: ChangeTerms): Change<Row>;
+  removal(actor: Actor, id: string, precondition: Precondition, terms: ChangeTerms): Change<Row>;
+}
+
+interface Views<Row, View, Item> {
+  view(row: Row): View | Promise<View>;
+  views(rows: readonly Row[]): Item[] | Promise<Item[]>;
+}
+
+/** Validation and the API document go by the type that the compiler noted, which for a type parameter is `Object`. */
+const BodyOf =
+  (type: Type): ParameterDecorator =>
+  (target, method = '', index) => {
+    (Reflect.getOwnMetadata('design:paramtypes', target, method) as Type[])[index] = type;
+    Body()(target, method, index);
+  };
+
+/** The base of a controller that lists, shows, adds, changes and removes objects which machines follow. */
+export function objectRoutes<New, Patched, View, Item>({
+  types,
+  scopes,
+  refusals,
+  summaries,
+}: Description<New, Patched, View, Item>): new <Row extends { revision: number }>(
+  objects: Objects<Row, New, Patched>,
+  shown: Views<Row, View, Item>,
+) => object {
+  @RequireScope(scopes.read)
+  class ObjectRoutes<Row extends { revision: number }> {
+    @Inject(ChangesService) private readonly changes!: ChangesService;
+    @Inject(ChangeAnswers) private readonly answers!: ChangeAnswers;
+
+    constructor(
+      private readonly objects: Objects<Row, New, Patched>,
+      private readonly shown: Views<Row, View, Item>,
+    ) {}
+
+    private readonly view = (row: Row): Promise<View> => Promise.resolve(this.shown.view(row));
+
+    @ApiOperation({ summary: summaries.list })
+    @Get()
+    @Lists(types.item)
+    @Refuses('invalid-input')
+    async list(@Query() query: ListQuery): Promise<Page<Item>> {
+      const { items, page } = await this.objects.list(query);
+      return { items: await this.shown.views(items), page };
+    }
+
+    @ApiOperation({ summary: summaries.get })
+    @Get(':id')
+    @Shows(types.view)
+    @Refuses('not-found')
+    async get(@IdParam() id: string, @Res({ passthrough: true }) reply: FastifyReply): Promise<View> {
+      const row = await this.objects.get(id);
+      void reply.header('etag', etagOf(row.revision));
+      return this.view(row);
+    }
+
+    @ApiOperation({ summary: summaries.create })
+    @Post()
+    @RequireScope(scopes.write)
+    @HttpCode(202)
+    @Creates(...refusals)
+    @Operates(types.view, 'creation')
+    async create(
+      @CurrentActor() actor: Actor,
+      @BodyOf(types.create) input: New,
+      @Query() query: ControlledChangeQuery,
+      @PreferWait() waitSeconds: number,
+      @Res({ passthrough: true }) reply: FastifyReply,
+    ): Promise<OperationAnswer<View>> {
+      const result = await this.changes.apply(this.objects.creation(actor, input, query));
+      return this.answers.give(reply, result, { waitSeconds, isCreation: true, view: this.view });
+    }
+
+    @ApiOperation({ summary: summaries.patch })
+    @Patch(':id')
+    @RequireScope(scopes.write)
+    @HttpCode(202)
+    @Changes(...refusals)
+    @Operates(types.view)
+    async patch(
+      @CurrentActor() actor: Actor,
+      @IdParam() id: string,
+      @IfMatch() precondition: Precondition,
+      @BodyOf(types.patch) input: Patched,
+      @Query() query: ControlledChangeQuery,
+      @PreferWait() waitSeconds: number,
+      @Res({ passthrough: true }) reply: FastifyReply,
+    ): Promise<OperationAnswer<View>> {
+      const result = await this.changes.apply(this.objects.modification(actor, id, input, precondition, query));
+      return this.answers.give(reply, result, { waitSeconds, view: this.view });
+    }
+
+    @ApiOperation({ summary: summaries.remove })
+    @Delete(':id')
+    @RequireScope(scopes.write)
+    @HttpCode(202)
+    @Changes()
+    @Operates(types.view)
+    async remove(
+      @CurrentActor() actor: Actor,
+      @IdParam() id: string,
+      @IfMatch() precondition: Precondition,
+      @Query() query: ControlledChangeQuery,
+      @PreferWait() waitSeconds: number,
+      @Res({ passthrough: true }) reply: FastifyReply,
+    ): Promise<OperationAnswer<View>> {
+      const result = await this.changes.apply(this.objects.removal(actor, id, precondition, query));
+      return this.answers.give(reply, result, {
+        waitSeconds,
+        view: () => Promise.resolve<View | null>(null),
+      });
+    }
+  }
+  return ObjectRoutes;
+}
