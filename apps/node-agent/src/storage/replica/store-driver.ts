@@ -1,22 +1,18 @@
-import { randomBytes } from 'node:crypto';
-import type { KeptStore, MachineState, ObservedReplica, StoreReplicaSection, WriterRole } from '#libs/contracts';
+import type { KeptStore, MachineState, ObservedReplica, WriterRole } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { ReplicaCopy, ReplicaPort } from '#libs/host';
+import type { ReplicaPort } from '#libs/host';
 import type { RoleDriver, RoleSight, Term } from '#libs/redundancy';
 import { DRBD, sourceOf } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
+import { Chores } from './chores.js';
 import { type CopyRecord, isPromotable, parseRecord, RecordKeeper } from './copy-record.js';
+import { copyOf, newSecret, OwnCopy, type Replica } from './own-copy.js';
 import { onDrbd, type StoreService } from './store-service.js';
 
 type Role = Pick<WriterRole, 'id'>;
-
-interface Replica extends StoreReplicaSection {
-  readonly ownId: string;
-  readonly store: KeptStore;
-}
 
 interface Holding {
   readonly term: Term;
@@ -33,25 +29,19 @@ export interface StoreDriverOptions {
 }
 
 const WATCH_MS = 250;
-/** Between two attempts. Each founding interrupts the store. */
-const AGAIN_MS = { connect: 3000, grow: 5000, examine: 10_000, attach: 30_000, found: 600_000 } as const;
-type Chore = keyof typeof AGAIN_MS;
 const ENDED = 'The store has no replica any more.';
-
-const newSecret = (): string => randomBytes(24).toString('hex');
-const copyOf = ({ id, store, address, partner }: Replica, record: CopyRecord | null): ReplicaCopy => ({
-  ...{ replicaId: id, store },
-  link: { address, peerAddress: partner.address, secret: record?.secret ?? newSecret() },
-});
 
 /** The writer role `store`: its holder is DRBD's primary, and the NFS server. */
 export class StoreDriver implements RoleDriver {
   private readonly mutex = new Mutex();
-  private readonly chores = new Map<string, { readonly atMs: number; readonly done: Promise<void> }>();
+  private readonly chores: Chores;
+  private readonly copy: OwnCopy;
   private holding: Holding | null = null;
-  private growthFault: string | null = null;
 
-  constructor(private readonly options: StoreDriverOptions) {}
+  constructor(private readonly options: StoreDriverOptions) {
+    this.chores = new Chores(options);
+    this.copy = new OwnCopy(options.drbd, this.chores);
+  }
 
   standBy(role: Role, sight: RoleSight): Promise<string | null> {
     return this.mutex.run(async () => {
@@ -63,10 +53,10 @@ export class StoreDriver implements RoleDriver {
       for (const question of drbd.questions()) drbd.answer(question, false);
       const record = parseRecord(sight.record);
       if (record === null && replica.isFounder && sight.isKnown) return this.whyNotFound(replica);
-      if (record !== null || this.hasMetadata(replica)) await this.attach(replica, record);
+      if (record !== null || this.copy.hasMetadata(replica)) await this.copy.attach(replica, record);
       if (!sight.isKnown) return 'The arbiter cannot be asked.';
       if (record === null) return 'The arbiter does not know yet which copy is the newest.';
-      const fault = await this.keepLink(replica, record).then(() => null, messageOf);
+      const fault = await this.copy.keepLink(replica, record).then(() => null, messageOf);
       const status = drbd.status();
       if (record.currentIds.includes(replica.ownId) && isPromotable(status)) return null;
       if (typeof status?.syncPercent === 'number') return 'Its copy is being brought up to date.';
@@ -99,7 +89,7 @@ export class StoreDriver implements RoleDriver {
       const [replica, record] = [this.replica(), this.holding?.keeper.confirmed ?? null];
       if (replica?.id !== role.id) return null;
       // It serves without the link, too; the partner tells that it is behind.
-      if (record !== null) await this.keepLink(replica, record).catch(() => undefined);
+      if (record !== null) await this.copy.keepLink(replica, record).catch(() => undefined);
       const status = drbd.status();
       if (!isPromotable(status)) return `${sourceOf(replica.store)} has failed: see dmesg.`;
       if (status?.isSuspended === true) return 'Writes wait until the arbiter knows that the replica is behind.';
@@ -150,7 +140,7 @@ export class StoreDriver implements RoleDriver {
       isInSync: record?.currentIds.length === 2,
       syncPercent: status?.syncPercent ?? null,
       isHeir: replica.isEnding && (record?.isFinal ?? this.isPlain(replica)),
-      ...(this.growthFault === null ? {} : { growthFault: oneLine(this.growthFault, 300) }),
+      ...(this.copy.growthFault === null ? {} : { growthFault: oneLine(this.copy.growthFault, 300) }),
     };
   }
 
@@ -161,10 +151,6 @@ export class StoreDriver implements RoleDriver {
     return document && section && store ? { ...section, store, ownId: document.machineId } : null;
   }
 
-  private hasMetadata({ id, storeId }: Replica): boolean {
-    return this.options.drbd.metadataOf(storeId).some(({ replicaId }) => replicaId === id);
-  }
-
   /** DRBD has not been put below it yet: it is served as it was. */
   private isPlain({ isFounder, storeId }: Replica): boolean {
     return isFounder && this.holding === null && this.options.drbd.metadataOf(storeId).length === 0;
@@ -172,16 +158,16 @@ export class StoreDriver implements RoleDriver {
 
   private async whyNotFound(replica: Replica): Promise<string | null> {
     const { drbd, service } = this.options;
-    if (this.hasMetadata(replica) || this.hasMetadata({ ...replica, id: replica.store.heirOf ?? '' })) {
+    if (this.copy.hasMetadata(replica) || this.copy.hasMetadata({ ...replica, id: replica.store.heirOf ?? '' })) {
       // Left by a founding that the partner never heard of, or by the replica before this one.
       await this.retire();
       await drbd.removeMetadata(replica.storeId);
     }
     if (replica.isEnding) return ENDED;
-    await this.recent(replica, 'found');
+    await this.chores.recent(replica, 'found');
     const trouble = await service.trouble(replica.store.name);
     if (trouble === null)
-      await this.atTimes(replica, 'examine', () => drbd.examine(replica.store).then(() => undefined));
+      await this.chores.atTimes(replica, 'examine', () => drbd.examine(replica.store).then(() => undefined));
     return trouble;
   }
 
@@ -193,7 +179,7 @@ export class StoreDriver implements RoleDriver {
     if (!hasStore || !this.isPlain(replica)) throw new Error('This machine does not have the first copy.');
     const record = { currentIds: [replica.ownId], isFinal: false, secret: newSecret(), sizeBytes };
     const holding = this.hold(replica, term, record);
-    await this.attempt(replica, 'found', async () => {
+    await this.chores.attempt(replica, 'found', async () => {
       await service.stop();
       await drbd.attach(copyOf(replica, record));
       await drbd.promote(true);
@@ -217,29 +203,6 @@ export class StoreDriver implements RoleDriver {
     void this.watch(term.signal, () => keeper.step(this.replica()?.isEnding === true));
     this.holding = { term, keeper, isPromoted: false };
     return this.holding;
-  }
-
-  private async attach(replica: Replica, record: CopyRecord | null): Promise<void> {
-    const { drbd } = this.options;
-    if (drbd.configuredId() === replica.id && (drbd.status()?.disk ?? 'Diskless') !== 'Diskless') return;
-    await this.atTimes(replica, 'attach', async () => {
-      const neededBytes = record?.sizeBytes ?? 0;
-      if (replica.store.backing.kind === 'device' && (await drbd.examine(replica.store)).sizeBytes < neededBytes) {
-        throw new Error(`${sourceOf(replica.store)} is too small: the store has ${neededBytes} bytes.`);
-      }
-      await drbd.attach(copyOf(replica, record));
-    });
-  }
-
-  private async keepLink(replica: Replica, record: CopyRecord): Promise<void> {
-    const { drbd } = this.options;
-    const [status, copy] = [drbd.status(), copyOf(replica, record)];
-    if (status?.connection === 'StandAlone') {
-      const yields = !status.isPrimary && !record.currentIds.includes(replica.ownId);
-      await this.atTimes(replica, 'connect', () => drbd.connect(copy, yields));
-    } else if (status?.connection === 'Connected' && (status.isPrimary || status.isPeerPrimary)) {
-      this.growthFault = await this.atTimes(replica, 'grow', () => drbd.grow(copy)).then(() => null, messageOf);
-    }
   }
 
   /**
@@ -283,23 +246,5 @@ export class StoreDriver implements RoleDriver {
       last = error;
       await clock.sleep(WATCH_MS, signal);
     }
-  }
-
-  /** Until it is due again, the outcome is that of the last attempt. */
-  private atTimes(replica: Replica, chore: Chore, work: () => Promise<void>): Promise<void> {
-    return this.recent(replica, chore) ?? this.attempt(replica, chore, work);
-  }
-
-  private recent({ id }: Replica, chore: Chore): Promise<void> | undefined {
-    const last = this.chores.get(`${id} ${chore}`);
-    return last && this.options.clock.monotonicMs() - last.atMs < AGAIN_MS[chore] ? last.done : undefined;
-  }
-
-  private attempt({ id }: Replica, chore: Chore, work: () => Promise<void>): Promise<void> {
-    const { clock, log } = this.options;
-    const done = work();
-    done.catch((error: unknown) => log.warn('work on the replica has failed', { chore, error: messageOf(error) }));
-    this.chores.set(`${id} ${chore}`, { atMs: clock.monotonicMs(), done });
-    return done;
   }
 }
