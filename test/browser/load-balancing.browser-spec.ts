@@ -414,6 +414,8 @@ describe('load balancing in the panel', () => {
     expect(await rows.count()).toBeLessThan(80);
     await page.evaluate(`document.querySelector('.long-table').scrollTo(0, 1e9)`);
     await page.getByText('10.99.39.15:').waitFor();
+    const isInOrder = `[...document.querySelectorAll('.long-row')].every((row, at, [first]) => row.ariaRowIndex - first.ariaRowIndex === at)`;
+    await expect.poll(() => page.evaluate(isInOrder)).toBe(true);
     expect(await rows.count()).toBeLessThan(80);
     const filter = page.getByLabel('Find by address, node, state or method');
     await filter.fill('10.99.7.100');

@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { windowOf } from './windowed.js';
+import { rowsToDraw } from './windowed.js';
 
-describe('windowOf', () => {
-  it('draws what is seen and a little more, never all', () => {
-    expect(windowOf(10_000, 40, 0, 600)).toEqual({ from: 0, to: 35 });
-    expect(windowOf(10_000, 40, 200_000, 600)).toEqual({ from: 4988, to: 5035 });
+const range = (from: number, to: number) => Array.from({ length: to - from }, (_, at) => from + at);
+const drawn = (count: number, first: number, rested = first) => rowsToDraw(count, { first, rested, rowsSeen: 10 });
+
+describe(rowsToDraw.name, () => {
+  it('draws what is seen and a little more, in order', () => {
+    expect(drawn(10_000, 0)).toEqual(range(0, 20));
+    expect(drawn(10_000, 5000)).toEqual(range(4995, 5015));
   });
 
-  it('moves by several rows at once', () => {
-    expect(windowOf(10_000, 40, 40 * 7, 600)).toEqual(windowOf(10_000, 40, 0, 600));
-    expect(windowOf(10_000, 40, 40 * 8, 600).to).toBe(43);
+  it('gives a row that comes the place of the one that went', () => {
+    expect(drawn(10_000, 102, 100)).toEqual([115, 116, ...range(97, 115)]);
+    expect(drawn(10_000, 98, 100)).toEqual([...range(95, 113), 93, 94]);
+    expect(drawn(10_000, 7777, 100).map((row) => row % 20)).toEqual(drawn(10_000, 100).map((row) => row % 20));
   });
 
-  it('stays inside of the list', () => {
-    expect(windowOf(5, 40, 0, 600)).toEqual({ from: 0, to: 5 });
-    expect(windowOf(10_000, 40, 399_400, 600).to).toBe(10_000);
-    expect(windowOf(0, 40, 0, 600)).toEqual({ from: 0, to: 0 });
+  it('stays inside of the list, also when a filter has made it short', () => {
+    expect(drawn(10_000, 9999)).toEqual(range(9980, 10_000));
+    expect(drawn(5, 9999, 100)).toEqual(range(0, 5));
+    expect(drawn(0, 0)).toEqual([]);
   });
 });

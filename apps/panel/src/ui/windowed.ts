@@ -1,49 +1,51 @@
 import { useEffect, useState, type RefObject } from 'react';
 
-export interface Window {
-  /** The first row that is drawn, and the one after the last. */
-  readonly from: number;
-  readonly to: number;
+/** Rows beyond each edge of what is seen. */
+const SPARE = 5;
+const REST_MS = 200;
+
+interface View {
+  /** The first row that is seen: now, and when the scrolling last rested. */
+  readonly first: number;
+  readonly rested: number;
+  readonly rowsSeen: number;
 }
 
-/** The window moves by so many rows at once, so that not every frame of scrolling draws. */
-const STEP = 8;
-
-/** Rows that are seen through a window of `height` at `scrollTop`, and some more on both sides. */
-export function windowOf(count: number, rowHeight: number, scrollTop: number, height: number, more = 12): Window {
-  const first = Math.floor(scrollTop / rowHeight / STEP) * STEP;
-  const seen = Math.ceil(height / rowHeight) + STEP;
-  const from = Math.max(0, Math.min(first - more, count - 1));
-  return { from, to: Math.min(count, Math.max(first, 0) + seen + more) };
+/**
+ * The rows to draw, in the order of their elements. A row that comes takes the place of the one that went, so scrolling only changes
+ * texts. At rest they are in their own order, which Tab and screen readers follow.
+ */
+export function rowsToDraw(count: number, { first, rested, rowsSeen }: View): number[] {
+  const length = Math.min(count, rowsSeen + 2 * SPARE);
+  const startAt = (row: number): number => Math.max(0, Math.min(row - SPARE, count - length));
+  const from = startAt(first);
+  const turn = ((startAt(rested) - from) % length) + length;
+  return Array.from({ length }, (_, place) => from + ((place + turn) % length));
 }
 
-/** Follows the scrolling of an element; only the rows of the answer need to be drawn. */
-export function useWindow(place: RefObject<HTMLElement | null>, count: number, rowHeight: number): Window {
-  const [seen, setSeen] = useState({ scrollTop: 0, height: 600 });
+/** Follows the scrolling of an element. The key of a row is its number modulo the length of the answer. */
+export function useWindow(place: RefObject<HTMLElement | null>, count: number, rowHeight: number): number[] {
+  const [view, setView] = useState<View>({ first: 0, rested: 0, rowsSeen: 0 });
   useEffect(() => {
     const element = place.current;
     if (element === null) return;
-    let height = element.clientHeight;
-    const step = STEP * rowHeight;
+    let timer = 0;
+    const set = (field: keyof View, value: number): void =>
+      setView((before) => (before[field] === value ? before : { ...before, [field]: value }));
     const read = (): void => {
-      const scrollTop = Math.floor(element.scrollTop / step) * step;
-      setSeen((before) =>
-        before.scrollTop === scrollTop && before.height === height ? before : { scrollTop, height },
-      );
+      const first = Math.floor(element.scrollTop / rowHeight);
+      set('first', first);
+      window.clearTimeout(timer);
+      timer = window.setTimeout(() => set('rested', first), REST_MS);
     };
-    const measure = (): void => {
-      height = element.clientHeight;
-      read();
-    };
-    read();
     element.addEventListener('scroll', read, { passive: true });
-    const observer = new ResizeObserver(measure);
+    const observer = new ResizeObserver(() => set('rowsSeen', Math.ceil(element.clientHeight / rowHeight)));
     observer.observe(element);
     return () => {
+      window.clearTimeout(timer);
       element.removeEventListener('scroll', read);
       observer.disconnect();
     };
   }, [place, rowHeight]);
-  const within = Math.min(seen.scrollTop, Math.max(0, count * rowHeight - seen.height));
-  return windowOf(count, rowHeight, within, seen.height);
+  return rowsToDraw(count, view);
 }

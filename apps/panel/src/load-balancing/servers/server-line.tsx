@@ -7,6 +7,7 @@ import { endpointOf, type Server } from '../queries.js';
 
 const t = texts.servers;
 const CELL = 'pf-v6-c-table__td';
+export const ROW_HEIGHT = 44;
 const ICON = <EllipsisVIcon />;
 
 interface ServerLineProps {
@@ -31,7 +32,11 @@ export const ServerLine = memo(function ServerLine(props: ServerLineProps): Reac
   const { server, index, isLong, node, ownerId, ownerName, isOpen, onOpen } = props;
   const { spec, status } = server;
   return (
-    <tr className={isLong ? 'long-row' : 'pf-v6-c-table__tr'} aria-rowindex={index + 2}>
+    <tr
+      className={isLong ? 'long-row' : 'pf-v6-c-table__tr'}
+      aria-rowindex={index + 2}
+      style={isLong ? { transform: `translateY(${index * ROW_HEIGHT}px)` } : undefined}
+    >
       <td className={CELL} data-label={t.server}>
         <strong>{endpointOf(server)}</strong> {node !== '' && <span className="soft">{node}</span>}
       </td>

@@ -1,14 +1,12 @@
-import { Table, Tbody, Th, Thead, Tr, type IAction } from '@patternfly/react-table';
+import { Table, Th, Thead, Tr, type IAction } from '@patternfly/react-table';
 import { memo, useCallback, useRef, useState, type ReactElement, type RefObject } from 'react';
 import { texts } from '../../texts/index.js';
 import { AnchoredMenu } from '../../ui/anchored-menu.js';
 import { useWindow } from '../../ui/windowed.js';
 import type { Server, Service } from '../queries.js';
-import { ServerLine } from './server-line.js';
+import { ROW_HEIGHT, ServerLine } from './server-line.js';
 
 const t = texts.servers;
-const ROW_HEIGHT = 44;
-const COLUMNS = 8;
 
 export interface ServerLinesProps {
   readonly shown: readonly Server[];
@@ -37,15 +35,6 @@ const Head = memo(function Head({ hasOwners, hasActions }: { hasOwners: boolean;
   );
 });
 
-function Space({ rows }: { rows: number }): ReactElement | null {
-  if (rows <= 0) return null;
-  return (
-    <tr aria-hidden="true">
-      <td colSpan={COLUMNS} style={{ height: rows * ROW_HEIGHT, padding: 0 }} />
-    </tr>
-  );
-}
-
 interface RowsProps extends ServerLinesProps {
   readonly place: RefObject<HTMLDivElement | null>;
   readonly opened: Server | null;
@@ -55,24 +44,27 @@ interface RowsProps extends ServerLinesProps {
 /** The only part that is drawn again while the list is scrolled. */
 function Rows({ shown, isLong, nodeNames, owners, place, opened, onOpen }: RowsProps): ReactElement {
   const seen = useWindow(place, shown.length, ROW_HEIGHT);
-  const { from, to } = isLong ? seen : { from: 0, to: shown.length };
+  const rows = isLong ? seen : [...shown.keys()];
   return (
-    <Tbody>
-      <Space rows={from} />
-      {shown.slice(from, to).map((server, index) => {
+    <tbody
+      className={isLong ? undefined : 'pf-v6-c-table__tbody'}
+      style={isLong ? { height: shown.length * ROW_HEIGHT } : undefined}
+    >
+      {rows.map((index) => {
+        const server = shown[index];
+        if (server === undefined) return null;
         const owner = owners?.get(server.id);
         return (
           <ServerLine
-            key={server.id}
-            {...{ server, isLong, onOpen, index: from + index, isOpen: opened?.id === server.id }}
+            key={isLong ? index % rows.length : server.id}
+            {...{ server, isLong, onOpen, index, isOpen: opened?.id === server.id }}
             node={nodeNames.get(server.spec.nodeId ?? '') ?? ''}
             ownerId={owner?.id}
             ownerName={owner?.name}
           />
         );
       })}
-      <Space rows={shown.length - to} />
-    </Tbody>
+    </tbody>
   );
 }
 
