@@ -8,14 +8,15 @@ const patternfly = (names: string): RegExp => new RegExp(`@patternfly/react-[a-z
 
 /**
  * What is loaded as one file: few files start sooner than many small ones. What stands around every page and what nearly every page
- * needs is the frame; tables and forms come with the first page that has one; all else comes with its page.
+ * needs is the frame, with the dashboard; tables and forms come with the first page that has one; all else comes with its page.
  */
 const FILES = [
   {
     name: 'frame',
     test: /panel\/src\/(main|app\/(shell|gate|router)|ui\/(page|action-button|state-label|time))\.tsx$/,
   },
-  { name: 'frame', test: patternfly('Card') },
+  // Toasts need it, and would load all of the tables for it.
+  { name: 'animations', test: /helpers\/AnimationsProvider\// },
   { name: 'tables', test: patternfly('Table') },
   {
     name: 'forms',
@@ -26,18 +27,35 @@ const FILES = [
 /** The fonts of every page, asked for with the page itself: text that first stands in another font has to be laid out twice. */
 const FONTS = /\/RedHat(Text|Display)VF-[\w-]{8}\.woff2$/;
 
-const fontPreloads: Plugin = {
-  name: 'font-preloads',
+/** Nothing that the page asks for holds its first words back; see `app/style-sheet.ts`. */
+const preloads: Plugin = {
+  name: 'preloads',
   transformIndexHtml: {
     order: 'post',
-    handler: (_html, { bundle = {} }) =>
-      Object.keys(bundle)
+    handler: (html, { bundle = {} }) => ({
+      html: html.replaceAll('rel="stylesheet"', 'rel="preload" as="style"'),
+      tags: Object.keys(bundle)
         .filter((file) => FONTS.test(file))
         .map((file) => ({
           tag: 'link',
           attrs: { rel: 'preload', href: `/panel/${file}`, as: 'font', type: 'font/woff2', crossorigin: true },
           injectTo: 'head' as const,
         })),
+    }),
+  },
+};
+
+/** Has V8 compile the frame on another thread while it arrives, instead of function by function while the page is drawn. */
+const compileHint: Plugin = {
+  name: 'compile-hint',
+  generateBundle: {
+    // The comment counts only in the first line, and Vite puts a line of its own before a banner.
+    order: 'post',
+    handler: (_options, bundle) => {
+      for (const file of Object.values(bundle)) {
+        if (file.type === 'chunk' && file.name === 'frame') file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+      }
+    },
   },
 };
 
@@ -45,7 +63,7 @@ const fontPreloads: Plugin = {
 export default defineConfig({
   root: at('.'),
   base: '/panel/',
-  plugins: [react(), fontPreloads],
+  plugins: [react(), preloads, compileHint],
   resolve: { alias: { '#libs/api-client/browser': at('../../libs/api-client/src/browser.ts') } },
   build: {
     outDir: at('../../dist/panel'),

@@ -9,6 +9,7 @@ import { ApiProblem } from '#libs/api-client/browser';
 import { sessionQuery } from './api/session.js';
 import { Gate } from './app/gate.js';
 import { router } from './app/router.js';
+import { applyStyleSheet } from './app/style-sheet.js';
 import { followTheme } from './app/theme.js';
 
 followTheme();
@@ -38,5 +39,5 @@ function mount(): void {
   );
 }
 
-// Who is logged in and the files of the page are asked for together, so that all is drawn once; until then the frame in `index.html` stands.
-void Promise.allSettled([queries.query(sessionQuery), router.load()]).then(mount);
+// Who is logged in and the files of the page are asked for together, so that all is drawn once; until then the words of `index.html` stand.
+void Promise.allSettled([applyStyleSheet(), queries.query(sessionQuery), router.load()]).then(mount);

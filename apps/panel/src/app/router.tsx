@@ -6,22 +6,18 @@ import {
   type RouteComponent,
 } from '@tanstack/react-router';
 import { BrokenPage, NoSuchPage } from '../ui/broken.js';
+import { DashboardPage } from '../pages/dashboard.js';
 import { SETTINGS_TABS, type SettingsTab } from '../pages/settings-tabs.js';
 import { Shell } from './shell.js';
 
 const root = createRootRoute({ component: Shell });
 const parent = (): typeof root => root;
 
-/** Each page is a file of its own that is loaded when it is first shown. */
+/** Each page but the dashboard is a file of its own that is loaded when it is first shown. */
 const page = <P extends string>(path: P, component: RouteComponent) =>
   createRoute({ getParentRoute: parent, path, component });
 
-const overview = [
-  page(
-    '/',
-    lazyRouteComponent(() => import('../pages/dashboard.js'), 'DashboardPage'),
-  ),
-] as const;
+const overview = [page('/', DashboardPage)] as const;
 
 const clustering = [
   page(

@@ -5,11 +5,12 @@ import type { ReactElement, ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { clusterQuery, healthQuery, maintenancesQuery, nodesQuery, servicesQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
+import { useGathering } from '../ui/later.js';
 import { Loaded, Page } from '../ui/page.js';
 import type { ObservedState, ShownState } from '../ui/shown-state.js';
 import { StateLabel } from '../ui/state-label.js';
 import { span, useNow } from '../ui/time.js';
-import { AttentionList, LatestEvents } from './dashboard/attention-list.js';
+import { AttentionList, LatestEvents, useAlarms } from './dashboard/attention-list.js';
 import { directorsNow } from './dashboard/directors.js';
 import { FirstRun } from './dashboard/first-run.js';
 import { ServiceGrid } from './dashboard/service-grid.js';
@@ -107,9 +108,15 @@ function Numbers(): ReactElement {
 
 /** What to do first, what needs attention, numbers, all services, and the cluster as a drawing. */
 export function DashboardPage(): ReactElement {
-  const cluster = useQuery(clusterQuery).data;
-  const nodes = useQuery(nodesQuery).data;
-  const services = useQuery(servicesQuery).data;
+  const sources = [
+    useQuery(clusterQuery),
+    useQuery(nodesQuery),
+    useQuery(servicesQuery),
+    useQuery(healthQuery),
+    useAlarms(),
+  ] as const;
+  const [{ data: cluster }, { data: nodes }, { data: services }] = sources;
+  const isWaiting = useGathering(sources.some(({ isFetched }) => !isFetched));
   const isKnown = cluster !== undefined && nodes !== undefined && services !== undefined;
   const isSetUp = cluster?.status.isSetUp === true;
   const hasNodes = (nodes?.items.length ?? 0) > 0;
@@ -118,8 +125,9 @@ export function DashboardPage(): ReactElement {
   return (
     <Page title={texts.nav.dashboard}>
       <div className="stack">
-        {isBeginning && <FirstRun {...{ isSetUp, hasNodes, hasServices }} />}
-        {(!isBeginning || hasNodes) && (
+        {isWaiting && <p className="soft">{texts.common.loading}</p>}
+        {!isWaiting && isBeginning && <FirstRun {...{ isSetUp, hasNodes, hasServices }} />}
+        {!isWaiting && (!isBeginning || hasNodes) && (
           <>
             <AttentionList />
             <Numbers />

@@ -2,6 +2,7 @@ import { useEffect, useState, useSyncExternalStore, type RefObject } from 'react
 
 /** The longest that anything waits for a browser that is never idle. */
 const PATIENCE_MS = 2_000;
+const GATHERING_MS = 3_000;
 let isIdle = false;
 let isAsked = false;
 const listeners = new Set<() => void>();
@@ -32,6 +33,16 @@ function subscribe(listener: () => void): () => void {
 
 /** False until the first page stands and answers; what nobody needs before that is loaded then. */
 export const useIdle = (): boolean => useSyncExternalStore(subscribe, () => isIdle);
+
+/** True while answers are missing, but not for long: parts that come one by one push each other down the page. */
+export function useGathering(isMissing: boolean): boolean {
+  const [isOver, setOver] = useState(false);
+  useEffect(() => {
+    const timer = window.setTimeout(() => setOver(true), GATHERING_MS);
+    return () => window.clearTimeout(timer);
+  }, []);
+  return isMissing && !isOver;
+}
 
 /** Whether an element has ever come near to what is seen. */
 export function useSeen(place: RefObject<HTMLElement | null>, margin = '200px'): boolean {

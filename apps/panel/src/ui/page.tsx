@@ -19,7 +19,7 @@ export function Page({ title, about, actions, children }: PageProps): ReactEleme
   useTabTitle(title);
   return (
     <>
-      <PageSection className="page-head" aria-labelledby={PAGE_TITLE}>
+      <PageSection className="page-head">
         <div>
           <Title headingLevel="h1" id={PAGE_TITLE} tabIndex={-1}>
             {title}

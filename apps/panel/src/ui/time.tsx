@@ -17,13 +17,16 @@ export function span(milliseconds: number): string {
 /** A day as the viewer writes it, such as `21 Dec 2026`. */
 export const day = (at: string): string => new Date(at).toLocaleDateString(undefined, { dateStyle: 'medium' });
 
-const EXACT = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
+/** Made when first needed: the first format loads the browser's calendars, which would hold the first page up. */
+function inHours24(style: Intl.DateTimeFormatOptions): (at: string | number) => string {
+  let format: Intl.DateTimeFormat | undefined;
+  return (at) => (format ??= new Intl.DateTimeFormat(undefined, { ...style, hourCycle: 'h23' })).format(new Date(at));
+}
 
 /** A moment in the viewer's zone and order, always in 24 hours: `21 Dec 2026, 19:30:10`. */
-export const exactly = (at: string | number): string => EXACT.format(new Date(at));
+export const exactly = inHours24({ dateStyle: 'medium', timeStyle: 'medium' });
 /** The same without its day. */
-export const clock = (at: string | number): string => CLOCK.format(new Date(at));
+export const clock = inHours24({ timeStyle: 'medium' });
 
 /** The present time; looked at again every so many milliseconds. */
 export function useNow(everyMs: number): number {
