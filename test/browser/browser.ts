@@ -13,9 +13,10 @@ export const CHROMIUM = '/usr/bin/chromium';
 /** Ends what hangs; a browser that shares its processors with other tests is waited for. */
 export const PATIENCE_MS = 90_000;
 
+const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+
 export interface AxeViolation {
   readonly id: string;
-  readonly impact: string | null;
   readonly nodes: readonly { readonly html: string }[];
 }
 
@@ -35,18 +36,16 @@ export const originOf = (server: Server): string => `http://127.0.0.1:${(server.
 export const printed = async (command: string): Promise<string> =>
   (await promisify(execFile)('bash', ['-c', command])).stdout.trim();
 
-/** What axe finds on the page as it is that is serious or worse (WCAG 2.2 A and AA). */
-export async function seriousFaults(page: Page): Promise<string[]> {
+/** What axe finds on the page as it is, however small: WCAG 2.2 A and AA, and the rules with `moreTags`. */
+export async function seriousFaults(page: Page, moreTags: readonly string[] = []): Promise<string[]> {
   if (await page.evaluate<boolean>(`typeof axe === 'undefined'`)) {
     await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   }
   // `resultTypes`: else axe describes each element that passed, too, which takes much of its time.
   const violations = await page.evaluate<AxeViolation[]>(
-    `axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations'] }).then((found) => found.violations)`,
+    `axe.run(document, { runOnly: ${JSON.stringify([...WCAG, ...moreTags])}, resultTypes: ['violations'] }).then((found) => found.violations)`,
   );
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
+  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
 }
 
 /** Pixels by which the page is wider than its window. */

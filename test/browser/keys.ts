@@ -13,7 +13,10 @@ const FOCUSED = `(() => {
 
 /** Somebody who has a keyboard and nothing else. */
 export class Keys {
-  constructor(readonly page: Page) {}
+  constructor(
+    readonly page: Page,
+    private readonly hit = (key: string): Promise<void> => page.keyboard.press(key),
+  ) {}
 
   /** Tab after tab until the focus is there; then types, over what stood there. */
   async to(name: RegExp, text?: string): Promise<void> {
@@ -31,7 +34,7 @@ export class Keys {
 
   async press(name: RegExp, key: 'Enter' | 'Space'): Promise<void> {
     await this.go('Tab', name);
-    await this.page.keyboard.press(key);
+    await this.hit(key);
   }
 
   private async go(key: 'Tab' | 'ArrowDown', name: RegExp): Promise<void> {
@@ -40,7 +43,7 @@ export class Keys {
       const here = await this.page.evaluate<string>(FOCUSED);
       if (name.test(here)) return;
       seen.add(here.slice(0, 40));
-      await this.page.keyboard.press(key);
+      await this.hit(key);
     }
     throw new Error(`${key} never came to ${String(name)}, only to ${[...seen].join(' | ')}`);
   }

@@ -3,6 +3,8 @@ import { expect } from 'vitest';
 import { eventually } from '../e2e/harness/hand-machine.js';
 import { overflow, seriousFaults, takePicture } from './browser.js';
 
+/** axe at every width doubles the time of the browser's specs. */
+const IS_THOROUGH = process.env['DIRECTORATE_AXE_WIDTHS'] === 'all';
 const MANY = 10_000;
 
 /** The list of services, the first with so many servers that no manager has to make them. */
@@ -19,26 +21,28 @@ export async function manyServers(route: Route): Promise<void> {
   await route.fulfill({ response: answer, json: list });
 }
 
-/** Serious faults of the page once its colours have come to rest. */
-export async function settledFaults(page: Page): Promise<string[]> {
+/** What axe finds once the page's colours have come to rest. */
+export async function settledFaults(page: Page, moreTags?: readonly string[]): Promise<string[]> {
   for (const waitMs of [400, 800, 1600]) {
     await page.waitForTimeout(waitMs);
-    const found = await seriousFaults(page);
+    const found = await seriousFaults(page, moreTags);
     if (found.length === 0 || waitMs === 1600) return found;
   }
   return [];
 }
 
-/** What stands on the page is fit for everybody: by axe in light and dark, and at 360 pixels. */
-export async function expectFit(page: Page, name: string): Promise<void> {
-  for (const colorScheme of ['light', 'dark'] as const) {
+/** What stands on the page is fit for everybody: by axe in light and dark, and from 360 to 2560 pixels. */
+export async function expectFit(page: Page, name: string, moreTags?: readonly string[]): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await settledFaults(page)).toEqual([]);
+    expect.soft(await settledFaults(page, moreTags), `${name}, ${colorScheme}`).toEqual([]);
     await takePicture(page, `${name}-${colorScheme}`);
   }
-  await page.emulateMedia({ colorScheme: 'light' });
-  await resize(page, 360, 740);
-  await eventually('everything to fit 360 pixels', 3_000, async () => (await overflow(page)) <= 0);
+  for (const width of [2560, 768, 360]) {
+    await resize(page, width, 740);
+    await eventually(`${name} to fit ${width} pixels`, 10_000, async () => (await overflow(page)) <= 0);
+    if (IS_THOROUGH) expect.soft(await settledFaults(page, moreTags), `${name}, ${width} pixels`).toEqual([]);
+  }
   await takePicture(page, `${name}-narrow`);
   await resize(page, 1280, 800);
 }

@@ -12,14 +12,13 @@ import {
   openBrowser,
   originOf,
   PATIENCE_MS,
-  overflow,
   seriousFaults,
   takePicture,
   tellPageOnFailure,
 } from './browser.js';
 import { FrozenLine } from './frozen-line.js';
 import { Keys } from './keys.js';
-import { settledFaults } from './looks.js';
+import { expectFit, settledFaults } from './looks.js';
 
 /** Every page of the panel but those that `machines` looks at; `:service` and the like stand for an object that is there. */
 const PAGES = [
@@ -120,7 +119,7 @@ describe('the panel', () => {
     expect(cookies).toMatchObject([{ httpOnly: true, sameSite: 'Strict' }]);
   });
 
-  it.each(PAGES)('has no serious fault of accessibility and fits 360 pixels: page "%s"', async (path) => {
+  it.each(PAGES)('has no fault of accessibility and fits every window: page "%s"', async (path) => {
     const errors: string[] = [];
     const listen = (message: { type(): string; text(): string }): void => {
       if (message.type() === 'error') errors.push(message.text());
@@ -128,18 +127,20 @@ describe('the panel', () => {
     page.on('console', listen);
     await page.goto(`/panel/${path.replace(/:\w+/, (name) => objects.get(name) ?? name)}`);
     await page.locator('#page-title').waitFor();
-    await page.waitForTimeout(400);
-    for (const scheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme: scheme });
-      expect.soft(await settledFaults(page), scheme).toEqual([]);
-      await takePicture(page, `${path}-${scheme}`);
-    }
-    await page.setViewportSize({ width: 360, height: 740 });
-    await eventually('everything to fit 360 pixels', 3_000, async () => (await overflow(page)) <= 0);
-    await takePicture(page, `${path}-narrow`);
-    await page.setViewportSize({ width: 1280, height: 800 });
+    await expectFit(page, path, ['best-practice']);
     page.off('console', listen);
     expect(errors).toEqual([]);
+  });
+
+  it('says that it is loading before any of its files has come', async () => {
+    const tab = await context.newPage();
+    await tab.route('**/assets/**', () => undefined);
+    await tab.goto('/panel/', { waitUntil: 'commit' });
+    await tab.getByText('Loading Directorate…').waitFor();
+    await expect
+      .poll(() => tab.evaluate(`performance.getEntriesByName('first-contentful-paint').length > 0`))
+      .toBe(true);
+    await tab.close();
   });
 
   it('shows more contrast where the system asks for it', async () => {
