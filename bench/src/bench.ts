@@ -9,7 +9,7 @@ export interface BenchPlace {
 /** One figure of ours beside one of a peer's, measured in the same run. */
 export interface Comparison {
   readonly name: string;
-  readonly unit: 's' | 'ms' | 'cores' | 'MB' | 'kB';
+  readonly unit: 's' | 'ms' | 'cores' | 'MB' | 'kB' | 'clicks' | 'score';
   /** One number per round, in the order of the rounds. */
   readonly ours: readonly number[];
   readonly peer: readonly number[];
@@ -25,8 +25,21 @@ export interface Bench {
   run(place: BenchPlace): Promise<readonly Comparison[]>;
 }
 
+/** A figure beside a fixed bar in place of a peer. */
+export const againstBar = (
+  figure: Pick<Comparison, 'name' | 'unit' | 'ours'>,
+  bar: number,
+  what: string,
+): Comparison => ({ ...figure, peer: figure.ours.map(() => bar), peerName: `the bar: ${what}`, maxRatio: 1 });
+
 /** Rounds of each measurement; medians of them are compared. */
 export const ROUNDS = 5;
+
+export async function inRounds<T>(measure: () => Promise<T>): Promise<T[]> {
+  const found: T[] = [];
+  while (found.length < ROUNDS) found.push(await measure());
+  return found;
+}
 
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((one, other) => one - other);

@@ -10,6 +10,7 @@ import { checks10k } from './checks/checks-10k.js';
 import { failoverBenches } from './failover/failover.js';
 import { idleAgent } from './idle/idle-agent.js';
 import { apiReads } from './panel/api-reads.js';
+import { panelJobs } from './panel/jobs/panel-jobs.js';
 import { panelList } from './panel/panel-list.js';
 import { panelLoad } from './panel/panel-load.js';
 import { panelStatus } from './panel/panel-status.js';
@@ -28,7 +29,8 @@ import { takeover } from './takeover/takeover.js';
 const BENCHES: readonly Bench[] = [
   ...[...failoverBenches, checks10k, ...tableBenches],
   ...[takeover, roles, managerTakeover],
-  ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, sites, siteBatch, smppSession, smsIn, smsMemory],
+  ...[idleAgent, apiReads, panelLoad, panelList, panelStatus, panelJobs],
+  ...[sites, siteBatch, smppSession, smsIn, smsMemory],
 ];
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
 const isJson = process.argv.includes('--json');

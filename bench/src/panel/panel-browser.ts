@@ -1,15 +1,22 @@
-import { chromium, type BrowserContext, type Page } from 'playwright-core';
+import type { BrowserContext, CDPSession, Page } from 'playwright-core';
+import { openBrowser } from '../../../test/browser/browser.js';
 import type { BenchManager } from './bench-manager.js';
 
-const CHROMIUM = '/usr/bin/chromium';
+export const SLOW_DOWN = 4;
+
+/** Makes the tab's processor slower, as that of a cheap laptop. */
+export async function slowDown(page: Page): Promise<CDPSession> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOW_DOWN });
+  return devTools;
+}
 
 /** A browser in which the admin is logged in; ends with the work. */
 export async function inBrowser<T>(
   manager: BenchManager,
   work: (context: BrowserContext, page: Page) => Promise<T>,
 ): Promise<T> {
-  const args = ['--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'];
-  const browser = await chromium.launch({ executablePath: CHROMIUM, args });
+  const browser = await openBrowser();
   try {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, baseURL: manager.origin });
     const data = { ...manager.credentials, cookie: true };

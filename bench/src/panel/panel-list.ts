@@ -1,13 +1,12 @@
 import type { Page } from 'playwright-core';
-import { ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import { againstBar, inRounds, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
-import { inBrowser } from './panel-browser.js';
+import { inBrowser, SLOW_DOWN, slowDown } from './panel-browser.js';
 
 const SERVERS = 10_000;
 const FILTER_MS = 100;
-/** Thirty frames a second without a graphics processor. */
-const FRAME_MS = 33.4;
+const FRAME_MS = 17;
 const SCROLLED_PX = 60_000;
 const OPEN_LIMIT_MS = 60_000;
 
@@ -47,42 +46,39 @@ const scrollScript = `new Promise((resolve) => {
   requestAnimationFrame(step);
 })`;
 
-async function measure(page: Page): Promise<{ filterMs: number; frameMs: number }> {
-  // 10.99.7.1 to 10.99.7.250, and their first ten only.
-  const filterMs = await page.evaluate<number>(filterScript('10.99.7.', 250));
-  await page.evaluate(filterScript('', SERVERS));
-  const frameMs = await page.evaluate<number>(scrollScript);
-  return { filterMs, frameMs };
+async function measure(page: Page): Promise<Comparison[]> {
+  const filtered = await inRounds(async () => {
+    // 10.99.7.1 to 10.99.7.250.
+    const ms = await page.evaluate<number>(filterScript('10.99.7.', 250));
+    await page.evaluate(filterScript('', SERVERS));
+    return ms;
+  });
+  const frames = await inRounds(() => page.evaluate<number>(scrollScript));
+  await slowDown(page);
+  const slowFrames = await inRounds(() => page.evaluate<number>(scrollScript));
+  return [
+    againstBar({ name: 'panel-list-filter', unit: 'ms', ours: filtered }, FILTER_MS, `${SERVERS} real servers`),
+    againstBar({ name: 'panel-list-frames', unit: 'ms', ours: frames }, FRAME_MS, 'p95 of frames while it scrolls'),
+    againstBar(
+      { name: 'panel-list-frames-slow', unit: 'ms', ours: slowFrames },
+      FRAME_MS,
+      `the same, ${SLOW_DOWN} times slower`,
+    ),
+  ];
 }
 
-async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison[]> {
+async function run({ projectDir }: BenchPlace): Promise<readonly Comparison[]> {
   const manager = await BenchManager.start(projectDir);
   try {
     const cluster = await BenchCluster.build(manager, 1, 1);
     try {
       const { id } = await cluster.serviceNamed('service-1');
       await cluster.insertServers(id, SERVERS - 1);
-      const rounds = await inBrowser(manager, async (_context, page) => {
+      return await inBrowser(manager, async (_context, page) => {
         await page.goto(`/panel/services/${id}`);
         await page.waitForSelector('.long-table tbody tr', { timeout: OPEN_LIMIT_MS });
-        const found: { filterMs: number; frameMs: number }[] = [];
-        for (let round = 0; round < ROUNDS; round += 1) {
-          const one = await measure(page);
-          say(`round ${round + 1}: filtered in ${one.filterMs.toFixed(0)} ms, frames ${one.frameMs.toFixed(1)} ms`);
-          found.push(one);
-        }
-        return found;
+        return measure(page);
       });
-      return [
-        {
-          ...{ name: 'panel-list-filter', unit: 'ms', ours: rounds.map(({ filterMs }) => filterMs), maxRatio: 1 },
-          ...{ peer: rounds.map(() => FILTER_MS), peerName: `the bar: ${SERVERS} real servers` },
-        },
-        {
-          ...{ name: 'panel-list-frames', unit: 'ms', ours: rounds.map(({ frameMs }) => frameMs), maxRatio: 1 },
-          ...{ peer: rounds.map(() => FRAME_MS), peerName: 'the bar: p95 of frames while it scrolls' },
-        },
-      ];
     } finally {
       cluster.end();
     }

@@ -1,66 +1,80 @@
-import type { BrowserContext } from 'playwright-core';
-import { ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import type { BrowserContext, Page } from 'playwright-core';
+import { againstBar, inRounds, median, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
-import { inBrowser } from './panel-browser.js';
+import { inBrowser, SLOW_DOWN, slowDown } from './panel-browser.js';
 
-const SLOW_DOWN = 4;
-const TARGET_KB = 250;
-const TARGET_MS = 1500;
-
-interface Load {
-  /** Bytes of script as they came over the wire, compressed, up to the moment at which the page answers. */
-  readonly scriptKB: number;
-  /** What came after it by itself, while nobody did anything. */
-  readonly laterKB: number;
-  readonly laterNames: readonly string[];
-  readonly interactiveMs: number;
-}
-
+/** 400 kbit/s, in bytes, with the round trip of a poor mobile line. */
+const SLOW_LINE = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
 const QUIET_MS = 3000;
 
-/**
- * The dashboard in a tab without a cache: interactive when its heading is there and the page answers, that is when a task that was
- * queued then has run and been painted.
- */
-async function loadOnce(context: BrowserContext): Promise<Load> {
+/** The page answers when its heading is there, and a task that was queued then has run and been painted. */
+const ANSWERS = `const painted = (selector) => new Promise((resolve) => {
+  const look = () => {
+    if (document.querySelector(selector) === null) requestAnimationFrame(look);
+    else requestAnimationFrame(() => setTimeout(() => resolve(performance.now()), 0));
+  };
+  requestAnimationFrame(look);
+});
+window.answers = painted('main h1');
+window.figures = painted('.tiles')`;
+const FIRST_WORDS = `new Promise((resolve) => new PerformanceObserver((list) => {
+  for (const { startTime } of list.getEntriesByName('first-contentful-paint')) resolve(startTime);
+}).observe({ type: 'paint', buffered: true }))`;
+
+/** Kilobytes over the wire of the files with this ending that were asked for until then. */
+const kilobytes = (page: Page, ending: string, untilMs = Infinity): Promise<number> =>
+  page.evaluate<number>(`performance.getEntriesByType('resource')
+    .filter(({ name, startTime }) => name.endsWith('${ending}') && startTime <= ${untilMs})
+    .reduce((sum, { transferSize }) => sum + transferSize, 0) / 1000`);
+
+/** The sum of all layout shifts since the page was opened that no click or key caused. */
+const layoutShift = (page: Page): Promise<number> =>
+  page.evaluate<number>(`{
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type: 'layout-shift', buffered: true });
+    observer.takeRecords().reduce((sum, { value, hadRecentInput }) => sum + (hadRecentInput ? 0 : value), 0);
+  }`);
+
+/** The dashboard in a slow tab without a cache. */
+async function onDashboard<T>(
+  context: BrowserContext,
+  line: typeof SLOW_LINE | null,
+  look: (page: Page) => Promise<T>,
+): Promise<T> {
   const page = await context.newPage();
-  const devTools = await context.newCDPSession(page);
+  const devTools = await slowDown(page);
   await devTools.send('Network.enable');
   await devTools.send('Network.setCacheDisabled', { cacheDisabled: true });
-  await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOW_DOWN });
-  const scripts = new Map<string, string>();
-  const loaded: { readonly name: string; readonly bytes: number; readonly began: number }[] = [];
-  const begins = new Map<string, number>();
-  devTools.on('Network.requestWillBeSent', ({ requestId, type, request, wallTime }) => {
-    if (type !== 'Script') return;
-    scripts.set(requestId, new URL(request.url).pathname.split('/').at(-1) ?? '');
-    begins.set(requestId, wallTime * 1000);
-  });
-  devTools.on('Network.loadingFinished', ({ requestId, encodedDataLength: bytes }) => {
-    const name = scripts.get(requestId);
-    if (name !== undefined) loaded.push({ name, bytes, began: begins.get(requestId) ?? 0 });
-  });
-  await page.addInitScript(`window.interactive = new Promise((resolve) => {
-    const look = () => {
-      if (document.querySelector('main h1') === null) requestAnimationFrame(look);
-      else requestAnimationFrame(() => setTimeout(() => resolve(performance.now()), 0));
-    };
-    requestAnimationFrame(look);
-  })`);
+  if (line !== null) await devTools.send('Network.emulateNetworkConditions', line);
+  await page.addInitScript(ANSWERS);
   await page.goto('/panel/', { waitUntil: 'commit' });
-  const interactiveMs = await page.evaluate<number>('window.interactive');
-  const answersAt = (await page.evaluate<number>('performance.timeOrigin')) + interactiveMs;
+  return look(page).finally(() => page.close());
+}
+
+type Load = Readonly<Record<'answersMs' | 'figuresMs' | 'scriptKB' | 'styleKB' | 'shift', number>>;
+
+async function watchLoad(page: Page): Promise<Load> {
+  const answersMs = await page.evaluate<number>('window.answers');
+  const figuresMs = await page.evaluate<number>('window.figures');
   await page.waitForTimeout(QUIET_MS);
-  await page.close();
-  const kB = (some: typeof loaded): number => some.reduce((sum, { bytes }) => sum + bytes, 0) / 1000;
-  const later = loaded.filter(({ began }) => began > answersAt);
-  return {
-    scriptKB: kB(loaded.filter(({ began }) => began <= answersAt)),
-    laterKB: kB(later),
-    laterNames: later.map(({ name }) => name.replace(/-[^-]{8}\.js$/, '')),
-    interactiveMs,
-  };
+  const [scriptKB, styleKB] = [await kilobytes(page, '.js', answersMs), await kilobytes(page, '.css')];
+  return { answersMs, figuresMs, scriptKB, styleKB, shift: await layoutShift(page) };
+}
+
+async function measure(context: BrowserContext, say: BenchPlace['say']): Promise<Comparison[]> {
+  await onDashboard(context, null, watchLoad);
+  const loads = await inRounds(() => onDashboard(context, null, watchLoad));
+  const words = await inRounds(() => onDashboard(context, SLOW_LINE, (page) => page.evaluate<number>(FIRST_WORDS)));
+  const all = (figure: keyof Load): number[] => loads.map((load) => load[figure]);
+  say(`The cluster's state is on the page after ${median(all('figuresMs')).toFixed(0)} ms`);
+  return [
+    againstBar({ name: 'panel-load-script', unit: 'kB', ours: all('scriptKB') }, 250, 'script until it answers'),
+    againstBar({ name: 'panel-load-style', unit: 'kB', ours: all('styleKB') }, 60, 'all style sheets of the page'),
+    againstBar({ name: 'panel-load-interactive', unit: 'ms', ours: all('answersMs') }, 1200, 'until it answers'),
+    againstBar({ name: 'panel-load-shift', unit: 'score', ours: all('shift') }, 0.1, 'all layout shifts'),
+    againstBar({ name: 'panel-load-words', unit: 'ms', ours: words }, 1000, 'first words on 400 kbit/s'),
+  ];
 }
 
 async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison[]> {
@@ -68,33 +82,7 @@ async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison
   try {
     const cluster = await BenchCluster.build(manager, 10, 5);
     cluster.begin();
-    try {
-      const loads = await inBrowser(manager, async (context) => {
-        await loadOnce(context);
-        const rounds: Load[] = [];
-        for (let round = 0; round < ROUNDS; round += 1) {
-          const found = await loadOnce(context);
-          const { scriptKB, laterKB, laterNames, interactiveMs } = found;
-          say(`round ${round + 1}: ${scriptKB.toFixed(0)} kB of script, answers after ${interactiveMs.toFixed(0)} ms`);
-          say(`  deferred until then: ${laterKB.toFixed(0)} kB: ${laterNames.join(', ')}`);
-          rounds.push(found);
-        }
-        return rounds;
-      });
-      const bar = (value: number): number[] => loads.map(() => value);
-      return [
-        {
-          ...{ name: 'panel-load-script', unit: 'kB', ours: loads.map(({ scriptKB }) => scriptKB), maxRatio: 1 },
-          ...{ peer: bar(TARGET_KB), peerName: 'the bar: compressed script until it answers' },
-        },
-        {
-          ...{ name: 'panel-load-interactive', unit: 'ms', ours: loads.map(({ interactiveMs }) => interactiveMs) },
-          ...{ peer: bar(TARGET_MS), peerName: `the bar: a processor ${SLOW_DOWN} times slower`, maxRatio: 1 },
-        },
-      ];
-    } finally {
-      cluster.end();
-    }
+    return await inBrowser(manager, (context) => measure(context, say)).finally(() => cluster.end());
   } finally {
     await manager.stop();
   }
@@ -102,6 +90,6 @@ async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison
 
 export const panelLoad: Bench = {
   name: 'panel-load',
-  about: `the panel's first load: compressed script until it answers, and when it answers with a processor ${SLOW_DOWN} times slower`,
+  about: `the panel's first load with a processor ${SLOW_DOWN} times slower: its size, its first words, when it answers`,
   run,
 };

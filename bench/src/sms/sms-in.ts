@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { type Bench, type BenchPlace, type Comparison, ROUNDS } from '../bench.js';
+import { againstBar, type Bench, type BenchPlace, type Comparison, inRounds } from '../bench.js';
 import { Kannel } from '../../../test/scenarios/support/kannel.js';
 import { SmsPlace, withProvider } from './sms-place.js';
 
@@ -63,23 +63,15 @@ async function measure({ projectDir, say }: BenchPlace, provider: number, script
 async function run(place: BenchPlace): Promise<readonly Comparison[]> {
   const script = join(place.stateDir, 'post.lua');
   await writeFile(script, POST);
-  const rounds: Round[] = [];
-  await withProvider(async (provider) => {
-    while (rounds.length < ROUNDS) rounds.push(await measure(place, provider, script));
-  });
-  const thousand = (way: keyof Round): number[] => rounds.map((round) => 1_000_000 / round[way]);
+  const rounds = await withProvider((provider) => inRounds(() => measure(place, provider, script)));
+  const all = (figure: keyof Round): number[] => rounds.map((round) => round[figure]);
+  const thousand = (way: keyof Round): number[] => all(way).map((perSecond) => 1_000_000 / perSecond);
   const kannel = { unit: 'ms', peer: thousand('kannel'), peerName: 'Kannel 1.4.5, HTTP, store in a file' } as const;
-  const bar = (ms: number, of: string): Omit<Comparison, 'name' | 'ours'> => ({
-    unit: 'ms',
-    peer: rounds.map(() => ms),
-    peerName: `the bar: ${of}`,
-    maxRatio: 1,
-  });
   return [
     { ...kannel, name: 'sms-smpp-in', ours: thousand('smpp'), maxRatio: 0.666 },
     { ...kannel, name: 'sms-http-in', ours: thousand('http'), maxRatio: 2 },
-    { ...bar(P99_MS, 'p99 at half load'), name: 'sms-accept-p99', ours: rounds.map(({ p99Ms }) => p99Ms) },
-    { ...bar(STALL_MS, 'the longest wait'), name: 'sms-window-10', ours: rounds.map(({ longestMs }) => longestMs) },
+    againstBar({ name: 'sms-accept-p99', unit: 'ms', ours: all('p99Ms') }, P99_MS, 'p99 at half load'),
+    againstBar({ name: 'sms-window-10', unit: 'ms', ours: all('longestMs') }, STALL_MS, 'the longest wait'),
   ];
 }
 
