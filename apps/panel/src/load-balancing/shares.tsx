@@ -29,7 +29,7 @@ export function Shares({ servers, seconds }: { servers: readonly Server[]; secon
   const shares = sharesOf(counts);
   return (
     <Card isCompact>
-      <CardTitle component="h3">{t.shares}</CardTitle>
+      <CardTitle component="h2">{t.shares}</CardTitle>
       <CardBody>
         <ul className="shares" aria-label={t.shares}>
           {shown.map((server, index) => (

@@ -208,9 +208,9 @@ export function ServiceWizardPage(): ReactElement {
           <Folded title={t.exact} summary={plan === null ? t.unknownYet : t.commands(commands)}>
             <Review {...{ draft, plan: plan ?? [], within, onWithin: setWithin }} />
           </Folded>
-          {!hasCheck(draft) && <Alert isInline variant="warning" title={t.unchecked} />}
+          {!hasCheck(draft) && <Alert isInline component="h3" variant="warning" title={t.unchecked} />}
           {serversOf(draft).length === 0 ? (
-            <Alert isInline variant="warning" title={t.noServers} />
+            <Alert isInline component="h3" variant="warning" title={t.noServers} />
           ) : (
             hasCheck(draft) && trial.trial !== null && <TrialOutlook trial={trial} servers={draft.servers} />
           )}

@@ -75,7 +75,7 @@ export function Chart(props: ChartProps): ReactElement {
   return (
     <figure className="chart" aria-label={title}>
       <figcaption>
-        <Title headingLevel="h3" size="md">
+        <Title headingLevel="h2" size="md">
           {title}
         </Title>
         <ToggleGroup isCompact aria-label={t.view(title)}>
