@@ -126,6 +126,9 @@ beforeAll(async () => {
     return now.state !== 'waiting';
   });
   await admin.post(`/nodes/${NODE}/maintenance`, {});
+  const fence = `/redundancy/fence-devices/${NODE}`;
+  const device = { kind: 'redfish', host: '192.0.2.101', userName: 'admin', password: 'a password of the board' };
+  expect((await admin.put(fence, device, { 'if-match': '*' })).status).toBeLessThan(300);
   const issue = { now: new Date(), days: 30, dnsNames: ['panel.example'] } as const;
   const { certificatePem, keyPem } = await issueServerCertificate({
     ...{ ...(await createCa({ clusterId: 'x', now: issue.now, years: 1 })), ...issue },
@@ -165,6 +168,8 @@ beforeAll(async () => {
     'DELETE /change-sets/{id}': [`/change-sets/${changeSet}`],
     'DELETE /change-sets/{id}/items/{itemId}': [`/change-sets/${changeSet}/items/${item}`],
     'PATCH /redundancy': ['/redundancy', { spec: { outageToleranceSeconds: 30 } }],
+    'PUT /redundancy/fence-devices/{id}': [fence, device],
+    'DELETE /redundancy/fence-devices/{id}': [fence],
     'PUT /manager-pair': [
       '/manager-pair',
       { spec: { primaryNodeId: NODE, secondaryNodeId: NODE, quorumIp: '10.77.0.5' } },
