@@ -105,20 +105,8 @@ export const DELETE_SERVICE: Job = {
   },
 };
 
-/** With the service, in this order. */
+/** With the service. Requests come late: drains would wait until the kernel has forgotten their connections. */
 export const SERVICE_JOBS: readonly Job[] = [
-  {
-    name: 'See how 200 requests were shared',
-    work: async (person, { cluster }) => {
-      const { counts } = await countNames(cluster, ADDRESS, PORT, 200, 4);
-      expectEqual(Object.keys(counts).length, NODES.length, 'nodes that answered');
-      await person.click(person.page.getByRole('tab', { name: 'Traffic' }));
-      await eventually('all requests to be shown', LIMIT_MS, async () => {
-        const shares = await person.page.getByText(/^\d+ \(\d+ %\)$/).allInnerTexts();
-        return shares.reduce((sum, share) => sum + Number.parseInt(share, 10), 0) >= 200;
-      });
-    },
-  },
   {
     name: 'Put a node into maintenance and back',
     work: async (person, desk) => {
@@ -159,6 +147,18 @@ export const SERVICE_JOBS: readonly Job[] = [
       await person.button('Undo');
       await person.confirm('Undo');
       await untilKernel(desk, '-s wlc');
+    },
+  },
+  {
+    name: 'See how 200 requests were shared',
+    work: async (person, { cluster }) => {
+      const { counts } = await countNames(cluster, ADDRESS, PORT, 200, 4);
+      expectEqual(Object.keys(counts).length, NODES.length, 'nodes that answered');
+      await person.click(person.page.getByRole('tab', { name: 'Traffic' }));
+      await eventually('all requests to be shown', LIMIT_MS, async () => {
+        const shares = await person.page.getByText(/^\d+ \(\d+ %\)$/).allInnerTexts();
+        return shares.reduce((sum, share) => sum + Number.parseInt(share, 10), 0) >= 200;
+      });
     },
   },
   {
