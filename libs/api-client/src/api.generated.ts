@@ -8108,7 +8108,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "director-drill" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script";
+        AlarmCode: "backup-overdue" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "role-damped" | "director-drill" | "role-drill" | "role-on-standby" | "role-quorum" | "role-unserved" | "service-state" | "site-certificate" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script";
         RunbookView: {
             /** @description What to do, in this order. */
             steps: string[];

@@ -5,6 +5,7 @@ import {
   backupOneSided,
   certificateEnding,
   siteFull,
+  sitesUnserved,
   storeFull,
   storeTrouble,
 } from './storage-alarms.js';
@@ -28,6 +29,18 @@ describe(storeTrouble.name, () => {
   ] as const)('%s with %j: %s', (state, mounts, said) => {
     const alarm = storeTrouble(STORE, condition(state, ...mounts));
     expect(alarm === null ? null : `${alarm.severity}: ${alarm.message}`).toBe(said);
+  });
+});
+
+describe(sitesUnserved.name, () => {
+  const site = (state: 'down' | 'degraded') => ({ state, domains: [`${state}.example`], reason: 'No PHP.', nodes: [] });
+  it('raises one alarm, as bad as the worst site', () => {
+    expect(sitesUnserved(STORE, [])).toBeNull();
+    expect(sitesUnserved(STORE, [site('degraded')])?.severity).toBe('warning');
+    expect(sitesUnserved(STORE, [site('degraded'), site('down')])).toMatchObject({
+      severity: 'error',
+      message: 'The site down.example, one of 2 on the store main that fail, is down. No PHP.',
+    });
   });
 });
 

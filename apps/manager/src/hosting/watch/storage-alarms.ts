@@ -2,6 +2,7 @@ import { shownDomain } from '#libs/sites';
 import type { ObservedStore } from '#libs/contracts';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import type { SiteEntity } from '../sites/site.entity.js';
+import type { SiteCondition } from '../sites/site-status.js';
 import type { Forecast } from '../stores/forecast.js';
 import type { StoreEntity } from '../stores/store.entity.js';
 import type { StoreCondition } from '../stores/store-status.js';
@@ -34,7 +35,26 @@ export function storeTrouble({ id, name }: Store, { state, reason, mounts }: Sto
   return {
     ...{ ...alarm, severity: isAll ? 'error' : 'warning' },
     message: `${names} cannot use the store ${name}: ${first.reason}`,
-    hint: 'Look at the network between them and the store. Visitors are sent to the other nodes meanwhile.',
+    hint: isAll
+      ? 'Look at the machine that keeps the store, and at the network to it. No node can serve its sites.'
+      : 'Look at the network between them and the store. Visitors are sent to the other nodes meanwhile.',
+  };
+}
+
+/** One alarm for all failing sites of a store: a dead web server must not raise a thousand. */
+export function sitesUnserved(
+  { id, name }: Store,
+  failing: readonly (SiteCondition & Pick<Site, 'domains'>)[],
+): NewAlarm | null {
+  const worst = failing.find(({ state }) => state === 'down') ?? failing[0];
+  if (worst === undefined) return null;
+  const others = failing.length === 1 ? '' : `, one of ${failing.length} on the store ${name} that fail,`;
+  return {
+    code: 'site-state',
+    severity: worst.state === 'down' ? 'error' : 'warning',
+    subject: { type: 'store', id, name },
+    message: `The site ${shownDomain(worst.domains[0] ?? '')}${others} is ${worst.state}. ${worst.reason}`,
+    hint: 'The page of the site says what each node reports. Look at nginx and PHP on those that fail.',
   };
 }
 

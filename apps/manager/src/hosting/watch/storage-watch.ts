@@ -6,20 +6,29 @@ import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { Reports } from '../reports.js';
+import { type HeardMachine, Reports } from '../reports.js';
 import { SiteEntity } from '../sites/site.entity.js';
 import { SiteHistory } from '../sites/site-history.js';
+import { ServedSites } from '../sites/site-status.js';
 import { forecastOf } from '../stores/forecast.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { conditionOf, type StoreCondition } from '../stores/store-status.js';
 import { UsageHistory } from '../stores/usage-history.js';
-import { backupMissing, backupOneSided, replicaBehind, siteFull, storeFull, storeTrouble } from './storage-alarms.js';
+import {
+  backupMissing,
+  backupOneSided,
+  replicaBehind,
+  siteFull,
+  sitesUnserved,
+  storeFull,
+  storeTrouble,
+} from './storage-alarms.js';
 import { tellAlarm } from './tell-alarm.js';
 
 const INTERVAL_MS = 10_000;
 /** A manager that has just begun has heard nobody yet: that is not news. */
 const SETTLING_MS = (OBSERVATION_TTL_SECONDS + 2) * 1000;
-const CODES = ['store-state', 'store-full', 'store-backup', 'store-replica', 'site-quota'] as const;
+const CODES = ['store-state', 'store-full', 'store-backup', 'store-replica', 'site-quota', 'site-state'] as const;
 type Code = (typeof CODES)[number];
 
 interface Seen {
@@ -32,6 +41,8 @@ interface Seen {
 export class StorageWatch extends BackgroundLoop {
   /** Stores whose replica was behind at the last look: it is so for a moment at each handover. */
   private behind: ReadonlySet<string> = new Set();
+  /** Sites that failed on a node at the last look: a new one may, until its folder is there. */
+  private failed: ReadonlySet<string> = new Set();
 
   constructor(
     private readonly reports: Reports,
@@ -57,7 +68,11 @@ export class StorageWatch extends BackgroundLoop {
     const raised = new Map<Code, ReadonlyMap<string, Alarm>>();
     for (const code of CODES) raised.set(code, await this.alarms.raised(code));
     const isRaised = (code: Code, id: string): boolean => raised.get(code)?.has(id) === true;
-    const wanted = [...(await this.ofStores(seen, isRaised)), ...(await this.ofSites(seen, isRaised))];
+    const wanted = [
+      ...(await this.ofStores(seen, isRaised)),
+      ...(await this.ofSites(seen, isRaised)),
+      ...(await this.ofServing(seen, machines, isRaised)),
+    ];
     this.behind = new Set(
       seen.filter(({ condition }) => condition.replica?.state === 'degraded').map(({ store }) => store.id),
     );
@@ -94,6 +109,28 @@ export class StorageWatch extends BackgroundLoop {
     return sites.flatMap((site) => {
       const alarm = siteFull(site, used.get(`${site.storeId} ${site.name}`) ?? 0, isRaised('site-quota', site.id));
       return alarm === null ? [] : [alarm];
+    });
+  }
+
+  private async ofServing(
+    seen: readonly Seen[],
+    machines: readonly HeardMachine[],
+    isRaised: (code: Code, id: string) => boolean,
+  ): Promise<NewAlarm[]> {
+    const before = this.failed;
+    const told = machines.flatMap(({ report }) => report?.sites ?? []);
+    this.failed = new Set(told.filter(({ state }) => state === 'failed').map(({ id }) => id));
+    if (this.failed.size === 0) return [];
+    const served = new ServedSites(machines);
+    const sites = await readEntities(this.transactor.reader, SiteEntity, `WHERE state = 'active' ORDER BY id`);
+    return seen.flatMap(({ store, condition }) => {
+      // The cause has an alarm of its own.
+      if (condition.state !== 'ready' || storeTrouble(store, condition) !== null) return [];
+      const failing = sites
+        .filter(({ id, storeId }) => storeId === store.id && this.failed.has(id))
+        .filter(({ id }) => before.has(id) || isRaised('site-state', store.id))
+        .map((site) => ({ ...served.of(site), domains: site.domains }));
+      return sitesUnserved(store, failing) ?? [];
     });
   }
 

@@ -21,6 +21,7 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'site-quota',
+  'site-state',
   'sms-certificate',
   'sms-doubt',
   'sms-gateways',

@@ -179,6 +179,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Or give it more: "directorate sites update SITE --quota 20G". See first that its store has room.',
     ],
   },
+  'site-state': {
+    meaning: 'Nodes cannot serve sites of a store, although they can use the store itself.',
+    effect: 'Visitors who are sent to these nodes may get an error, or the site as it was before its last change.',
+    steps: [
+      'See what each node says: "directorate sites show SITE".',
+      'On such a node, "directorate-agent doctor" and the logs of nginx and PHP tell more.',
+    ],
+  },
   'sms-certificate': {
     meaning: 'The certificate that the SMS gateways show to their clients ends soon, or has ended.',
     effect: 'After its end, programs that use HTTPS, STARTTLS or SMPP with TLS refuse to send.',
