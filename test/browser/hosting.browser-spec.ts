@@ -13,6 +13,7 @@ import type {
   ObservedCopy,
 } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import { StorageWatch } from '../../apps/manager/src/hosting/watch/storage-watch.js';
 import type { ApiClient } from '../e2e/harness/api-client.js';
 import { eventually, HandMachine } from '../e2e/harness/hand-machine.js';
 import { TestManager } from '../e2e/harness/manager.js';
@@ -34,8 +35,13 @@ let browser: Browser;
 let page: Page;
 /** Nodes whose store does not answer, by name. */
 const hung = new Set<string>();
+/** Why no node serves sites; empty: they do. */
+let webFault = '';
 /** How near copies of moving sites are. */
 let copying: ObservedCopy['state'] = 'copying';
+const reporters: (() => Promise<void>)[] = [];
+/** As agents do, the machines report what has changed at once, and seldom otherwise. */
+const tell = () => Promise.all(reporters.map((report) => report()));
 const leaving: (() => Promise<void>)[] = [];
 
 /** What a machine says that has done all of its document. */
@@ -60,8 +66,8 @@ function reportOf(name: string, state: MachineState | null): Partial<MachineRepo
       ...{ percent: 40, copiedBytes: GIB / 2, roundMs: 100 },
     })),
     sites: (sites?.served ?? []).map(({ id, state: wanted }) => ({
-      ...{ id, since: SINCE, detail: isHung ? 'its store does not answer' : '' },
-      state: isHung ? 'failed' : wanted === 'active' ? 'serving' : wanted,
+      ...{ id, since: SINCE, detail: isHung ? 'its store does not answer' : webFault },
+      state: isHung || webFault !== '' ? 'failed' : wanted === 'active' ? 'serving' : wanted,
     })),
   };
 }
@@ -100,6 +106,8 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
   await manager.query(`UPDATE machine SET facts = '${FACTS}', addresses = '${addresses}' WHERE id = '${machine.id}'`);
   const redis = await machine.connect();
   let state: MachineState | null = null;
+  const report = () => machine.report(redis, machine.machineReport(reportOf(name, state))).catch(() => undefined);
+  reporters.push(report);
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') ({ state } = payload as { state: MachineState });
     const results: Partial<Record<CommandType, object>> = {
@@ -112,11 +120,9 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
     const result = results[type];
     const asked = result === undefined ? {} : { result };
     await machine.answer(redis, commandId, asked);
+    await report();
   });
-  const timer = setInterval(
-    () => void machine.report(redis, machine.machineReport(reportOf(name, state))).catch(() => undefined),
-    400,
-  );
+  const timer = setInterval(() => void report(), 2_000);
   leaving.push(async () => {
     clearInterval(timer);
     await machine.leave();
@@ -125,6 +131,10 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const heading = (name: string) => page.getByRole('heading', { name, level: 1 }).waitFor();
+const open = (name: string) => page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+const watch = () => manager.app.get(StorageWatch, { strict: false }).work();
+const firstSite = async () =>
+  ((await admin.get('/sites')).body as { items: [{ id: string; spec: object; status: object }] }).items[0];
 
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
@@ -172,7 +182,7 @@ describe('storage', () => {
 
 describe('a filer outside', () => {
   it('is asked by every node before anything is mounted', async () => {
-    await page.goto('/panel/storage');
+    await open('Storage');
     await button('Add store').click();
     await page.getByRole('radio', { name: 'A filer that exports it by NFS' }).check();
     await page.getByLabel('Addresses of the filer').fill('10.77.0.40');
@@ -190,13 +200,16 @@ describe('a filer outside', () => {
 
 describe('a site', () => {
   it('is a domain and a click, and every node serves it', async () => {
-    await page.goto('/panel/sites');
+    await open('Sites');
     await button('Add site').click();
     await page
       .getByRole('textbox', { name: 'Domains', exact: false })
       .last()
       .fill('https://Shop.example/, bücher.example');
-    await page.getByLabel('Limit in GiB').fill('2,5');
+    await page.getByLabel('Limit in GiB').fill('much');
+    await page.getByText('Write a size such as 20').waitFor();
+    await expectFit(page, 'site-dialog');
+    await page.getByLabel('Limit in GiB').fill('2,5 GB');
     await button('Save').click();
     await heading('shop.example');
     await page.getByText('xn--bcher-kva.example').waitFor();
@@ -219,32 +232,67 @@ describe('a site', () => {
 
   it('says which node does not serve it, and why', async () => {
     hung.add('node-2');
+    await tell();
     await page.getByText('1 of 2 nodes').waitFor();
-    await page.goto('/panel/storage');
-    await page.getByText('10.77.0.30 has not answered for 12 s').waitFor();
+    await open('Storage');
+    await page.getByText('gets no answer: 10.77.0.30 has not answered for 12 s').waitFor();
     await page.getByText('Degraded', { exact: true }).waitFor();
+    hung.add('node-1');
+    await tell();
+    await page.getByRole('heading', { name: /^main Down/ }).waitFor();
+    await watch();
+    await page.getByRole('heading', { name: /^Danger.*cannot use the store main/ }).waitFor();
     await expectFit(page, 'storage-hung');
     hung.clear();
+    await tell();
     await page.getByText('All 2 nodes that serve sites').waitFor();
+  });
+
+  it('stands red on top of the dashboard when no node serves it, and leads to its list', async () => {
+    webFault = 'nginx does not run';
+    await tell();
+    await expect.poll(firstSite).toMatchObject({ status: { state: 'down' } });
+    await watch();
+    await watch();
+    await open('Dashboard');
+    await page.locator('.attention-down li', { hasText: 'The site shop.example is down' }).getByRole('link').click();
+    await page.getByRole('heading', { name: /^Danger.*nginx does not run/ }).waitFor();
+    await page.getByTitle('The site shop.example is down').getByLabel('The cluster is down').waitFor();
+    webFault = '';
+    await tell();
+    await expect.poll(firstSite).toMatchObject({ status: { state: 'up' } });
+    await watch();
+    expect((await admin.get('/alarms')).text).not.toContain('site-state');
+  });
+
+  it('is found by the search, and keeps the changes of two people who edit it', async () => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('shop.ex');
+    await page.getByRole('option', { name: /shop.example/ }).click();
+    await button('Edit…').click();
+    await page.getByLabel('Limit in GiB').fill('3');
+    await admin.patch(`/sites/${(await firstSite()).id}`, { spec: { php: false } });
+    await page.getByText('Files are given out as they are').waitFor();
+    await button('Save').click();
+    await page.getByText(/php: true → false/i).waitFor();
+    await button('Keep both changes').click();
+    await page.getByText('1.0 GiB of 3.0 GiB').waitFor();
+    expect((await firstSite()).spec).toMatchObject({ php: false });
   });
 
   it('moves to another store, stays when it is told to, and leaves a way back', async () => {
     const { items } = (await admin.get('/nodes')).body as { items: { id: string; name: string }[] };
     const nodeId = items.find(({ name }) => name === 'filer-1')?.id;
     expect((await admin.post('/stores', { name: 'fast', spec: { nodeId, sizeBytes: 20 * GIB } })).status).toBe(202);
-    await page.goto('/panel/sites');
+    await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
     const dialog = page.getByRole('dialog');
     const move = dialog.getByRole('button', { name: 'Move', exact: true });
-    await eventually('the new store to be ready', PATIENCE_MS, async () => {
-      await button('Move…').click();
-      const isKnown = await Promise.race([
-        dialog.getByText('1.0 GiB of the 14 GiB that are free').waitFor().then(() => true),
-        dialog.getByText('is not ready').waitFor().then(() => false),
-      ]); // prettier-ignore
-      if (!isKnown) await dialog.getByRole('button', { name: 'Cancel' }).click();
-      return isKnown;
-    });
+    await expect
+      .poll(async () => (await admin.get('/stores?q=fast')).body as object)
+      .toMatchObject({ items: [{ status: { state: 'ready' } }] });
+    await button('Move…').click();
+    await dialog.getByText('1.0 GiB of the 14 GiB that are free').waitFor();
     await expectFit(page, 'site-move');
     await move.click();
     await page.getByText('40 %, 512 MiB copied').waitFor();
@@ -268,9 +316,11 @@ describe('a site', () => {
 
   it('goes along with all sites of its store, and comes back with them', async () => {
     const dialog = page.getByRole('dialog');
-    await page.goto('/panel/storage');
+    await open('Storage');
     const act = async (store: string, what: string): Promise<void> => {
       await button(`Actions: ${store}`).click();
+      // An entry that came or went would put another one under the pointer, such as "Delete".
+      await page.getByRole('menuitem').nth(6).getByText('Delete…').waitFor();
       await page.getByRole('menuitem', { name: what }).click();
       if (what === 'Move its sites…') {
         const asked = page.waitForRequest((request) => request.postData()?.includes('"together":true') === true);
@@ -292,7 +342,7 @@ describe('a site', () => {
     await arrivedOn('main');
     await act('fast', 'Bring its sites back…');
     await arrivedOn('fast');
-    await page.goto('/panel/sites');
+    await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
   });
 
@@ -310,11 +360,12 @@ describe('a site', () => {
   });
 
   it('is suspended, deleted, brought back and purged', async () => {
-    await page.goto('/panel/sites');
+    await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
     await button('Suspend').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Suspend' }).click();
     await button('Resume').waitFor();
+    await page.getByText('Suspended', { exact: true }).waitFor();
     await button('Delete…').click();
     await page.getByLabel('Type shop to go on').fill('shop');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete…' }).click();
@@ -322,6 +373,31 @@ describe('a site', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Bring back' }).click();
     await button('Edit…').waitFor();
     expect((await admin.get('/sites?state=archived')).body).toMatchObject({ items: [] });
+  });
+});
+
+describe('ten thousand sites', () => {
+  it('begin with the broken one from the last page, and are searched and sorted as a whole', async () => {
+    const site = await firstSite();
+    await page.route('**/api/v1/sites?*', (route) => {
+      const from = Number(new URL(route.request().url()).searchParams.get('cursor'));
+      const items = Array.from({ length: 500 }, (_, at) => from + at).map((at) => ({
+        ...site,
+        id: `S${at}`,
+        title: `s${at}.example`,
+        status: { ...site.status, nodes: [], state: at === 9876 ? 'down' : 'up' },
+      }));
+      return route.fulfill({ json: { items, page: { next: from < 9500 ? String(from + 500) : null } } });
+    });
+    await open('Sites');
+    const rows = page.locator('tbody tr');
+    await rows.first().getByText('s9876.example').waitFor();
+    expect(await rows.count()).toBe(100);
+    await page.getByLabel('Search domains and names').fill('s777');
+    await page.getByText('11 of 10000 match').waitFor();
+    await button('Site').dblclick();
+    await rows.first().getByText('s7779.example').waitFor();
+    expect(new URL(page.url()).search).toBe('?find=s777&sort=-site');
   });
 });
 

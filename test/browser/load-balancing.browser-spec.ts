@@ -405,6 +405,25 @@ describe('load balancing in the panel', () => {
     await button('Watch again').waitFor();
   });
 
+  it.each(['services', 'operations', 'revisions', 'commands', 'events', 'audit', 'addresses', 'nodes'])(
+    'keeps the table of %s inside a tablet and a small laptop',
+    async (path) => {
+      await page.goto(`/panel/${path}`);
+      await page.locator('tbody tr').first().waitFor();
+      for (const width of [768, 1280]) {
+        await page.setViewportSize({ width, height: 800 });
+        await expect
+          .poll(() =>
+            page.evaluate(
+              `(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector('.column-table'))`,
+            ),
+          )
+          .toBe(0);
+      }
+      await takePicture(page, `table-${path}`);
+    },
+  );
+
   it('scrolls and filters ten thousand real servers, and draws those in sight', async () => {
     await page.route('**/api/v1/virtual-services?*', manyServers);
     await page.goto('/panel/services');
@@ -421,6 +440,11 @@ describe('load balancing in the panel', () => {
     await filter.fill('10.99.7.100');
     await page.getByText(/^1 of 100\d\d servers$/).waitFor();
     await page.getByText('10.99.7.100:').waitFor();
+    await filter.fill('10.99.');
+    await button('Server').dblclick();
+    await page.locator('[aria-rowindex="2"]').getByText('10.99.39.15:').waitFor();
+    await takePicture(page, 'table-long');
+    expect(new URL(page.url()).search).toBe('?list=servers&servers-find=10.99.&servers-sort=-server');
     await filter.fill('');
     await page.getByText(/^100\d\d servers$/).waitFor();
     await page.unroute('**/api/v1/virtual-services?*');

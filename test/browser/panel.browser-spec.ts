@@ -165,14 +165,19 @@ describe('the panel', () => {
 
   it('shows without a reload that a server died, and why', async () => {
     await page.goto('/panel/services');
-    await page.getByText('All 2 real servers answer.').waitFor();
+    await page.getByTitle('All 2 real servers answer.').waitFor();
+    expect(await page.getByText('All 2 real servers answer.').count()).toBe(0);
     deadServer = '10.77.0.22';
     await page.getByText('1 of 2 real servers answer.').first().waitFor();
     await page.getByRole('tab', { name: 'Real servers' }).click();
     await page.getByText('connection refused').first().waitFor();
+    expect(await page.locator('tbody tr').first().innerText()).toContain(deadServer);
+    await page.getByLabel('Show only').selectOption('Down (1)');
+    await page.reload();
+    await page.getByText('1 of 2 servers').waitFor();
     await page.getByRole('tab', { name: 'Services' }).click();
     deadServer = '';
-    await page.getByText('All 2 real servers answer.').waitFor();
+    await page.getByTitle('All 2 real servers answer.').waitFor();
   });
 
   it('opens the menu of a real server at its button', async () => {

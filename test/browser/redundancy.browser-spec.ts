@@ -90,6 +90,7 @@ describe('redundancy in the panel', () => {
 
   it('switches preloading on in place', async () => {
     await press('Edit office');
+    await press('More settings');
     await dialog().getByRole('checkbox', { name: 'Preloaded' }).check();
     await submit('Save');
     await page.getByText('Preloaded').waitFor();
@@ -167,7 +168,7 @@ describe('redundancy in the panel', () => {
       { ...beat, address: '10.78.0.22', isHeard: false },
     ];
     await open('Heartbeats');
-    await page.getByRole('row', { name: /Heard ?10.77.0.22 Silent ?10.78.0.22/ }).waitFor();
+    await page.getByRole('row', { name: /Heard ?10.77.0.22 Silent ?10.78.0.22 Degraded/ }).waitFor();
     await page.getByRole('row', { name: '10.77.0.50 mail node-2 node-1' }).waitFor();
     await expectFit(page, 'redundancy-heartbeats');
     regular.heartbeats = [];
@@ -185,6 +186,13 @@ describe('redundancy in the panel', () => {
     await press(end);
     await submit(confirmEnd);
     await page.getByText(AVAILABLE).waitFor();
+  });
+
+  it('says in red, on top, which role nobody serves', async () => {
+    for (const node of [regular, standby]) node.trouble = 'postfix has ended';
+    await page.getByRole('heading', { name: /^Danger.*No node serves mail/ }).waitFor();
+    await takePicture(page, 'redundancy-unserved');
+    for (const node of [regular, standby]) node.trouble = null;
   });
 
   it('removes a group', async () => {

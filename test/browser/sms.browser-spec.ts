@@ -53,26 +53,45 @@ afterAll(async () => {
 
 describe('SMS dispatch', () => {
   it('begins with an account, a link for trials and a route', async () => {
+    await page.getByRole('link', { name: 'Overview', exact: true }).click();
+    await page.getByRole('link', { name: 'Next: add a link' }).waitFor();
     await page.getByRole('link', { name: 'Accounts', exact: true }).click();
     await button('Add account').click();
     await field('Name').fill('shop');
     await field('Password').fill('pa55word');
     await field('Senders').fill('SHOP, +44 7700 900000');
     await button('More settings').click();
+    await field('Comes from').fill('10.0.0.0/8, nowhere');
+    await button('More settings').click();
+    await button('Save').click();
+    await field('Comes from').and(page.locator('[aria-invalid=true]')).waitFor();
     await expectFit(page, 'sms-account-dialog');
+    await field('Comes from').fill('');
     await save();
     await page.getByText('SHOP, 447700900000').waitFor();
+    await button('Edit shop').click();
+    await field('Senders').fill('SHOP, OTHER');
+    await cluster.admin.patch(`/sms/accounts/${await idOf('accounts', 'shop')}`, { spec: { messagesPerSecond: 77 } });
+    await page.getByText('77', { exact: true }).waitFor();
+    await button('Save').click();
+    await button('Keep both changes').click();
+    await page.getByRole('row', { name: /SHOP, OTHER.*77/ }).waitFor();
+    await expectFit(page, 'sms-accounts');
     await page.getByRole('link', { name: 'Links', exact: true }).click();
     await button('Add link').click();
     await field('Name').fill('provider');
     await field('Host').fill('smsc.example');
+    await field('Port').fill('70000');
+    await page.getByText('Write a number from 1 to 65535.').waitFor();
+    await field('Port').fill('2775');
     await field('System ID').fill('me');
     await button('More settings').click();
     await field('sms-2').check();
     await field('sms-1').check();
     await expectFit(page, 'sms-link-dialog');
     await save();
-    await page.getByText('smsc.example:2775').waitFor();
+    await page.getByRole('row', { name: /Being applied.*smsc.example:2775/ }).waitFor();
+    await expectFit(page, 'sms-links');
     await page.getByRole('link', { name: 'Routes', exact: true }).click();
     await button('Add route').click();
     await field('Name').fill('britain');
@@ -127,6 +146,7 @@ describe('SMS dispatch', () => {
     await save();
     expect(await alarms()).toContain('The certificate of the SMS gateways ends in 9 days');
     await page.reload();
+    await page.getByRole('heading', { name: 'ends in 9 days' }).waitFor();
     await open();
     expect(await field('Private key').inputValue()).toBe('');
     await field('Certificates (PEM)').fill('');
@@ -157,6 +177,23 @@ describe('SMS dispatch', () => {
     await page.getByPlaceholder('Number').fill('900123');
     await page.getByText('Your code is 1234 ✓').waitFor();
     await expectFit(page, 'sms-messages');
+
+    await bringTo(cluster.database, id, 'uncertain', {
+      machineId: FIRST,
+      epoch: 7,
+      linkId: await idOf('links', 'provider'),
+    });
+    await cluster.database.rows(
+      `INSERT INTO sms.takeover (epoch, machine_id, reason, uncertain, resent, returned) VALUES (7, $1, 'silent', 1, 0, 0)`,
+      [FIRST],
+    );
+    await page.getByRole('link', { name: 'Overview', exact: true }).click();
+    await button('Send again').press('Enter');
+    await dialog().getByText('arrive twice').waitFor();
+    await dialog().getByRole('button', { name: 'Send again' }).click();
+    await page.getByRole('link', { name: 'Waiting', exact: true }).click();
+    await page.getByText('Your code is 1234 ✓').waitFor();
+    expect(await page.getByLabel('State', { exact: true }).inputValue()).toBe('queued');
   });
 
   it('keeps keywords and block lists, and says which line of a file is wrong', async () => {
@@ -167,6 +204,7 @@ describe('SMS dispatch', () => {
     await field('What is done').selectOption('opt-out');
     await save();
     await page.getByText('Send nothing to this phone any more').waitFor();
+    await expectFit(page, 'sms-keywords');
     await page.getByRole('link', { name: 'Block lists', exact: true }).click();
     await button('Add list').click();
     await field('Name').fill('complaints');

@@ -13,7 +13,7 @@ const OPEN_LIMIT_MS = 60_000;
 /** Milliseconds from the letter that is typed to the frame in which the list shows what it finds. */
 const filterScript = (text: string, count: number): string => `new Promise((resolve) => {
   const input = document.querySelector('input[aria-label*="Find"]');
-  const status = document.querySelector('.pf-v6-c-toolbar [role="status"]');
+  const status = document.querySelector('.table-filters [role="status"]');
   const wanted = new RegExp('(^|\\\\D)' + ${JSON.stringify(String(count))} + '\\\\D');
   const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;
   const began = performance.now();

@@ -1,5 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
+import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
+import { allOf } from './pages.js';
 import type { GrantedObject } from './right.js';
 
 /** Whose grants count for what is done with a site. */
@@ -9,26 +11,18 @@ const LOOK_MS = 3_000;
 
 export const storesQuery = queryOptions({
   queryKey: ['stores'],
-  queryFn: () => answerOf(api.GET('/api/v1/stores', { params: { query: { limit: 500 } } })),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/stores', { params: { query } }))),
   refetchInterval: LOOK_MS,
 });
 
-export interface SiteFilter {
-  readonly q: string;
-  readonly state: 'archived' | null;
-}
+/** For so many sites more, the list is read less often. */
+const MANY = 500;
 
-export const sitesQuery = ({ q, state }: SiteFilter) =>
-  queryOptions({
-    queryKey: ['sites', 'list', q, state],
-    queryFn: () =>
-      answerOf(
-        api.GET('/api/v1/sites', {
-          params: { query: { limit: 500, ...(q === '' ? {} : { q }), ...(state === null ? {} : { state }) } },
-        }),
-      ),
-    refetchInterval: LOOK_MS,
-    placeholderData: (former) => former,
+export const sitesQuery = (filter: { readonly state?: 'archived' } = {}) =>
+  queryOptions<{ items: Schemas['SiteView'][] }>({
+    queryKey: ['sites', 'list', filter],
+    queryFn: allOf((page) => answerOf(api.GET('/api/v1/sites', { params: { query: { ...page, ...filter } } }))),
+    refetchInterval: ({ state }) => LOOK_MS * (1 + Math.floor((state.data?.items.length ?? 0) / MANY)),
   });
 
 export const siteQuery = (id: string) =>

@@ -1,12 +1,13 @@
 import { queryOptions } from '@tanstack/react-query';
 import { answerOf, api } from './client.js';
+import { allOf } from './pages.js';
 
 /** The states of machines and services are read this often; what happens in between comes by the stream. */
 const LOOK_MS = 2_000;
 
 export const nodesQuery = queryOptions({
   queryKey: ['nodes', 'all'],
-  queryFn: () => answerOf(api.GET('/api/v1/nodes', { params: { query: { limit: 500 } } })),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/nodes', { params: { query } }))),
   refetchInterval: LOOK_MS,
 });
 
@@ -31,14 +32,20 @@ export const maintenancesQuery = queryOptions({
 
 export const servicesQuery = queryOptions({
   queryKey: ['virtual-services', 'all'],
-  queryFn: () => answerOf(api.GET('/api/v1/virtual-services', { params: { query: { limit: 500 } } })),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/virtual-services', { params: { query } }))),
   refetchInterval: LOOK_MS,
 });
 
 export const addressesQuery = queryOptions({
   queryKey: ['addresses'],
-  queryFn: () => answerOf(api.GET('/api/v1/addresses', { params: { query: { limit: 500 } } })),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/addresses', { params: { query } }))),
   refetchInterval: 10_000,
+});
+
+export const alarmsQuery = queryOptions({
+  queryKey: ['alarms'],
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/alarms', { params: { query } }))),
+  refetchInterval: 5_000,
 });
 
 export const clusterQuery = queryOptions({

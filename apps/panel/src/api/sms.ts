@@ -1,10 +1,10 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
+import { allOf } from './pages.js';
 
 const LOOK_MS = 3_000;
 const COUNT_MS = 30_000;
-const ALL = { params: { query: { limit: 500 } } } as const;
 
 export const smsStatusQuery = queryOptions({
   queryKey: ['sms', 'status'],
@@ -24,31 +24,37 @@ export const smsTakeoversQuery = queryOptions({
 export const smsSettingsQuery = queryOptions({
   queryKey: ['sms', 'settings'],
   queryFn: () => answerOf(api.GET('/api/v1/sms/settings')),
+  refetchInterval: LOOK_MS,
 });
 export const smsAccountsQuery = queryOptions({
   queryKey: ['sms', 'accounts'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms/accounts', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms/accounts', { params: { query } }))),
+  refetchInterval: LOOK_MS,
 });
 export const smsLinksQuery = queryOptions({
   queryKey: ['sms', 'links'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms/links', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms/links', { params: { query } }))),
+  refetchInterval: LOOK_MS,
 });
 export const smsRoutesQuery = queryOptions({
   queryKey: ['sms', 'routes'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms/routes', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms/routes', { params: { query } }))),
+  refetchInterval: LOOK_MS,
 });
 export const smsKeywordsQuery = queryOptions({
   queryKey: ['sms', 'keywords'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms/keywords', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms/keywords', { params: { query } }))),
+  refetchInterval: LOOK_MS,
 });
 export const smsPairsQuery = queryOptions({
   queryKey: ['sms', 'pairs'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms-pairs', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms-pairs', { params: { query } }))),
   refetchInterval: LOOK_MS,
 });
 export const smsBlockListsQuery = queryOptions({
   queryKey: ['sms', 'block-lists'],
-  queryFn: () => answerOf(api.GET('/api/v1/sms/block-lists', ALL)),
+  queryFn: allOf((query) => answerOf(api.GET('/api/v1/sms/block-lists', { params: { query } }))),
+  refetchInterval: LOOK_MS,
 });
 export const smsMessageQuery = (id: string) =>
   queryOptions({

@@ -31,6 +31,7 @@ export const NAVIGATION: readonly Group[] = [
       { to: '/set-up', text: texts.nav.setUp },
     ],
   },
+  { text: texts.nav.hosting, entries: [{ to: '/sites', text: texts.sites.title }] },
   {
     text: texts.redundancy.group,
     entries: [
@@ -41,7 +42,6 @@ export const NAVIGATION: readonly Group[] = [
       { to: '/redundancy/switches', text: texts.switches.title },
     ],
   },
-  { text: texts.nav.hosting, entries: [{ to: '/sites', text: texts.sites.title }] },
   {
     text: texts.sms.group,
     entries: [

@@ -1,6 +1,7 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { allOf } from '../api/pages.js';
 
 export type Service = Schemas['VirtualServiceView'];
 export type Server = Schemas['RealServerView'];
@@ -10,9 +11,9 @@ const LOOK_MS = 2_000;
 const MANY = 1_000;
 
 export const useServices = (): UseQueryResult<{ items: Service[] }> =>
-  useQuery({
+  useQuery<{ items: Service[] }>({
     queryKey: ['virtual-services'],
-    queryFn: () => answerOf(api.GET('/api/v1/virtual-services', { params: { query: { limit: 500 } } })),
+    queryFn: allOf((query) => answerOf(api.GET('/api/v1/virtual-services', { params: { query } }))),
     refetchInterval: ({ state }) => paceFor(state.data?.items.flatMap(({ realServers }) => realServers).length),
   });
 
@@ -49,7 +50,7 @@ export const useVirtualIps = (): UseQueryResult<{ items: Schemas['AddressView'][
 export const useNodes = (): UseQueryResult<{ items: Schemas['NodeView'][] }> =>
   useQuery({
     queryKey: ['nodes'],
-    queryFn: () => answerOf(api.GET('/api/v1/nodes', { params: { query: { limit: 500 } } })),
+    queryFn: allOf((query) => answerOf(api.GET('/api/v1/nodes', { params: { query } }))),
   });
 
 export const endpointOf = ({ spec: { address, port } }: Server): string =>

@@ -1,18 +1,39 @@
-import { Alert, Button, SearchInput } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
-import { keepPreviousData, useInfiniteQuery, useMutation } from '@tanstack/react-query';
+import { Alert, Button } from '@patternfly/react-core';
+import { useMutation } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { usePaged } from '../api/pages.js';
 import { useMay } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { useAddressed } from '../ui/addressed.js';
 import { Closed } from '../ui/closed.js';
 import { Loaded, Page } from '../ui/page.js';
 import { useSettled } from '../ui/settled.js';
-import { ExactTime } from '../ui/time.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import type { Column } from '../ui/table/columns.js';
+import { timeColumn } from '../ui/table/common-columns.js';
+import { SearchField } from '../ui/table/search-field.js';
 
 const t = texts.audit;
 const PAUSE_MS = 300;
+
+const COLUMNS: readonly Column<Schemas['AuditView']>[] = [
+  timeColumn(texts.events.at, ({ at }) => at),
+  {
+    heading: t.who,
+    value: ({ actor }) => actor.userName,
+    cell: ({ actor }) => (
+      <>
+        {actor.userName} {actor.tokenName !== null && <span className="soft">({actor.tokenName})</span>}
+      </>
+    ),
+  },
+  { heading: t.action, isProse: true, value: ({ action }) => action },
+  { heading: texts.events.subject, value: ({ subjectName }) => subjectName },
+  { heading: t.from, value: ({ remoteAddress }) => remoteAddress },
+  { heading: t.result, value: ({ result }) => result },
+];
 
 function Audit(): ReactElement {
   const [find, setFind] = useAddressed('find');
@@ -20,16 +41,9 @@ function Audit(): ReactElement {
   const q = useSettled(find.trim(), PAUSE_MS);
   const userName = useSettled(user.trim(), PAUSE_MS);
   const wanted = { ...(q === '' ? {} : { q }), ...(userName === '' ? {} : { userName }) };
-  const entries = useInfiniteQuery({
-    queryKey: ['audit', wanted],
-    placeholderData: keepPreviousData,
-    queryFn: ({ pageParam }) => {
-      const query = { limit: 100, ...wanted, ...(pageParam === '' ? {} : { cursor: pageParam }) };
-      return answerOf(api.GET('/api/v1/audit', { params: { query } }));
-    },
-    initialPageParam: '',
-    getNextPageParam: ({ page }) => page.next ?? undefined,
-  });
+  const entries = usePaged(['audit', wanted], (page) =>
+    answerOf(api.GET('/api/v1/audit', { params: { query: { ...page, ...wanted } } })),
+  );
   const verify = useMutation({ mutationFn: () => answerOf(api.GET('/api/v1/audit/verification')) });
   const actions = (
     <>
@@ -51,56 +65,21 @@ function Audit(): ReactElement {
         />
       )}
       <div className="toolbar" role="group" aria-label={texts.events.filters}>
-        <SearchInput
-          {...{ className: 'choice', 'aria-label': t.find, placeholder: t.find, value: find }}
-          onChange={(_event, value) => setFind(value)}
-          onClear={() => setFind('')}
-        />
-        <SearchInput
-          {...{ className: 'choice', 'aria-label': t.findUser, placeholder: t.findUser, value: user }}
-          onChange={(_event, value) => setUser(value)}
-          onClear={() => setUser('')}
-        />
+        <SearchField label={t.find} value={find} onChange={setFind} />
+        <SearchField label={t.findUser} value={user} onChange={setUser} />
       </div>
       <Loaded query={entries}>
-        {({ pages }) => (
-          <Table aria-label={t.title} variant="compact">
-            <Thead>
-              <Tr>
-                <Th>{texts.events.at}</Th>
-                <Th>{t.who}</Th>
-                <Th>{t.action}</Th>
-                <Th>{texts.events.subject}</Th>
-                <Th>{t.from}</Th>
-                <Th>{t.result}</Th>
-              </Tr>
-            </Thead>
-            <Tbody>
-              {pages
-                .flatMap(({ items }) => items)
-                .map(({ id, at, actor, action, subjectName, remoteAddress, result }) => (
-                  <Tr key={id}>
-                    <Td dataLabel={texts.events.at}>
-                      <ExactTime at={at} />
-                    </Td>
-                    <Td dataLabel={t.who}>
-                      {actor.userName} {actor.tokenName !== null && <span className="soft">({actor.tokenName})</span>}
-                    </Td>
-                    <Td dataLabel={t.action}>{action}</Td>
-                    <Td dataLabel={texts.events.subject}>{subjectName}</Td>
-                    <Td dataLabel={t.from}>{remoteAddress}</Td>
-                    <Td dataLabel={t.result}>{result}</Td>
-                  </Tr>
-                ))}
-            </Tbody>
-          </Table>
+        {({ items }) => (
+          <ColumnTable
+            label={t.title}
+            columns={COLUMNS}
+            rows={items}
+            keyOf={({ id }) => id}
+            prefix="rows-"
+            older={entries}
+          />
         )}
       </Loaded>
-      {entries.hasNextPage && (
-        <Button variant="link" isLoading={entries.isFetchingNextPage} onClick={() => void entries.fetchNextPage()}>
-          {texts.common.more}
-        </Button>
-      )}
     </Page>
   );
 }

@@ -1,16 +1,18 @@
-import { Label } from '@patternfly/react-core';
-import { ExpandableRowContent, Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Label, ExpandableSection } from '@patternfly/react-core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { usePaged } from '../api/pages.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import { type Column, stateColumn } from '../ui/table/columns.js';
+import { agoColumn } from '../ui/table/common-columns.js';
 import { useToasts } from '../ui/toasts/toasts.js';
-import { Ago } from '../ui/time.js';
 import { AskDialog } from './commands/ask-dialog.js';
 
 type Command = Schemas['CommandView'];
@@ -56,11 +58,54 @@ function Detail({ id }: { id: string }): ReactElement {
   );
 }
 
-function CommandRows({ command, index }: { command: Command; index: number }): ReactElement {
-  const [isExpanded, setExpanded] = useState(false);
+function Told({ id, spec }: Command): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <ExpandableSection toggleText={spec.type} isExpanded={isOpen} onToggle={(_event, next) => setOpen(next)}>
+      {isOpen && <Detail id={id} />}
+    </ExpandableSection>
+  );
+}
+
+const COLUMNS: readonly Column<Command>[] = [
+  { heading: t.type, isProse: true, value: ({ spec }) => spec.type, cell: (command) => <Told {...command} /> },
+  {
+    heading: t.node,
+    value: ({ spec }) => spec.nodeName,
+    cell: ({ spec }) => (
+      <Link to="/nodes/$nodeId" params={{ nodeId: spec.nodeId }}>
+        {spec.nodeName}
+      </Link>
+    ),
+  },
+  stateColumn(
+    t.state,
+    ['pending', 'sent', 'acknowledged', 'superseded', 'cancelled'],
+    t.states,
+    ({ status }) => status.state,
+  ),
+  {
+    heading: t.outcome,
+    isProse: true,
+    value: ({ status }) => status.outcome ?? '',
+    cell: ({ status }) => <Outcome status={status} />,
+  },
+  { heading: t.attempts, value: ({ status }) => status.attempts },
+  {
+    heading: t.operation,
+    isProse: true,
+    cell: ({ operationId }) => (
+      <Link to="/operations/$operationId" params={{ operationId }}>
+        {texts.toasts.show}
+      </Link>
+    ),
+  },
+  agoColumn(t.created, ({ createdAt }) => createdAt),
+];
+
+function Cancel({ id, status }: Command): ReactElement {
   const queries = useQueryClient();
   const { say } = useToasts();
-  const { id, spec, status, operationId, createdAt } = command;
   const cancel = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/commands/{id}/cancel', { params: { path: { id } } })),
     onSuccess: () => {
@@ -69,69 +114,35 @@ function CommandRows({ command, index }: { command: Command; index: number }): R
     },
   });
   return (
-    <Tbody isExpanded={isExpanded}>
-      <Tr>
-        <Td
-          expand={{
-            rowIndex: index,
-            isExpanded,
-            onToggle: () => setExpanded(!isExpanded),
-            expandId: `command-${index}`,
-          }}
-        />
-        <Td dataLabel={t.type}>
-          <code>{spec.type}</code>
-        </Td>
-        <Td dataLabel={t.node}>
-          <Link to="/nodes/$nodeId" params={{ nodeId: spec.nodeId }}>
-            {spec.nodeName}
-          </Link>
-        </Td>
-        <Td dataLabel={t.state}>{t.states[status.state]}</Td>
-        <Td dataLabel={t.outcome}>
-          <Outcome status={status} />
-        </Td>
-        <Td dataLabel={t.attempts}>{status.attempts}</Td>
-        <Td dataLabel={t.operation}>
-          <Link to="/operations/$operationId" params={{ operationId }}>
-            {texts.toasts.show}
-          </Link>
-        </Td>
-        <Td dataLabel={t.created}>
-          <Ago at={createdAt} />
-        </Td>
-        <Td>
-          {status.state === 'pending' && (
-            <ActionButton
-              scope="commands:write"
-              variant="link"
-              size="sm"
-              isLoading={cancel.isPending}
-              onClick={() => cancel.mutate()}
-            >
-              {t.cancel}
-            </ActionButton>
-          )}
-          {cancel.error !== null && <ProblemCard error={cancel.error} />}
-        </Td>
-      </Tr>
-      <Tr isExpanded={isExpanded}>
-        <Td colSpan={9}>
-          <ExpandableRowContent>{isExpanded && <Detail id={id} />}</ExpandableRowContent>
-        </Td>
-      </Tr>
-    </Tbody>
+    <>
+      {status.state === 'pending' && (
+        <ActionButton
+          scope="commands:write"
+          variant="link"
+          size="sm"
+          isLoading={cancel.isPending}
+          onClick={() => cancel.mutate()}
+        >
+          {t.cancel}
+        </ActionButton>
+      )}
+      {cancel.error !== null && (
+        <div className="cell-words">
+          <ProblemCard error={cancel.error} />
+        </div>
+      )}
+    </>
   );
 }
 
 /** What each machine was told, and what it answered. */
 export function CommandsPage(): ReactElement {
   const [isAsking, setAsking] = useState(false);
-  const commands = useQuery({
-    queryKey: ['commands'],
-    queryFn: () => answerOf(api.GET('/api/v1/commands', { params: { query: { limit: 100 } } })),
-    refetchInterval: 2_000,
-  });
+  const commands = usePaged(
+    ['commands', 'list'],
+    (page) => answerOf(api.GET('/api/v1/commands', { params: { query: page } })),
+    { refetchInterval: 2_000 },
+  );
   const ask = (
     <ActionButton scope="commands:write" onClick={() => setAsking(true)}>
       {t.ask}
@@ -144,24 +155,15 @@ export function CommandsPage(): ReactElement {
           items.length === 0 ? (
             <Nothing title={t.empty}>{t.emptyWhy}</Nothing>
           ) : (
-            <Table aria-label={t.title} variant="compact">
-              <Thead>
-                <Tr>
-                  <Th screenReaderText={t.detail} />
-                  <Th>{t.type}</Th>
-                  <Th>{t.node}</Th>
-                  <Th>{t.state}</Th>
-                  <Th>{t.outcome}</Th>
-                  <Th>{t.attempts}</Th>
-                  <Th>{t.operation}</Th>
-                  <Th>{t.created}</Th>
-                  <Th screenReaderText={texts.common.actions} />
-                </Tr>
-              </Thead>
-              {items.map((command, index) => (
-                <CommandRows key={command.id} command={command} index={index} />
-              ))}
-            </Table>
+            <ColumnTable
+              label={t.title}
+              columns={COLUMNS}
+              rows={items}
+              keyOf={({ id }) => id}
+              find={texts.table.find}
+              older={commands}
+              buttons={(command) => <Cancel {...command} />}
+            />
           )
         }
       </Loaded>

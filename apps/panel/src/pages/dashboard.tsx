@@ -1,20 +1,27 @@
-import './dashboard/dashboard.css';
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { clusterQuery, healthQuery, maintenancesQuery, nodesQuery, servicesQuery } from '../api/machines.js';
+import {
+  clusterQuery,
+  healthQuery,
+  maintenancesQuery,
+  nodesQuery,
+  servicesQuery,
+  alarmsQuery,
+} from '../api/machines.js';
 import { texts } from '../texts/index.js';
 import { useGathering } from '../ui/later.js';
 import { Loaded, Page } from '../ui/page.js';
 import type { ObservedState, ShownState } from '../ui/shown-state.js';
 import { StateLabel } from '../ui/state-label.js';
 import { span, useNow } from '../ui/time.js';
-import { AttentionList, LatestEvents, useAlarms } from './dashboard/attention-list.js';
+import { AttentionList, LatestEvents } from './dashboard/attention-list.js';
 import { directorsNow } from './dashboard/directors.js';
 import { FirstRun } from './dashboard/first-run.js';
 import { ServiceGrid } from './dashboard/service-grid.js';
 import { TopologyCard } from '../load-balancing/topology/topology-card.js';
+import './dashboard/dashboard.css';
 
 type Tally = Schemas['TallyView'];
 const t = texts.dashboard;
@@ -113,7 +120,7 @@ export function DashboardPage(): ReactElement {
     useQuery(nodesQuery),
     useQuery(servicesQuery),
     useQuery(healthQuery),
-    useAlarms(),
+    useQuery(alarmsQuery),
   ] as const;
   const [{ data: cluster }, { data: nodes }, { data: services }] = sources;
   const isWaiting = useGathering(sources.some(({ isFetched }) => !isFetched));

@@ -1,15 +1,17 @@
 import { Alert, AlertActionLink, Button } from '@patternfly/react-core';
 import { PauseIcon, PlayIcon } from '@patternfly/react-icons';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { usePaged } from '../api/pages.js';
 import { texts } from '../texts/index.js';
 import { HappeningsTabs } from '../ui/happenings.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { SeverityLabel } from '../ui/severity-label.js';
-import { ExactTime } from '../ui/time.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import type { Column } from '../ui/table/columns.js';
+import { timeColumn } from '../ui/table/common-columns.js';
 import { EventFilters, queryOf, useEventFilter, type EventFilter } from './events/event-filters.js';
 
 type Event = Schemas['EventView'];
@@ -40,69 +42,46 @@ function News({ since, filter, onShow }: { since: string; filter: EventFilter; o
   );
 }
 
-function EventRow({ at, severity, type, subject, message, steps }: Event): ReactElement {
-  return (
-    <Tr>
-      <Td dataLabel={t.at}>
-        <ExactTime at={at} />
-      </Td>
-      <Td dataLabel={t.severity}>
-        <SeverityLabel severity={severity} />
-      </Td>
-      <Td dataLabel={t.kind}>{type}</Td>
-      <Td dataLabel={t.subject}>{subject.name}</Td>
-      <Td dataLabel={t.message}>
+const COLUMNS: readonly Column<Event>[] = [
+  timeColumn(t.at, ({ at }) => at),
+  {
+    heading: t.severity,
+    value: ({ severity }) => ['error', 'warning', 'info'].indexOf(severity),
+    cell: ({ severity }) => <SeverityLabel severity={severity} />,
+  },
+  { heading: t.kind, value: ({ type }) => type },
+  { heading: t.subject, value: ({ subject }) => subject.name },
+  {
+    heading: t.message,
+    isProse: true,
+    value: ({ message }) => message,
+    cell: ({ message, steps }) => (
+      <>
         {message}
         {steps.length > 0 && <pre className="log">{steps.join('\n')}</pre>}
-      </Td>
-    </Tr>
-  );
-}
-
-function Events({ items }: { items: readonly Event[] }): ReactElement {
-  return (
-    <Table aria-label={t.title} variant="compact">
-      <Thead>
-        <Tr>
-          <Th>{t.at}</Th>
-          <Th>{t.severity}</Th>
-          <Th>{t.kind}</Th>
-          <Th>{t.subject}</Th>
-          <Th width={50}>{t.message}</Th>
-        </Tr>
-      </Thead>
-      <Tbody>
-        {items.map((event) => (
-          <EventRow key={event.id} {...event} />
-        ))}
-      </Tbody>
-    </Table>
-  );
-}
+      </>
+    ),
+  },
+];
 
 /** What happened. New events come in at the top, unless somebody reads: then they wait, and are counted. */
 export function EventsPage(): ReactElement {
   const [filter, setFilter] = useEventFilter();
   /** The newest event that was shown when it was paused; null: it follows. */
   const [pausedAt, setPausedAt] = useState<string | null>(null);
-  const events = useInfiniteQuery({
-    queryKey: ['events', 'list', filter],
-    queryFn: ({ pageParam }) => {
-      const query = {
-        limit: PAGE,
-        brief: true,
-        ...queryOf(filter),
-        ...(pageParam === '' ? {} : { cursor: pageParam }),
-      };
-      return answerOf(api.GET('/api/v1/events', { params: { query } }));
-    },
-    initialPageParam: '',
-    getNextPageParam: ({ page }) => page.next ?? undefined,
-    enabled: pausedAt === null,
-  });
-  const shown = events.data?.pages.flatMap(({ items }) => items) ?? [];
+  const events = usePaged(
+    ['events', 'list', filter],
+    (page) => answerOf(api.GET('/api/v1/events', { params: { query: { ...page, brief: true, ...queryOf(filter) } } })),
+    { enabled: pausedAt === null },
+  );
+  const shown = events.data?.items ?? [];
   const pause = (): void => setPausedAt(shown[0]?.id ?? '0');
   const follow = (): void => setPausedAt(null);
+  const fetchNextPage = (): void => {
+    // Who reads older ones is not to have them jump away.
+    if (pausedAt === null) pause();
+    void events.fetchNextPage();
+  };
   const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
     <Page title={t.title} about={t.about}>
@@ -129,23 +108,17 @@ export function EventsPage(): ReactElement {
           shown.length === 0 ? (
             <Nothing title={isFiltered ? t.noMatch : t.empty}>{isFiltered ? t.noMatchWhy : t.emptyWhy}</Nothing>
           ) : (
-            <Events items={shown} />
+            <ColumnTable
+              label={t.title}
+              columns={COLUMNS}
+              rows={shown}
+              keyOf={({ id }) => id}
+              find={texts.table.find}
+              older={{ ...events, fetchNextPage }}
+            />
           )
         }
       </Loaded>
-      {events.hasNextPage && (
-        <Button
-          variant="link"
-          isLoading={events.isFetchingNextPage}
-          onClick={() => {
-            // Who reads older ones is not to have them jump away.
-            if (pausedAt === null) pause();
-            void events.fetchNextPage();
-          }}
-        >
-          {texts.common.more}
-        </Button>
-      )}
     </Page>
   );
 }

@@ -3,17 +3,19 @@ import { Table, Tbody, Td, Th, Thead, Tr, type IAction } from '@patternfly/react
 import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../api/client.js';
+import { usePaged } from '../api/pages.js';
 import { useRight } from '../api/rights.js';
 import { BackDialog } from '../changes/back-dialog.js';
 import { useFollow } from '../changes/changes.js';
-import { shownValue, useRevisions, type Revision } from '../changes/revisions.js';
+import { shownValue, type Revision } from '../changes/revisions.js';
 import { texts } from '../texts/index.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { RowActions } from '../ui/row-actions.js';
-import { Ago } from '../ui/time.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import { type Column, stateColumn } from '../ui/table/columns.js';
+import { agoColumn } from '../ui/table/common-columns.js';
 
 const t = texts.revisions;
-const SHOWN = 100;
 const LOOKS = { applied: 'info', unconfirmed: 'warning', confirmed: 'success' } as const;
 
 type Dialog = { readonly kind: 'compare' | 'undo' | 'restore'; readonly revision: Revision };
@@ -92,8 +94,35 @@ function State({ state }: { state: Revision['state'] }): ReactElement {
   );
 }
 
+const COLUMNS: readonly Column<Revision>[] = [
+  { heading: t.number, value: ({ number }) => String(number) },
+  {
+    heading: t.what,
+    isProse: true,
+    value: ({ title, reason }) => `${title} ${reason ?? ''}`,
+    cell: (revision) => (
+      <>
+        {revision.title} {revision.reason !== null && <span className="soft">{revision.reason}</span>}
+      </>
+    ),
+  },
+  stateColumn(
+    texts.common.state,
+    ['unconfirmed', 'rolled-back', 'undone', 'confirmed', 'applied'],
+    t.states,
+    ({ state }) => state,
+    ({ state }) => <State state={state} />,
+  ),
+  { heading: t.by, value: ({ actor }) => actor.userName },
+  agoColumn(t.when, ({ createdAt }) => createdAt),
+];
+
 export function RevisionsPage(): ReactElement {
-  const revisions = useRevisions(SHOWN);
+  const revisions = usePaged(
+    ['revisions', 'list'],
+    (page) => answerOf(api.GET('/api/v1/revisions', { params: { query: page } })),
+    { refetchInterval: 5_000 },
+  );
   const write = useRight('services:write');
   const follow = useFollow();
   const [dialog, setDialog] = useState<Dialog | null>(null);
@@ -126,38 +155,15 @@ export function RevisionsPage(): ReactElement {
             <Nothing title={t.empty}>{t.emptyWhy}</Nothing>
           ) : (
             <div className="stack">
-              <Table aria-label={t.title} variant="compact">
-                <Thead>
-                  <Tr>
-                    <Th>{t.number}</Th>
-                    <Th>{t.what}</Th>
-                    <Th>{texts.common.state}</Th>
-                    <Th>{t.by}</Th>
-                    <Th>{t.when}</Th>
-                    <Th screenReaderText={texts.common.actions} />
-                  </Tr>
-                </Thead>
-                <Tbody>
-                  {items.map((revision) => (
-                    <Tr key={revision.number}>
-                      <Td dataLabel={t.number}>{revision.number}</Td>
-                      <Td dataLabel={t.what}>
-                        {revision.title} {revision.reason !== null && <span className="soft">{revision.reason}</span>}
-                      </Td>
-                      <Td dataLabel={texts.common.state}>
-                        <State state={revision.state} />
-                      </Td>
-                      <Td dataLabel={t.by}>{revision.actor.userName}</Td>
-                      <Td dataLabel={t.when}>
-                        <Ago at={revision.createdAt} />
-                      </Td>
-                      <Td isActionCell>
-                        <RowActions label={t.actionsOf(revision.number)} items={actionsOf(revision)} />
-                      </Td>
-                    </Tr>
-                  ))}
-                </Tbody>
-              </Table>
+              <ColumnTable
+                label={t.title}
+                columns={COLUMNS}
+                rows={items}
+                keyOf={({ number }) => String(number)}
+                find={texts.table.find}
+                older={revisions}
+                menu={(revision) => <RowActions label={t.actionsOf(revision.number)} items={actionsOf(revision)} />}
+              />
               {dialog?.kind === 'compare' && <ComparisonDialog revision={dialog.revision} onClose={close} />}
             </div>
           )

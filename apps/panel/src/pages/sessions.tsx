@@ -1,5 +1,4 @@
 import { Button, Label } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { problemFrom } from '#libs/api-client/browser';
@@ -7,8 +6,9 @@ import { answerOf, api } from '../api/client.js';
 import { texts } from '../texts/index.js';
 import { Loaded, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import { agoColumn, timeColumn } from '../ui/table/common-columns.js';
 import { programOf } from './account/program.js';
-import { Ago, ExactTime } from '../ui/time.js';
 
 const t = texts.sessions;
 
@@ -28,41 +28,34 @@ export function SessionsTable(): ReactElement {
       {end.error !== null && <ProblemCard error={end.error} />}
       <Loaded query={sessions}>
         {({ items }) => (
-          <Table aria-label={t.title} variant="compact">
-            <Thead>
-              <Tr>
-                <Th>{t.browser}</Th>
-                <Th>{t.from}</Th>
-                <Th>{t.used}</Th>
-                <Th>{t.ends}</Th>
-                <Th screenReaderText={texts.common.actions} />
-              </Tr>
-            </Thead>
-            <Tbody>
-              {items.map(({ id, userAgent, remoteAddress, lastUsedAt, idleUntil, isCurrent }) => (
-                <Tr key={id}>
-                  <Td dataLabel={t.browser}>
+          <ColumnTable<(typeof items)[number]>
+            label={t.title}
+            columns={[
+              {
+                heading: t.browser,
+                isProse: true,
+                value: ({ userAgent }) => programOf(userAgent),
+                cell: ({ userAgent, isCurrent }) => (
+                  <>
                     <span title={userAgent}>{programOf(userAgent)}</span>{' '}
                     {isCurrent && <Label isCompact>{t.current}</Label>}
-                  </Td>
-                  <Td dataLabel={t.from}>{remoteAddress}</Td>
-                  <Td dataLabel={t.used}>
-                    <Ago at={lastUsedAt} />
-                  </Td>
-                  <Td dataLabel={t.ends}>
-                    <ExactTime at={idleUntil} />
-                  </Td>
-                  <Td>
-                    {!isCurrent && (
-                      <Button size="sm" variant="secondary" onClick={() => end.mutate(id)}>
-                        {t.end}
-                      </Button>
-                    )}
-                  </Td>
-                </Tr>
-              ))}
-            </Tbody>
-          </Table>
+                  </>
+                ),
+              },
+              { heading: t.from, value: ({ remoteAddress }) => remoteAddress },
+              agoColumn(t.used, ({ lastUsedAt }) => lastUsedAt),
+              timeColumn(t.ends, ({ idleUntil }) => idleUntil),
+            ]}
+            rows={items}
+            keyOf={({ id }) => id}
+            buttons={({ id, isCurrent }) =>
+              !isCurrent && (
+                <Button size="sm" variant="secondary" onClick={() => end.mutate(id)}>
+                  {t.end}
+                </Button>
+              )
+            }
+          />
         )}
       </Loaded>
     </>

@@ -1,4 +1,4 @@
-import { Card, CardBody, CardTitle, DescriptionList } from '@patternfly/react-core';
+import { Card, CardBody, CardTitle, DescriptionList, Alert } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
@@ -16,6 +16,7 @@ import { Usage } from '../ui/usage.js';
 import { CopiesCard } from './sites/moves/copies-card.js';
 import { MoveCard } from './sites/moves/move-card.js';
 import { MoveDialog } from './sites/moves/move-dialog.js';
+import { siteHealth } from './sites/site-health.js';
 import { SiteProof } from './sites/site-proof.js';
 import { SiteChangeDialog, type SiteChange } from './sites/site-change.js';
 
@@ -109,12 +110,22 @@ function Settings({ site }: { site: Site }): ReactElement {
 function Content({ site }: { site: Site }): ReactElement {
   const { name, title, spec, status } = site;
   const { usedBytes } = status;
+  const { state, reason } = siteHealth(site);
+  const isBroken = state === 'down' || state === 'degraded';
   return (
     <div className="stack">
-      <p>
-        <Link to="/sites">{t.back}</Link> <StateLabel state={status.state} />{' '}
-        <span className="soft">{status.archivedAt === null ? status.reason : t.deleted(day(status.archivedAt))}</span>
+      <p className="try-now">
+        <Link to="/sites">{t.back}</Link>
+        {state === 'off' ? (
+          <span className="mark mark-said">
+            {status.archivedAt === null ? reason : t.deleted(day(status.archivedAt))}
+          </span>
+        ) : (
+          <StateLabel state={state} />
+        )}
+        {state !== 'off' && !isBroken && <span className="soft">{reason}</span>}
       </p>
+      {isBroken && <Alert isInline component="h2" variant={state === 'down' ? 'danger' : 'warning'} title={reason} />}
       {usedBytes !== null && spec.quotaBytes > 0 && (
         <Usage
           label={`${t.used}: ${title}`}
@@ -129,7 +140,7 @@ function Content({ site }: { site: Site }): ReactElement {
           <CardTitle component="h2">{t.site}</CardTitle>
           <CardBody>
             <Settings site={site} />
-            <p className="soft">{t.upFiles(`/srv/www/${name}`)}</p>
+            <p className="soft below">{t.upFiles(`/srv/www/${name}`)}</p>
           </CardBody>
         </Card>
         <Card isCompact>

@@ -1,6 +1,5 @@
-import { Checkbox, SearchInput, Switch, Toolbar, ToolbarContent, ToolbarItem } from '@patternfly/react-core';
+import { Switch } from '@patternfly/react-core';
 import { GlobeIcon } from '@patternfly/react-icons';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
@@ -8,128 +7,81 @@ import type { Schemas } from '#libs/api-client/browser';
 import { sitesQuery, storesQuery } from '../api/hosting.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
-import { useAddressed } from '../ui/addressed.js';
-import { WORST_FIRST } from '../ui/shown-state.js';
-import { useSorting } from '../ui/sorting.js';
+import { useAddressedChoice } from '../ui/addressed.js';
+import { AreaAlarms } from '../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { space } from '../ui/space.js';
-import { StateLabel } from '../ui/state-label.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import type { Column } from '../ui/table/columns.js';
+import { healthColumn } from '../ui/table/common-columns.js';
 import { MoveDialog } from './sites/moves/move-dialog.js';
-import { SiteDialog } from './sites/site-dialog.js';
 import { RollingApply } from './sites/rolling-apply.js';
+import { SiteDialog } from './sites/site-dialog.js';
+import { siteHealth } from './sites/site-health.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sites;
 
-const COLUMNS: Readonly<Record<number, (site: Site) => string | number>> = {
-  1: ({ title }) => title,
-  2: ({ status }) => WORST_FIRST.indexOf(status.state),
-  4: ({ status }) => status.usedBytes ?? -1,
-  5: ({ spec }) => spec.virtualIp,
-};
-const BY_STATE = 2;
+const servingOf = ({ status }: Site): number =>
+  status.nodes.filter(({ state }) => state === 'serving' || state === 'suspended').length;
+const wordsOf = ({ name, tags, spec }: Site): string[] => [name, ...spec.domains, ...tags];
 
-interface SiteRowProps {
-  readonly site: Site;
-  readonly isChosen: boolean;
-  /** Absent: nothing can be done with several of these. */
-  readonly onChoose: ((isChosen: boolean) => void) | undefined;
-}
-
-function SiteRow({ site, isChosen, onChoose }: SiteRowProps): ReactElement {
-  const { id, title, spec, status } = site;
-  const served = status.nodes.filter(({ state }) => state === 'serving' || state === 'suspended').length;
-  const used = status.usedBytes === null ? '–' : space(status.usedBytes);
-  return (
-    <Tr>
-      {onChoose !== undefined && (
-        <Td className="tick">
-          <Checkbox
-            id={`choose-${id}`}
-            aria-label={texts.moves.choose(title)}
-            isChecked={isChosen}
-            onChange={(_event, checked) => onChoose(checked)}
-          />
-        </Td>
-      )}
-      <Td dataLabel={t.site}>
+const COLUMNS: readonly Column<Site>[] = [
+  {
+    heading: t.site,
+    isProse: true,
+    value: ({ title }) => title,
+    cell: ({ id, title, spec, status }) => (
+      <>
         <Link to="/sites/$siteId" params={{ siteId: id }}>
           <strong>{title}</strong>
         </Link>
         {spec.domains.length > 1 && <span className="soft"> +{spec.domains.length - 1}</span>}
         {status.move !== null && <span className="soft"> {texts.moves.movesTo(status.move.store)}</span>}
-      </Td>
-      <Td dataLabel={texts.common.state}>
-        <StateLabel state={status.state} /> {status.state !== 'up' && <span className="soft">{status.reason}</span>}
-      </Td>
-      <Td dataLabel={t.nodes}>{t.served(served, status.nodes.length)}</Td>
-      <Td dataLabel={t.used}>
-        {spec.quotaBytes === 0 ? used : t.of(used, space(spec.quotaBytes))}
-        {status.forecast !== null && <span className="soft"> {status.forecast.text}</span>}
-      </Td>
-      <Td dataLabel={t.virtualIp}>{spec.virtualIp}</Td>
-    </Tr>
-  );
-}
+      </>
+    ),
+  },
+  healthColumn(siteHealth),
+  { heading: t.nodes, value: servingOf, cell: (site) => t.served(servingOf(site), site.status.nodes.length) },
+  {
+    heading: t.used,
+    value: ({ status }) => status.usedBytes ?? -1,
+    cell: ({ spec, status }) => {
+      const used = status.usedBytes === null ? '–' : space(status.usedBytes);
+      return (
+        <>
+          {spec.quotaBytes === 0 ? used : t.of(used, space(spec.quotaBytes))}
+          {status.forecast !== null && <span className="soft"> {status.forecast.text}</span>}
+        </>
+      );
+    },
+  },
+  { heading: t.store, value: ({ spec }) => spec.store },
+  { heading: t.virtualIp, value: ({ spec }) => spec.virtualIp },
+];
 
-function SitesTable({ sites, isArchive }: { sites: readonly Site[]; isArchive: boolean }): ReactElement {
-  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
+function MoveChosen({ sites, onBegun }: { sites: readonly Site[]; onBegun: () => void }): ReactElement {
   const [isMoving, setMoving] = useState(false);
-  const { headOf, sorted } = useSorting(COLUMNS, BY_STATE);
-  const chosen = sites.filter(({ id }) => ticked.has(id));
-  const choose = (id: string, isChosen: boolean): void =>
-    setTicked((before) => new Set([...before].filter((one) => one !== id).concat(isChosen ? id : [])));
   return (
     <>
-      <Table aria-label={t.title} variant="compact">
-        <Thead>
-          <Tr>
-            {!isArchive && (
-              <Td className="tick">
-                <Checkbox
-                  id="choose-all"
-                  aria-label={texts.moves.chooseAll}
-                  isChecked={chosen.length === sites.length ? true : chosen.length === 0 ? false : null}
-                  onChange={(_event, checked) => setTicked(new Set(checked ? sites.map(({ id }) => id) : []))}
-                />
-              </Td>
-            )}
-            <Th {...headOf(1)}>{t.site}</Th>
-            <Th {...headOf(2)}>{texts.common.state}</Th>
-            <Th>{t.nodes}</Th>
-            <Th {...headOf(4)}>{t.used}</Th>
-            <Th {...headOf(5)}>{t.virtualIp}</Th>
-          </Tr>
-        </Thead>
-        <Tbody>
-          {sorted(sites).map((site) => (
-            <SiteRow
-              key={site.id}
-              site={site}
-              isChosen={ticked.has(site.id)}
-              onChoose={isArchive ? undefined : (isChosen) => choose(site.id, isChosen)}
-            />
-          ))}
-        </Tbody>
-      </Table>
-      {!isArchive && (
-        <div className="table-foot">
-          <ActionButton
-            scope="sites:write"
-            variant="secondary"
-            blocked={chosen.length === 0 ? texts.moves.chooseFirst : null}
-            onClick={() => setMoving(true)}
-          >
-            {texts.moves.move}
-          </ActionButton>
-        </div>
-      )}
-      {isMoving && (
-        <MoveDialog what={{ sites: chosen }} onClose={() => setMoving(false)} onBegun={() => setTicked(new Set())} />
-      )}
+      <ActionButton
+        scope="sites:write"
+        variant="secondary"
+        blocked={sites.length === 0 ? texts.moves.chooseFirst : null}
+        onClick={() => setMoving(true)}
+      >
+        {texts.moves.move}
+      </ActionButton>
+      {isMoving && <MoveDialog what={{ sites }} onClose={() => setMoving(false)} onBegun={onBegun} />}
     </>
   );
 }
+
+const TICKS = {
+  all: texts.moves.chooseAll,
+  labelOf: ({ title }: Site) => texts.moves.choose(title),
+  actions: (chosen: readonly Site[], clear: () => void) => <MoveChosen sites={chosen} onBegun={clear} />,
+};
 
 /** Why there is nothing, and what comes first. */
 function NoSites({ hasStore, add }: { hasStore: boolean; add: ReactElement }): ReactElement {
@@ -143,13 +95,13 @@ function NoSites({ hasStore, add }: { hasStore: boolean; add: ReactElement }): R
 
 /** Hosting → Sites. */
 export function SitesPage(): ReactElement {
-  const [q, setQ] = useAddressed('find');
-  const [isArchive, setArchive] = useState(false);
+  const [which, setWhich] = useAddressedChoice('which', ['deleted']);
+  const isArchive = which !== null;
   const [isAdding, setAdding] = useState(false);
   const navigate = useNavigate();
   const stores = useQuery(storesQuery);
-  const sites = useQuery(sitesQuery({ q: q.trim(), state: isArchive ? 'archived' : null }));
-  const isBare = q === '' && !isArchive && sites.data?.items.length === 0;
+  const sites = useQuery(sitesQuery(isArchive ? { state: 'archived' } : {}));
+  const isBare = !isArchive && sites.data?.items.length === 0;
   const add = (
     <ActionButton scope="sites:write" onClick={() => setAdding(true)}>
       {t.add}
@@ -168,32 +120,30 @@ export function SitesPage(): ReactElement {
         )
       }
     >
-      <Toolbar>
-        <ToolbarContent>
-          <ToolbarItem>
-            <SearchInput
-              aria-label={t.filter}
-              placeholder={t.filter}
-              value={q}
-              onChange={(_event, value) => setQ(value)}
-              onClear={() => setQ('')}
-            />
-          </ToolbarItem>
-          <ToolbarItem alignSelf="center">
-            <Switch
-              id="archived"
-              label={t.archived}
-              isChecked={isArchive}
-              onChange={(_event, checked) => setArchive(checked)}
-            />
-          </ToolbarItem>
-        </ToolbarContent>
-      </Toolbar>
+      <AreaAlarms of={['/storage', '/sites']} />
+      <div className="toolbar">
+        <Switch
+          id="archived"
+          label={t.archived}
+          isChecked={isArchive}
+          onChange={(_event, isOn) => setWhich(isOn ? 'deleted' : null)}
+        />
+      </div>
       <Loaded query={sites}>
         {({ items }) => {
           if (isBare) return <NoSites hasStore={(stores.data?.items.length ?? 1) > 0} add={add} />;
           if (items.length === 0) return <Nothing title={t.nothing} />;
-          return <SitesTable sites={items} isArchive={isArchive} />;
+          return (
+            <ColumnTable
+              label={t.title}
+              columns={COLUMNS}
+              rows={items}
+              keyOf={({ id }) => id}
+              find={t.filter}
+              wordsOf={wordsOf}
+              ticks={isArchive ? undefined : TICKS}
+            />
+          );
         }}
       </Loaded>
       {isAdding && (

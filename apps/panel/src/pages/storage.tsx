@@ -9,14 +9,15 @@ import { nodesQuery } from '../api/machines.js';
 import { useRight } from '../api/rights.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { AreaAlarms } from '../ui/area-alarms.js';
 import { Fact } from '../ui/fact.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { RowMenu, type RowAction } from '../ui/row-menu.js';
 import { WORST_FIRST, type ShownState } from '../ui/shown-state.js';
 import { space } from '../ui/space.js';
-import { Usage } from '../ui/usage.js';
-import { span, useNow } from '../ui/time.js';
 import { StateLabel } from '../ui/state-label.js';
+import { Ago } from '../ui/time.js';
+import { Usage } from '../ui/usage.js';
 import { StoreChangeDialog, type AskedStore } from './storage/change-dialog.js';
 import { StoreDialog } from './storage/store-dialog.js';
 
@@ -29,9 +30,11 @@ const SHOWN: Readonly<Record<Schemas['StoreState'], ShownState>> = {
   unknown: 'unknown',
 };
 
-/** Ready for nobody, when a node that needs it does not have it. */
+/** A store is only as well as the nodes that need it can use it. */
 function shownStore({ state, mounts, replica }: Schemas['StoreStatusView']): ShownState {
-  const isMissed = mounts.some((mount) => ['hung', 'stale', 'failed'].includes(mount.state));
+  const missing = mounts.filter((mount) => ['hung', 'stale', 'failed'].includes(mount.state));
+  const isMissed = missing.length > 0;
+  if (isMissed && state !== 'preparing' && missing.length === mounts.length) return 'down';
   return state === 'ready' && (isMissed || replica?.state === 'degraded') ? 'degraded' : SHOWN[state];
 }
 
@@ -68,10 +71,9 @@ function Mounts({ mounts }: { mounts: readonly Schemas['StoreMountView'][] }): R
 
 /** When all files were last somewhere else, too. */
 function Backup({ backup }: { backup: Schemas['StoreBackupView'] | null }): ReactElement {
-  const now = useNow(60_000);
   if (backup === null) return <span className="soft">{t.noBackup}</span>;
   const { state, detail, lastAt } = backup;
-  const age = lastAt === null ? t.neverBackedUp : texts.common.ago(span(now - Date.parse(lastAt)));
+  const age = lastAt === null ? t.neverBackedUp : <Ago at={lastAt} />;
   return (
     <>
       {age} <span className="soft">{state === 'failed' ? t.backupFailed(detail) : detail}</span>
@@ -99,7 +101,7 @@ function Replica({ name, replica }: { name: string; replica: Schemas['StoreRepli
 function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => void }): ReactElement {
   const { name, spec, status } = store;
   const { may, needs } = useRight('storage:write');
-  const sites = useQuery(sitesQuery({ q: '', state: null })).data?.items ?? [];
+  const sites = useQuery(sitesQuery()).data?.items ?? [];
   const isLeft = sites.some((site) => site.spec.store === name && site.status.move !== null);
   const isMissed = sites.some((site) => site.status.copies.some((copy) => copy.store === name));
   const item = (title: string, what: AskedStore['what']): RowAction => ({
@@ -111,9 +113,10 @@ function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => v
     ...(spec.isDefault ? [] : [item(t.makeDefault, 'default')]),
     ...(spec.kind === 'machine' && status.replica === null ? [item(t.replica.add, 'replicate')] : []),
     ...(spec.replica === null ? [] : [item(t.replica.remove, 'unreplicate')]),
-    ...(status.sites === 0 ? [] : [item(texts.moves.moveAll, 'move')]),
-    ...(isLeft ? [item(texts.moves.stayAll, 'stay')] : []),
-    ...(isMissed ? [item(texts.moves.returnAll, 'return')] : []),
+    // These change while the menu is open: they keep their places, or "Delete" would slip under the pointer.
+    { ...item(texts.moves.moveAll, 'move'), isDisabled: status.sites === 0 },
+    { ...item(texts.moves.stayAll, 'stay'), isDisabled: !isLeft },
+    { ...item(texts.moves.returnAll, 'return'), isDisabled: !isMissed },
     item(t.remove, 'remove'),
   ];
   const { totalBytes, freeBytes, usedBytes, forecast } = status;
@@ -139,7 +142,7 @@ function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => v
             totalBytes={totalBytes}
           />
         )}
-        <DescriptionList isCompact isHorizontal isFluid>
+        <DescriptionList isCompact isHorizontal className="below">
           <Fact term={t.keptBy}>
             <Keeper spec={spec} status={status} />
           </Fact>
@@ -151,7 +154,11 @@ function StoreCard({ store, ask }: { store: Store; ask: (asked: AskedStore) => v
             </Fact>
           )}
           {forecast !== null && <Fact term={t.forecast}>{forecast.text}</Fact>}
-          <Fact term={t.sites}>{status.sites}</Fact>
+          <Fact term={t.sites}>
+            <Link to="/sites" search={status.sites === 0 ? {} : { find: name }}>
+              {status.sites === 0 ? t.toSites : t.siteCount(status.sites)}
+            </Link>
+          </Fact>
           {spec.kind === 'machine' && (
             <Fact term={t.backup}>
               <Backup backup={status.backup} />
@@ -179,6 +186,7 @@ export function StoragePage(): ReactElement {
   );
   return (
     <Page title={t.title} about={t.about} actions={isEmpty ? undefined : add}>
+      <AreaAlarms of={['/storage']} />
       <Loaded query={stores}>
         {({ items }) =>
           items.length === 0 ? (

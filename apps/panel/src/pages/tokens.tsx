@@ -9,18 +9,21 @@ import {
   ToggleGroupItem,
 } from '@patternfly/react-core';
 import { CheckCircleIcon, KeyIcon, OutlinedClockIcon } from '@patternfly/react-icons';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { allOf } from '../api/pages.js';
 import { useMay } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { SecretDialog } from '../ui/secret/secret-dialog.js';
-import { Ago, exactly, ExactTime } from '../ui/time.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import type { Column } from '../ui/table/columns.js';
+import { agoColumn } from '../ui/table/common-columns.js';
+import { exactly, ExactTime } from '../ui/time.js';
 import { useToasts } from '../ui/toasts/toasts.js';
 import { AddToken, type NewToken } from './tokens/token-form.js';
 
@@ -79,6 +82,27 @@ function Life({ token: { spec, status } }: { token: Token }): ReactElement {
   );
 }
 
+const COLUMNS: readonly Column<Token>[] = [
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  {
+    heading: t.scopes,
+    isProse: true,
+    value: ({ spec }) => spec.scopes.join(' '),
+    cell: (token) => (
+      <LabelGroup numLabels={4} aria-label={t.scopes}>
+        {token.spec.scopes.map((scope) => (
+          <Label key={scope} isCompact variant="outline">
+            {scope}
+          </Label>
+        ))}
+      </LabelGroup>
+    ),
+  },
+  { heading: t.from, value: ({ spec }) => spec.allowedNetworks.join(', ') || t.anywhere },
+  { heading: t.expires, value: ({ spec }) => Date.parse(spec.expiresAt), cell: (token) => <Life token={token} /> },
+  agoColumn(t.used, ({ status }) => status.lastUsedAt),
+];
+
 export function TokensPage(): ReactElement {
   const maySeeAll = useMay('users:read');
   const [all, setAll] = useState(false);
@@ -92,7 +116,7 @@ export function TokensPage(): ReactElement {
   });
   const users = useQuery({
     queryKey: ['users'],
-    queryFn: () => answerOf(api.GET('/api/v1/users', { params: { query: { limit: 500 } } })),
+    queryFn: allOf((query) => answerOf(api.GET('/api/v1/users', { params: { query } }))),
     enabled: all,
   });
   const ownerOf = (id: string): string => users.data?.items.find((user) => user.id === id)?.name ?? id;
@@ -117,56 +141,26 @@ export function TokensPage(): ReactElement {
               {add}
             </Nothing>
           ) : (
-            <Table aria-label={t.title} variant="compact">
-              <Thead>
-                <Tr>
-                  <Th>{t.name}</Th>
-                  {all && <Th>{t.owner}</Th>}
-                  <Th>{t.scopes}</Th>
-                  <Th>{t.from}</Th>
-                  <Th>{t.expires}</Th>
-                  <Th>{t.used}</Th>
-                  <Th screenReaderText={texts.common.actions} />
-                </Tr>
-              </Thead>
-              <Tbody>
-                {items.map((token) => (
-                  <Tr key={token.id}>
-                    <Td dataLabel={t.name}>
-                      <strong>{token.name}</strong>
-                    </Td>
-                    {all && <Td dataLabel={t.owner}>{ownerOf(token.status.userId)}</Td>}
-                    <Td dataLabel={t.scopes}>
-                      <LabelGroup numLabels={4} aria-label={t.scopes}>
-                        {token.spec.scopes.map((scope) => (
-                          <Label key={scope} isCompact variant="outline">
-                            {scope}
-                          </Label>
-                        ))}
-                      </LabelGroup>
-                    </Td>
-                    <Td dataLabel={t.from}>{token.spec.allowedNetworks.join(', ') || t.anywhere}</Td>
-                    <Td dataLabel={t.expires}>
-                      <Life token={token} />
-                    </Td>
-                    <Td dataLabel={t.used}>
-                      <Ago at={token.status.lastUsedAt} />
-                    </Td>
-                    <Td isActionCell>
-                      <Button
-                        size="sm"
-                        variant="secondary"
-                        isDanger
-                        aria-label={`${t.revoke} ${token.name}`}
-                        onClick={() => setRevoked(token)}
-                      >
-                        {t.revoke}
-                      </Button>
-                    </Td>
-                  </Tr>
-                ))}
-              </Tbody>
-            </Table>
+            <ColumnTable
+              label={t.title}
+              columns={
+                all ? [...COLUMNS, { heading: t.owner, value: ({ status }) => ownerOf(status.userId) }] : COLUMNS
+              }
+              rows={items}
+              keyOf={({ id }) => id}
+              find={texts.table.find}
+              buttons={(token) => (
+                <Button
+                  size="sm"
+                  variant="secondary"
+                  isDanger
+                  aria-label={`${t.revoke} ${token.name}`}
+                  onClick={() => setRevoked(token)}
+                >
+                  {t.revoke}
+                </Button>
+              )}
+            />
           )
         }
       </Loaded>

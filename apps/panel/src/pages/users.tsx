@@ -1,9 +1,9 @@
 import { Label } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type Dispatch, type ReactElement, type SetStateAction } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { allOf } from '../api/pages.js';
 import { useRight } from '../api/rights.js';
 import { useMay, useSession } from '../api/session.js';
 import { texts } from '../texts/index.js';
@@ -13,7 +13,9 @@ import { Loaded, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { RowMenu, type RowAction } from '../ui/row-menu.js';
 import { SecretDialog } from '../ui/secret/secret-dialog.js';
-import { Ago } from '../ui/time.js';
+import { ColumnTable } from '../ui/table/column-table.js';
+import { type Column, stateColumn } from '../ui/table/columns.js';
+import { agoColumn } from '../ui/table/common-columns.js';
 import { useToasts } from '../ui/toasts/toasts.js';
 import {
   DeleteUser,
@@ -75,6 +77,34 @@ function Dialog({ asked, ask }: { asked: Asked; ask: Dispatch<SetStateAction<Ask
 const factorOf = ({ status }: User): string =>
   status.origin !== 'own' ? '–' : status.hasSecondFactor ? t.hasFactor : t.noFactor;
 
+function stateOf(user: User): keyof typeof t.states {
+  if (!user.spec.enabled) return 'disabled';
+  if (isLockedOut(user)) return 'locked';
+  return user.status.mustChangePassword ? 'oneTime' : 'active';
+}
+
+const columnsFor = (own: string): Column<User>[] => [
+  {
+    heading: t.name,
+    isProse: true,
+    value: ({ name, spec }) => `${name} ${spec.displayName}`,
+    cell: (user) => (
+      <>
+        <strong>{user.name}</strong> <span className="soft">{user.spec.displayName}</span>{' '}
+        {user.id === own && <Label isCompact>{t.you}</Label>}
+        {user.tags.includes('automation') && <Label isCompact>{t.automation}</Label>}
+        {user.status.origin !== 'own' && <Label isCompact>{t.origins[user.status.origin]}</Label>}
+      </>
+    ),
+  },
+  { heading: t.role, value: ({ spec }) => t.roles[spec.role] },
+  stateColumn(texts.common.state, ['locked', 'oneTime', 'active', 'disabled'], t.states, stateOf, (user) => (
+    <UserState user={user} />
+  )),
+  { heading: t.factor, value: factorOf },
+  agoColumn(t.lastLogIn, ({ status }) => status.lastLogInAt),
+];
+
 /** Users for who may see them. */
 function Users(): ReactElement {
   const own = useSession().user.id;
@@ -83,7 +113,7 @@ function Users(): ReactElement {
   const [asked, ask] = useState<Asked | null>(null);
   const users = useQuery({
     queryKey: ['users'],
-    queryFn: () => answerOf(api.GET('/api/v1/users', { params: { query: { limit: 500 } } })),
+    queryFn: allOf((query) => answerOf(api.GET('/api/v1/users', { params: { query } }))),
   });
   const enable = useMutation({
     mutationFn: (user: User) => setEnabled(user, true),
@@ -122,41 +152,14 @@ function Users(): ReactElement {
       {enable.error !== null && <ProblemCard error={enable.error} />}
       <Loaded query={users}>
         {({ items }) => (
-          <Table aria-label={t.title} variant="compact">
-            <Thead>
-              <Tr>
-                <Th>{t.name}</Th>
-                <Th>{t.role}</Th>
-                <Th>{texts.common.state}</Th>
-                <Th>{t.factor}</Th>
-                <Th>{t.lastLogIn}</Th>
-                <Th screenReaderText={texts.common.actions} />
-              </Tr>
-            </Thead>
-            <Tbody>
-              {items.map((user) => (
-                <Tr key={user.id}>
-                  <Td dataLabel={t.name}>
-                    <strong>{user.name}</strong> <span className="soft">{user.spec.displayName}</span>{' '}
-                    {user.id === own && <Label isCompact>{t.you}</Label>}
-                    {user.tags.includes('automation') && <Label isCompact>{t.automation}</Label>}
-                    {user.status.origin !== 'own' && <Label isCompact>{t.origins[user.status.origin]}</Label>}
-                  </Td>
-                  <Td dataLabel={t.role}>{t.roles[user.spec.role]}</Td>
-                  <Td dataLabel={texts.common.state}>
-                    <UserState user={user} />
-                  </Td>
-                  <Td dataLabel={t.factor}>{factorOf(user)}</Td>
-                  <Td dataLabel={t.lastLogIn}>
-                    <Ago at={user.status.lastLogInAt} />
-                  </Td>
-                  <Td isActionCell>
-                    <RowMenu name={user.name} items={actionsOf(user)} />
-                  </Td>
-                </Tr>
-              ))}
-            </Tbody>
-          </Table>
+          <ColumnTable
+            label={t.title}
+            columns={columnsFor(own)}
+            rows={items}
+            keyOf={({ id }) => id}
+            find={texts.table.find}
+            menu={(user) => <RowMenu name={user.name} items={actionsOf(user)} />}
+          />
         )}
       </Loaded>
       {asked !== null && <Dialog key={asked.kind} asked={asked} ask={ask} />}

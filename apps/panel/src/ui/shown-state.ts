@@ -12,3 +12,8 @@ export const shownState = (status: { readonly state: ObservedState; readonly app
 
 /** The reason beside the label, which says the first words already. */
 export const shownReason = ({ reason }: { readonly reason: string }): string => reason.replace(/^Being applied: /, '');
+
+const APPLYING_MS = 60_000;
+
+/** Whether a change was made so lately that machines may still be taking it up. */
+export const isRecent = (at: string): boolean => Math.abs(Date.now() - Date.parse(at)) < APPLYING_MS;

@@ -6,3 +6,11 @@ export function space(bytes: number): string {
   const value = bytes / 1024 ** step;
   return `${value.toFixed(step > 0 && value < 10 ? 1 : 0)} ${STEPS[step]}`;
 }
+
+/** A size as people type it: `2,5` is in GiB; `500 MB` and `1T` name their unit. Null: it is no size. */
+export function bytesIn(text: string): number | null {
+  const [, figure, unit = 'g'] = /^(\d*[.,]?\d+)\s*(?:([kmgt])(?:i?b)?)?$/.exec(text.trim().toLowerCase()) ?? [];
+  return figure === undefined
+    ? null
+    : Math.round(Number(figure.replace(',', '.')) * 1024 ** ('kmgt'.indexOf(unit) + 1));
+}

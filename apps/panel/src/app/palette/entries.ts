@@ -6,6 +6,7 @@ import { useRights } from '../../api/rights.js';
 import { useLogOut } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { NAVIGATION } from '../navigation.js';
+import { useHostedEntries } from './hosted-entries.js';
 import type { Findable } from './rank.js';
 
 const t = texts.palette;
@@ -30,9 +31,16 @@ export function usePaletteEntries(ask: (asked: Asked) => void): PaletteEntry[] {
   const nodes = useQuery(nodesQuery).data?.items ?? [];
   const services = useQuery(servicesQuery).data?.items ?? [];
   const addresses = useQuery(addressesQuery).data?.items ?? [];
+  const hosted = useHostedEntries();
   const pages = NAVIGATION.flatMap(({ text, entries }) =>
     entries.map((entry): PaletteEntry => ({
-      ...{ id: `page ${entry.to}`, kind: 'page', title: entry.text, words: t.kinds.page, detail: text ?? '' },
+      ...{
+        id: `page ${entry.to}`,
+        kind: 'page',
+        title: entry.text,
+        words: `${t.kinds.page} ${text ?? ''}`,
+        detail: text ?? '',
+      },
       run: () => void navigate({ to: entry.to }),
     })),
   );
@@ -88,5 +96,5 @@ export function usePaletteEntries(ask: (asked: Asked) => void): PaletteEntry[] {
     ...{ id: 'log out', kind: 'action', title: texts.shell.logOut, words: 'leave exit sign off', detail: '' },
     run: () => void logOut(),
   };
-  return [...pages, ...machines, ...balanced, ...ips, addNode, addService, ...actions, leave];
+  return [...pages, ...machines, ...balanced, ...ips, ...hosted, addNode, addService, ...actions, leave];
 }

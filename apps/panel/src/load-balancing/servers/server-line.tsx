@@ -4,6 +4,7 @@ import { memo, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { endpointOf, type Server } from '../queries.js';
+import { shortReason } from './short-reason.js';
 
 const t = texts.servers;
 const CELL = 'pf-v6-c-table__td';
@@ -43,7 +44,7 @@ export const ServerLine = memo(function ServerLine(props: ServerLineProps): Reac
       <td className={CELL} data-label={texts.common.state}>
         <StateLabel state={status.state} fresh={status.fresh} />{' '}
         <span className="soft" title={status.reason}>
-          {status.reason}
+          {shortReason(status)}
         </span>
       </td>
       <td className={CELL} data-label={t.wanted}>

@@ -2,6 +2,7 @@ import { Table, Th, Thead, Tr, type IAction } from '@patternfly/react-table';
 import { memo, useCallback, useRef, useState, type ReactElement, type RefObject } from 'react';
 import { texts } from '../../texts/index.js';
 import { AnchoredMenu } from '../../ui/anchored-menu.js';
+import type { TableView } from '../../ui/table/table-view.js';
 import { useWindow } from '../../ui/windowed.js';
 import type { Server, Service } from '../queries.js';
 import { ROW_HEIGHT, ServerLine } from './server-line.js';
@@ -10,6 +11,7 @@ const t = texts.servers;
 
 export interface ServerLinesProps {
   readonly shown: readonly Server[];
+  readonly heads: TableView<Server>['heads'];
   /** Whether rows are drawn only as they are scrolled to. */
   readonly isLong: boolean;
   readonly nodeNames: ReadonlyMap<string, string>;
@@ -17,18 +19,18 @@ export interface ServerLinesProps {
   readonly owners?: ReadonlyMap<string, Service> | undefined;
 }
 
-const Head = memo(function Head({ hasOwners, hasActions }: { hasOwners: boolean; hasActions: boolean }): ReactElement {
+const Head = memo(function Head({
+  heads,
+  hasActions,
+}: Pick<ServerLinesProps, 'heads'> & { hasActions: boolean }): ReactElement {
   return (
     <Thead>
       <Tr>
-        <Th className="wide-column">{t.server}</Th>
-        <Th className="wide-column">{texts.common.state}</Th>
-        <Th>{t.wanted}</Th>
-        <Th>{t.method}</Th>
-        <Th>{t.weight}</Th>
-        <Th>{t.connections}</Th>
-        <Th>{t.pinned}</Th>
-        {hasOwners && <Th>{t.service}</Th>}
+        {heads.map(({ heading, sorting }) => (
+          <Th key={heading} {...sorting}>
+            {heading}
+          </Th>
+        ))}
         {hasActions && <Th className="action-column" screenReaderText={texts.common.actions} />}
       </Tr>
     </Thead>
@@ -70,7 +72,7 @@ function Rows({ shown, isLong, nodeNames, owners, place, opened, onOpen }: RowsP
 
 /** The table itself: its head stays, its rows come and go. */
 export const ServerLines = memo(function ServerLines(props: ServerLinesProps): ReactElement {
-  const { shown, isLong, actionsOf, owners } = props;
+  const { shown, isLong, actionsOf, heads } = props;
   const place = useRef<HTMLDivElement>(null);
   const [menu, setMenu] = useState<{ readonly server: Server; readonly anchor: HTMLButtonElement } | null>(null);
   const open = useCallback((server: Server, anchor: HTMLButtonElement) => {
@@ -90,7 +92,7 @@ export const ServerLines = memo(function ServerLines(props: ServerLinesProps): R
         isStickyHeader={isLong}
         gridBreakPoint={isLong ? '' : 'grid-lg'}
       >
-        <Head hasOwners={owners !== undefined} hasActions={actionsOf !== undefined} />
+        <Head heads={heads} hasActions={actionsOf !== undefined} />
         <Rows {...props} {...{ place, opened: menu?.server ?? null }} onOpen={actionsOf && open} />
       </Table>
       {menu !== null && actionsOf !== undefined && (

@@ -1,9 +1,11 @@
-import { SearchInput, Toolbar, ToolbarContent, ToolbarItem } from '@patternfly/react-core';
 import type { IAction } from '@patternfly/react-table';
-import { useCallback, useDeferredValue, useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { useCallback, useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
-import { troubleOf } from '../../ui/shown-state.js';
-import type { Server, Service } from '../queries.js';
+import type { Column } from '../../ui/table/columns.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
+import { TableFilters } from '../../ui/table/table-filters.js';
+import { useTableView } from '../../ui/table/table-view.js';
+import { endpointOf, type Server, type Service } from '../queries.js';
 import { ServerLines } from './server-lines.js';
 
 const t = texts.servers;
@@ -19,12 +21,16 @@ interface ServersTableProps {
   readonly owners?: ReadonlyMap<string, Service>;
 }
 
-const byTrouble = (one: Server, other: Server): number => troubleOf(one.status) - troubleOf(other.status);
-
-const textOf = ({ spec, status, tags }: Server, node: string, service: string): string =>
-  [spec.address, spec.port, node, service, status.state, status.reason, spec.adminState, spec.forwardingMethod, ...tags]
-    .join(' ')
-    .toLowerCase();
+/** What the heads sort by; `ServerLine` draws the cells. */
+const COLUMNS: readonly Column<Server>[] = [
+  { heading: t.server, value: endpointOf },
+  healthColumn(({ status }) => status),
+  { heading: t.wanted, value: ({ spec }) => spec.adminState },
+  { heading: t.method, value: ({ spec }) => t.methods[spec.forwardingMethod] },
+  { heading: t.weight, value: ({ spec }) => spec.weight },
+  { heading: t.connections, value: ({ status }) => status.activeConnections },
+  { heading: t.pinned, value: ({ status }) => status.persistentConnections },
+];
 
 /** Always the same function, which calls the newest: rows need not be drawn again for it. */
 function useSteady<A, R>(newest: ((argument: A) => R[]) | undefined): ((argument: A) => R[]) | undefined {
@@ -38,42 +44,33 @@ function useSteady<A, R>(newest: ((argument: A) => R[]) | undefined): ((argument
 
 /** Real servers of a service: what is wanted and what the kernel has. Ten thousand of them scroll as well as ten. */
 export function ServersTable({ servers, nodeNames, actionsOf, owners }: ServersTableProps): ReactElement {
-  const [filter, setFilter] = useState('');
-  const wanted = useDeferredValue(filter).trim().toLowerCase();
-  const lines = useMemo(
+  const columns = useMemo(
     () =>
-      [...servers].sort(byTrouble).map((server) => ({
-        server,
-        text: textOf(server, nodeNames.get(server.spec.nodeId ?? '') ?? '', owners?.get(server.id)?.name ?? ''),
-      })),
-    [servers, nodeNames, owners],
+      owners === undefined
+        ? COLUMNS
+        : [...COLUMNS, { heading: t.service, value: ({ id }: Server) => owners.get(id)?.name ?? '' }],
+    [owners],
   );
-  const shown = useMemo(
-    () => lines.filter(({ text }) => text.includes(wanted)).map(({ server }) => server),
-    [lines, wanted],
+  const wordsOf = useCallback(
+    ({ spec, status, tags }: Server) => [
+      nodeNames.get(spec.nodeId ?? '') ?? '',
+      status.reason,
+      spec.forwardingMethod,
+      ...tags,
+    ],
+    [nodeNames],
   );
+  const view = useTableView({ rows: servers, columns, wordsOf, prefix: 'servers-' });
+  const { shown, heads } = view;
   const actions = useSteady(actionsOf);
   return (
     <>
-      <Toolbar>
-        <ToolbarContent>
-          <ToolbarItem>
-            <SearchInput
-              aria-label={t.filter}
-              placeholder={t.filter}
-              value={filter}
-              onChange={(_event, value) => setFilter(value)}
-              onClear={() => setFilter('')}
-            />
-          </ToolbarItem>
-          <ToolbarItem>
-            <span className="soft" role="status">
-              {t.shown(shown.length, servers.length)}
-            </span>
-          </ToolbarItem>
-        </ToolbarContent>
-      </Toolbar>
-      <ServerLines {...{ shown, nodeNames, owners, isLong: servers.length > PLAIN }} actionsOf={actions} />
+      <TableFilters label={t.filter} view={view} count={t.shown(shown.length, servers.length)} />
+      <ServerLines
+        heads={heads}
+        {...{ shown, nodeNames, owners, isLong: servers.length > PLAIN }}
+        actionsOf={actions}
+      />
     </>
   );
 }

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { Fragment, useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
-import { nodesQuery, servicesQuery } from '../../api/machines.js';
+import { alarmsQuery, nodesQuery, servicesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { Loaded } from '../../ui/page.js';
 import { StateLabel } from '../../ui/state-label.js';
@@ -15,14 +15,7 @@ const SHOWN = 12;
 /** Services that are named beside their cause. */
 const NAMED = 6;
 
-export const useAlarms = () =>
-  useQuery({
-    queryKey: ['alarms'],
-    queryFn: () => answerOf(api.GET('/api/v1/alarms', { params: { query: { limit: 100 } } })),
-    refetchInterval: 5_000,
-  });
-
-function Name({ ailing: { id, name, kind } }: { ailing: Ailing }): ReactElement {
+function Name({ ailing: { id, name, kind, page } }: { ailing: Ailing }): ReactElement {
   if (kind === 'node') {
     return (
       <Link to="/nodes/$nodeId" params={{ nodeId: id }}>
@@ -30,7 +23,7 @@ function Name({ ailing: { id, name, kind } }: { ailing: Ailing }): ReactElement 
       </Link>
     );
   }
-  if (kind === 'alarm') return <Link to="/alarms">{name}</Link>;
+  if (kind === 'alarm') return <Link to={page ?? '/alarms'}>{name}</Link>;
   return <ServiceLink id={id} name={name} />;
 }
 
@@ -60,7 +53,7 @@ function AffectedServices({ affected }: { affected: readonly Affected[] }): Reac
 export function AttentionList(): ReactElement {
   const services = useQuery(servicesQuery);
   const nodes = useQuery(nodesQuery);
-  const alarms = useAlarms();
+  const alarms = useQuery(alarmsQuery);
   const ailing = attentionOf({
     services: services.data?.items ?? [],
     nodes: nodes.data?.items ?? [],

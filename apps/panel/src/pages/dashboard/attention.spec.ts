@@ -25,7 +25,7 @@ const node = (
   status: seen,
 });
 const alarm = (name: string, subject: string): Watched['alarms'][number] => ({
-  ...{ id: name, message: name, severity: 'warning', createdAt: '', acknowledgedAt: null },
+  ...{ id: name, code: 'node-state', message: name, severity: 'warning', createdAt: '', acknowledgedAt: null },
   subject: { type: 'node', id: subject, name: subject },
 });
 const names = (watched: Partial<Watched>): string[] =>
@@ -52,6 +52,11 @@ describe(attentionOf.name, () => {
     const one = (name: string, fresh: boolean): Watched['services'][number] =>
       service(name, { ...status('unknown', 0, fresh), applying });
     expect(names({ services: [one('new', true), one('silent', false)] })).toEqual(['silent']);
+  });
+
+  it('puts a dead store above what is only degraded, even when its alarm is acknowledged', () => {
+    const dead = { ...alarm('store', 'main'), code: 'store-state', severity: 'error', acknowledgedAt: '' } as const;
+    expect(names({ services: [service('slow', status('degraded'))], alarms: [dead] })).toEqual(['store', 'slow']);
   });
 
   it('takes what is stale as unknown', () => {

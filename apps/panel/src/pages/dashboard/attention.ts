@@ -1,10 +1,12 @@
 import type { Schemas } from '#libs/api-client/browser';
+import { isOutage, pageOfAlarm, type AlarmPage } from '../../ui/alarm-pages.js';
 import { type ObservedState, shownState } from '../../ui/shown-state.js';
 
 export interface Ailing {
   readonly id: string;
   readonly name: string;
   readonly kind: 'service' | 'node' | 'alarm';
+  readonly page?: AlarmPage | undefined;
   readonly state: ObservedState;
   readonly reason: string;
   readonly since: string | null;
@@ -34,7 +36,10 @@ type Node = Pick<Schemas['NodeView'], 'id' | 'name'> & {
   readonly spec: Pick<Schemas['NodeSpecView'], 'roles' | 'maintenance'>;
   readonly status: Status & { readonly connections: number };
 };
-type Alarm = Pick<Schemas['AlarmView'], 'id' | 'message' | 'subject' | 'severity' | 'createdAt' | 'acknowledgedAt'>;
+type Alarm = Pick<
+  Schemas['AlarmView'],
+  'id' | 'code' | 'message' | 'subject' | 'severity' | 'createdAt' | 'acknowledgedAt'
+>;
 
 export interface Watched {
   readonly services: readonly Service[];
@@ -102,10 +107,16 @@ export function attentionOf({ services, nodes, alarms }: Watched): Ailing[] {
     rate({ id, name, kind: 'node', state: shown(status), reason, since }, weight, connections);
   }
   const told = new Set(rated.map(({ ailing }) => ailing.id));
-  for (const { id, message, subject, severity, createdAt, acknowledgedAt } of alarms) {
-    if (acknowledgedAt !== null || told.has(subject.id)) continue;
+  for (const { id, code, message, subject, severity, createdAt, acknowledgedAt } of alarms) {
+    const page = pageOfAlarm(code);
+    const isFelt = isOutage({ code, severity });
+    if ((acknowledgedAt !== null && !isFelt) || told.has(subject.id)) continue;
     const state = severity === 'error' ? 'down' : 'degraded';
-    rate({ id, name: subject.name, kind: 'alarm', state, reason: message, since: createdAt }, KIND.alarm, 0);
+    rate(
+      { id, name: subject.name, kind: 'alarm', page, state, reason: message, since: createdAt },
+      isFelt ? KIND.service : KIND.alarm,
+      0,
+    );
   }
   return gathered(rated, culprits)
     .sort((a, b) => b.impact - a.impact)

@@ -1,11 +1,11 @@
 import { Card, CardBody, CardTitle, FormSelect, FormSelectOption } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { short } from '../../ui/chart/series.js';
 import { Loaded, Nothing } from '../../ui/page.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
 
 const t = texts.metrics;
 const TOPS = ['virtual-service', 'real-server', 'director'] as const;
@@ -56,22 +56,19 @@ export function TopTable(): ReactElement {
             items.length === 0 ? (
               <Nothing title={t.empty}>{t.emptyWhy}</Nothing>
             ) : (
-              <Table aria-label={t.top} variant="compact">
-                <Thead>
-                  <Tr>
-                    <Th>{texts.common.name}</Th>
-                    <Th>{t.metrics[by]}</Th>
-                  </Tr>
-                </Thead>
-                <Tbody>
-                  {items.map(({ id, name, traffic }) => (
-                    <Tr key={id}>
-                      <Td dataLabel={texts.common.name}>{name}</Td>
-                      <Td dataLabel={t.metrics[by]}>{short(traffic[by])}</Td>
-                    </Tr>
-                  ))}
-                </Tbody>
-              </Table>
+              <ColumnTable
+                label={t.top}
+                columns={[
+                  { heading: texts.common.name, isProse: true, value: ({ name }) => name },
+                  {
+                    heading: t.metrics[by],
+                    value: ({ traffic }) => traffic[by],
+                    cell: ({ traffic }) => short(traffic[by]),
+                  },
+                ]}
+                rows={items}
+                keyOf={({ id }) => id}
+              />
             )
           }
         </Loaded>

@@ -1,5 +1,4 @@
 import { Card, CardBody, CardTitle, Label } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
@@ -7,7 +6,8 @@ import type { Schemas } from '#libs/api-client/browser';
 import { servicesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { Loaded, Nothing } from '../../ui/page.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
 
 const t = texts.node;
 const s = texts.services;
@@ -21,41 +21,32 @@ function Balanced({ nodeId }: { nodeId: string }): ReactElement {
         const rows = items.flatMap(({ id, name, key, realServers }) =>
           realServers
             .filter(({ spec }) => spec.nodeId === nodeId)
-            .map((server) => ({ serviceId: id, name, key, server })),
+            .map((server) => ({ ...server, serviceId: id, name, key })),
         );
         if (rows.length === 0) return <Nothing title={t.balancedEmpty}>{t.balancedEmptyWhy}</Nothing>;
         return (
-          <Table aria-label={t.balanced} variant="compact">
-            <Thead>
-              <Tr>
-                <Th>{texts.common.name}</Th>
-                <Th>{s.key}</Th>
-                <Th>{texts.common.state}</Th>
-                <Th>{t.wantedState}</Th>
-                <Th>{t.weight}</Th>
-                <Th>{s.connections}</Th>
-              </Tr>
-            </Thead>
-            <Tbody>
-              {rows.map(({ serviceId, name, key, server: { id, spec, status } }) => (
-                <Tr key={id}>
-                  <Td dataLabel={texts.common.name}>
-                    <Link to="/services/$id" params={{ id: serviceId }}>
-                      {name}
-                    </Link>
-                  </Td>
-                  <Td dataLabel={s.key}>{key}</Td>
-                  <Td dataLabel={texts.common.state}>
-                    <StateLabel state={status.state} fresh={status.fresh} />{' '}
-                    <span className="soft">{status.reason}</span>
-                  </Td>
-                  <Td dataLabel={t.wantedState}>{spec.adminState}</Td>
-                  <Td dataLabel={t.weight}>{spec.weight}</Td>
-                  <Td dataLabel={s.connections}>{status.activeConnections}</Td>
-                </Tr>
-              ))}
-            </Tbody>
-          </Table>
+          <ColumnTable<(typeof rows)[number]>
+            label={t.balanced}
+            columns={[
+              {
+                heading: texts.common.name,
+                value: ({ name }) => name,
+                cell: ({ serviceId, name }) => (
+                  <Link to="/services/$id" params={{ id: serviceId }}>
+                    {name}
+                  </Link>
+                ),
+              },
+              { heading: s.key, value: ({ key }) => key },
+              healthColumn(({ status }) => status),
+              { heading: t.wantedState, value: ({ spec }) => spec.adminState },
+              { heading: t.weight, value: ({ spec }) => spec.weight },
+              { heading: s.connections, value: ({ status }) => status.activeConnections },
+            ]}
+            rows={rows}
+            keyOf={({ id }) => id}
+            find={texts.table.find}
+          />
         );
       }}
     </Loaded>

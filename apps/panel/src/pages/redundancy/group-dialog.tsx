@@ -5,9 +5,11 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { useFollow } from '../../changes/changes.js';
 import type { Control } from '../../changes/edits.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { bodyOf, draftOf, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
 import { MemberFields, RuleFields } from './group-fields.js';
@@ -15,20 +17,21 @@ import { Preflight } from './preflight.js';
 
 type Group = Schemas['RedundancyGroupView'];
 const t = texts.redundancyGroups;
-
-function save(present: Group | null, draft: GroupDraft, query: Control) {
-  const body = bodyOf(draft);
-  if (present === null) return answerOf(api.POST('/api/v1/redundancy-groups', { params: { query }, body }));
-  const params = { path: { id: present.id }, header: { 'If-Match': `"${present.revision}"` }, query };
-  return answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params, body }));
-}
+const IN_USE = 'address-in-use';
 
 const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** The form of a group; `present` null: of a new one. */
 export function GroupDialog({ present, onClose }: { present: Group | null; onClose: () => void }): ReactElement {
   const [draft, setDraft] = useState(present === null ? NEW_GROUP : draftOf(present));
-  const trial = useMutation({ mutationFn: () => save(present, draft, { dryRun: true }) });
+  const wanted = bodyOf(draft);
+  const { dialog, patchOf } = useTwoEditors(present, wanted);
+  const save = (query: Control, over: string | null = null) => {
+    if (present === null) return answerOf(api.POST('/api/v1/redundancy-groups', { params: { query }, body: wanted }));
+    const { params, body } = patchOf(over);
+    return answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params: { ...params, query }, body }));
+  };
+  const trial = useMutation({ mutationFn: () => save({ dryRun: true }) });
   const follow = useFollow();
   const change = (part: Partial<GroupDraft>): void => {
     setDraft({ ...draft, ...part });
@@ -41,8 +44,12 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
       title={present === null ? t.add : t.editTitle(present.name)}
       submit={t.save}
       isFit={isFit}
-      insist={{ codes: ['address-in-use'], text: t.insist }}
-      send={(insistOnAddresses) => save(present, draft, { insistOnAddresses })}
+      explain={dialog.explain}
+      insist={{
+        codes: [IN_USE, ...dialog.insist.codes],
+        text: (code) => (code === IN_USE ? t.insist : texts.changes.both),
+      }}
+      send={(_isMeant, over) => save({ insistOnAddresses: over === IN_USE }, over)}
       extra={
         <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
           {t.preflight}
@@ -60,13 +67,15 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
         autoFocus
       />
       <MemberFields draft={draft} change={change} />
-      <RuleFields draft={draft} change={change} />
-      <TextField
-        label={t.description}
-        value={draft.description}
-        onChange={(description) => change({ description })}
-        pointer="/spec/description"
-      />
+      <MoreSettings>
+        <RuleFields draft={draft} change={change} />
+        <TextField
+          label={t.description}
+          value={draft.description}
+          onChange={(description) => change({ description })}
+          pointer="/spec/description"
+        />
+      </MoreSettings>
       {trial.error !== null && (
         <div ref={reveal}>
           <ProblemCard error={trial.error} />

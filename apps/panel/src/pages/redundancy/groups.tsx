@@ -10,10 +10,12 @@ import { redundancyGroupsQuery, writerRolesQuery } from '../../api/redundancy.js
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
-import { ColumnTable, type Column } from '../../ui/column-table.js';
+import { AreaAlarms } from '../../ui/area-alarms.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Fact } from '../../ui/fact.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
 import { GroupDialog } from './group-dialog.js';
 import { Preflight } from './preflight.js';
 import { RoleState } from './role-state.js';
@@ -33,12 +35,12 @@ function Holder({ name }: { name: string }): ReactElement | null {
 }
 
 const columnsWith = (nameOf: (nodeId: string) => string): Column<Schemas['IdentityView']>[] => [
-  { heading: t.identity, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.regular, cell: ({ nodeId }) => nameOf(nodeId) },
+  { heading: t.identity, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.regular, value: ({ nodeId }) => nameOf(nodeId) },
   { heading: t.runsOn, cell: ({ name }) => <Holder name={name} /> },
-  { heading: t.addresses, cell: ({ addresses }) => addresses.join(', ') },
-  { heading: t.services, cell: ({ services }) => services.join(', ') || '–' },
-  { heading: t.priority, cell: ({ priority }) => priority },
+  { heading: t.addresses, value: ({ addresses }) => addresses.join(', ') },
+  { heading: t.services, value: ({ services }) => services.join(', ') || '–' },
+  { heading: t.priority, value: ({ priority }) => priority },
 ];
 
 function GroupCard({ group, ask }: { group: Group; ask: (asked: Asked) => void }): ReactElement {
@@ -66,7 +68,13 @@ function GroupCard({ group, ask }: { group: Group; ask: (asked: Asked) => void }
       </CardHeader>
       <CardBody>
         {spec.description !== '' && <p className="soft">{spec.description}</p>}
-        <ColumnTable label={name} columns={columnsWith(nameOf)} rows={spec.identities} keyOf={(one) => one.name} />
+        <ColumnTable
+          label={name}
+          prefix={`${name}-`}
+          columns={columnsWith(nameOf)}
+          rows={spec.identities}
+          keyOf={(one) => one.name}
+        />
         <DescriptionList isCompact isAutoFit className="below">
           <Fact term={t.standbys}>
             {spec.standbyIds.map(nameOf).join(', ')} {spec.isPreloaded && <Label isCompact>{t.preloaded}</Label>}{' '}
@@ -113,6 +121,7 @@ export function RedundancyGroupsPage(): ReactElement {
   );
   return (
     <Page title={t.title} about={t.about} actions={groups.data?.items.length === 0 ? undefined : add}>
+      <AreaAlarms of={['/redundancy/takeover']} />
       <Loaded query={groups}>
         {({ items }) =>
           items.length === 0 ? (
@@ -130,7 +139,12 @@ export function RedundancyGroupsPage(): ReactElement {
         }
       </Loaded>
       {asked?.what === 'add' && <GroupDialog present={null} onClose={close} />}
-      {asked?.what === 'edit' && <GroupDialog present={asked.group} onClose={close} />}
+      {asked?.what === 'edit' && (
+        <GroupDialog
+          present={groups.data?.items.find(({ id }) => id === asked.group.id) ?? asked.group}
+          onClose={close}
+        />
+      )}
       {asked?.what === 'remove' && <RemoveDialog group={asked.group} onClose={close} />}
     </Page>
   );

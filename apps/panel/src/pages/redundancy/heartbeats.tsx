@@ -1,13 +1,16 @@
 import { Title } from '@patternfly/react-core';
 import { HeartbeatIcon } from '@patternfly/react-icons';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { redundancyQuery } from '../../api/redundancy.js';
 import { texts } from '../../texts/index.js';
-import { ColumnTable, type Column } from '../../ui/column-table.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
 import { StateIcon } from '../../ui/state-label.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
 
 type Peer = Schemas['PeerHeartbeatsView'];
 type Address = Schemas['RoleAddressView'];
@@ -17,8 +20,8 @@ const t = texts.heartbeats;
 function peerColumns(peers: readonly Peer[]): Column<Peer>[] {
   const kinds = new Set(peers.flatMap(({ beats }) => beats.map(({ kind }) => kind)));
   return [
-    { heading: t.from, cell: ({ from }) => <strong>{from.name}</strong> },
-    { heading: t.to, cell: ({ to }) => to.name },
+    { heading: t.from, value: ({ from }) => from.name, cell: ({ from }) => <strong>{from.name}</strong> },
+    { heading: t.to, value: ({ to }) => to.name },
     ...[...kinds].map((kind): Column<Peer> => ({
       heading: t.kinds[kind],
       cell: ({ beats }) =>
@@ -31,16 +34,19 @@ function peerColumns(peers: readonly Peer[]): Column<Peer>[] {
             </div>
           )),
     })),
-    { heading: t.meaning, isProse: true, cell: ({ meaning }) => meaning },
+    healthColumn(({ verdict, meaning }) => ({
+      state: verdict === 'well' ? 'up' : verdict === 'path-cut' ? 'degraded' : 'down',
+      reason: meaning,
+    })),
   ];
 }
 
 const ADDRESS_COLUMNS: readonly Column<Address>[] = [
-  { heading: t.address, cell: ({ address }) => <strong>{address}</strong> },
-  { heading: t.role, cell: ({ roleName }) => roleName },
+  { heading: t.address, value: ({ address }) => address, cell: ({ address }) => <strong>{address}</strong> },
+  { heading: t.role, value: ({ roleName }) => roleName },
   ...(['answering', 'blocked', 'absent', 'unknown'] as const).map((state): Column<Address> => ({
     heading: t.states[state],
-    cell: ({ nodes }) => nodes.flatMap((node) => (node.state === state ? node.name : [])).join(', ') || '–',
+    value: ({ nodes }) => nodes.flatMap((node) => (node.state === state ? node.name : [])).join(', ') || '–',
   })),
 ];
 
@@ -52,7 +58,8 @@ export function HeartbeatsPage(): ReactElement {
         {({ status: { heartbeats, addresses } }) =>
           heartbeats.length + addresses.length === 0 ? (
             <Nothing title={t.empty} icon={HeartbeatIcon}>
-              {t.emptyWhy}
+              <p>{t.emptyWhy}</p>
+              <Link to="/redundancy/groups">{texts.redundancy.toGroups}</Link>
             </Nothing>
           ) : (
             <div className="stack">
@@ -61,6 +68,7 @@ export function HeartbeatsPage(): ReactElement {
                 label={t.paths}
                 columns={peerColumns(heartbeats)}
                 rows={heartbeats}
+                find={texts.table.find}
                 keyOf={({ from, to }) => `${from.nodeId} ${to.nodeId}`}
               />
               {addresses.length > 0 && (
@@ -70,6 +78,7 @@ export function HeartbeatsPage(): ReactElement {
                     label={t.addresses}
                     columns={ADDRESS_COLUMNS}
                     rows={addresses}
+                    prefix="addresses-"
                     keyOf={({ address }) => address}
                   />
                 </>

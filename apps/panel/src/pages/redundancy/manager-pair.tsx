@@ -9,11 +9,12 @@ import { managerPairQuery } from '../../api/redundancy.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
-import { ColumnTable, type Column } from '../../ui/column-table.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Fact } from '../../ui/fact.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
 import { StateLabel } from '../../ui/state-label.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
 import { PairDialog } from './pair-dialog.js';
 
 type Pair = Schemas['ManagerPairView'];
@@ -27,16 +28,21 @@ const SHOWN = {
 } as const;
 
 const COLUMNS: readonly Column<Schemas['ManagerPairMember']>[] = [
-  { heading: t.node, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.node, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
   {
     heading: t.now,
+    isProse: true,
     cell: ({ state, trouble }) => (
       <>
         {t.memberStates[state]} <span className="soft">{trouble}</span>
       </>
     ),
   },
-  { heading: t.kept, cell: ({ keptCopies }) => <span className="wrap">{keptCopies.join(', ') || '–'}</span> },
+  {
+    heading: t.kept,
+    isProse: true,
+    cell: ({ keptCopies }) => <span className="wrap">{keptCopies.join(', ') || '–'}</span>,
+  },
 ];
 
 function PairFacts({ spec, status }: { spec: Schemas['ManagerPairSpec']; status: Pair['status'] }): ReactElement {

@@ -1,67 +1,62 @@
-import { Button } from '@patternfly/react-core';
 import { ExchangeAltIcon } from '@patternfly/react-icons';
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { usePaged } from '../../api/pages.js';
 import { texts } from '../../texts/index.js';
-import { ColumnTable, type Column } from '../../ui/column-table.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
-import { ExactTime } from '../../ui/time.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+import { timeColumn } from '../../ui/table/common-columns.js';
 
 const t = texts.switches;
 
 const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
-  { heading: t.at, cell: ({ at }) => <ExactTime at={at} /> },
-  { heading: t.role, cell: ({ roleName }) => <strong>{roleName}</strong> },
-  { heading: t.from, cell: ({ from }) => from?.name ?? '–' },
-  { heading: t.to, cell: ({ to }) => to.name },
-  { heading: t.cause, cell: ({ cause, isDrill }) => (isDrill ? t.drill : t.causes[cause]) },
+  timeColumn(t.at, ({ at }) => at),
+  { heading: t.role, value: ({ roleName }) => roleName, cell: ({ roleName }) => <strong>{roleName}</strong> },
+  { heading: t.from, value: ({ from }) => from?.name ?? '–' },
+  { heading: t.to, value: ({ to }) => to.name },
+  { heading: t.cause, value: ({ cause, isDrill }) => (isDrill ? t.drill : t.causes[cause]) },
   {
     heading: t.by,
     cell: ({ orderedBy, decidedBy, confirmedBy }) =>
       orderedBy ?? (confirmedBy === null ? t.deciders[decidedBy] : t.confirmedBy(confirmedBy)),
   },
-  { heading: t.epoch, cell: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
-  { heading: t.gap, cell: ({ gapMs }) => t.gapOf(gapMs) },
-  { heading: t.kept, cell: ({ connectionsKept }) => connectionsKept ?? t.unknown },
-  { heading: t.lost, cell: ({ connectionsLost }) => connectionsLost ?? t.unknown },
+  { heading: t.epoch, value: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
+  { heading: t.gap, value: ({ gapMs }) => t.gapOf(gapMs) },
+  { heading: t.kept, value: ({ connectionsKept }) => connectionsKept ?? t.unknown },
+  { heading: t.lost, value: ({ connectionsLost }) => connectionsLost ?? t.unknown },
 ];
 
 /** Redundancy → Switches. */
 export function SwitchesPage(): ReactElement {
-  const switches = useInfiniteQuery({
-    queryKey: ['redundancy', 'switches'],
-    queryFn: ({ pageParam: cursor }) =>
-      answerOf(api.GET('/api/v1/redundancy/switches', { params: { query: cursor === '' ? {} : { cursor } } })),
-    // The certificate of virtual IPs comes some seconds after the event of their move.
-    refetchInterval: 5_000,
-    initialPageParam: '',
-    getNextPageParam: ({ page }) => page.next,
-    select: ({ pages }) => pages.flatMap(({ items }) => items),
-  });
+  // The certificate of virtual IPs comes some seconds after the event of their move.
+  const switches = usePaged(
+    ['redundancy', 'switches'],
+    (page) => answerOf(api.GET('/api/v1/redundancy/switches', { params: { query: page } })),
+    { refetchInterval: 5_000 },
+  );
   return (
     <Page title={t.title} about={t.about}>
       <Loaded query={switches}>
-        {(rows) =>
+        {({ items: rows }) =>
           rows.length === 0 ? (
-            <Nothing title={t.empty} icon={ExchangeAltIcon} />
+            <Nothing title={t.empty} icon={ExchangeAltIcon}>
+              <Link to="/redundancy/takeover">{t.toDrill}</Link>
+            </Nothing>
           ) : (
-            <ColumnTable label={t.title} columns={COLUMNS} rows={rows} keyOf={({ id }) => id} />
+            <ColumnTable
+              label={t.title}
+              columns={COLUMNS}
+              rows={rows}
+              keyOf={({ id }) => id}
+              find={texts.table.find}
+              older={switches}
+            />
           )
         }
       </Loaded>
-      {switches.hasNextPage && (
-        <div className="below">
-          <Button
-            variant="secondary"
-            isLoading={switches.isFetchingNextPage}
-            onClick={() => void switches.fetchNextPage()}
-          >
-            {t.older}
-          </Button>
-        </div>
-      )}
     </Page>
   );
 }

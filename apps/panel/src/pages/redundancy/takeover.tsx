@@ -9,20 +9,35 @@ import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { Fact } from '../../ui/fact.js';
 import { Loaded, Page } from '../../ui/page.js';
+import { WORST_FIRST } from '../../ui/shown-state.js';
 import { DisableDialog, EnableDialog } from './disable-dialogs.js';
 import { RoleCard } from './role-card.js';
+import { shownRole } from './role-state.js';
 import { SettingsDialog } from './settings-dialog.js';
 import { TwoMachines } from './two-machines.js';
 import { WhatIf } from './what-if.js';
 
 const t = texts.redundancy;
 
+const rank = (role: Schemas['WriterRoleView']): number => WORST_FIRST.indexOf(shownRole(role));
+
 function Availability({ status }: Pick<Schemas['RedundancyView'], 'status'>): ReactElement {
   const { isStale } = useLive();
+  const roles = useQuery(writerRolesQuery).data?.items;
+  const unserved = (roles ?? [])
+    .filter((role) => shownRole(role) === 'down')
+    .map(({ name }) => name)
+    .join(', ');
   if (isStale) return <Alert isInline component="h2" variant="info" title={t.stale} />;
-  if (status.isAvailable) return <Alert isInline component="h2" variant="success" title={t.available} />;
+  if (status.isAvailable && unserved === '')
+    return <Alert isInline component="h2" variant="success" title={t.available} />;
   return (
-    <Alert isInline component="h2" variant="warning" title={t.unavailable}>
+    <Alert
+      isInline
+      component="h2"
+      variant={unserved !== '' ? 'danger' : roles?.length === 0 ? 'info' : 'warning'}
+      title={unserved === '' ? t.unavailable : t.unserved(unserved)}
+    >
       <ul className="wrap">
         {status.reasons.map((reason) => (
           <li key={reason}>{reason}</li>
@@ -73,11 +88,10 @@ export function TakeoverPage(): ReactElement {
     <Page title={t.title} about={t.about} actions={actions}>
       <div className="stack">
         <Loaded query={redundancy}>
-          {({ spec, status, revision }) => (
+          {({ status, revision }) => (
             <>
               <Availability status={status} />
               <TwoMachines status={status} revision={revision} />
-              <Terms spec={spec} status={status} />
             </>
           )}
         </Loaded>
@@ -89,13 +103,16 @@ export function TakeoverPage(): ReactElement {
               </p>
             ) : (
               <div className="columns">
-                {items.map((role) => (
-                  <RoleCard key={role.id} role={role} />
-                ))}
+                {items
+                  .toSorted((one, other) => rank(one) - rank(other))
+                  .map((role) => (
+                    <RoleCard key={role.id} role={role} />
+                  ))}
               </div>
             )
           }
         </Loaded>
+        {data !== undefined && <Terms spec={data.spec} status={data.status} />}
         <WhatIf />
         <p>
           <Link to="/settings" search={{ tab: 'directors' }}>

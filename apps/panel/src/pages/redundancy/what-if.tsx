@@ -5,9 +5,10 @@ import type { Schemas } from '#libs/api-client/browser';
 import { nodesQuery } from '../../api/machines.js';
 import { whatIfQuery } from '../../api/redundancy.js';
 import { texts } from '../../texts/index.js';
-import { ColumnTable, type Column } from '../../ui/column-table.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { Loaded } from '../../ui/page.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import { type Column, stateColumn } from '../../ui/table/columns.js';
 
 const t = texts.whatIf;
 const COLOURS = { lost: 'red', moves: 'blue', degraded: 'orange' } as const;
@@ -15,13 +16,20 @@ const COLOURS = { lost: 'red', moves: 'blue', degraded: 'orange' } as const;
 const COLUMNS: readonly Column<Schemas['ConsequenceView']>[] = [
   {
     heading: t.what,
+    value: ({ name }) => name,
     cell: ({ name, kind }) => (
       <>
         <strong>{name}</strong> <span className="soft">{t.kinds[kind]}</span>
       </>
     ),
   },
-  { heading: t.outcome, cell: ({ outcome }) => <Label color={COLOURS[outcome]}>{t.outcomes[outcome]}</Label> },
+  stateColumn(
+    t.outcome,
+    ['lost', 'degraded', 'moves'],
+    t.outcomes,
+    ({ outcome }) => outcome,
+    ({ outcome }) => <Label color={COLOURS[outcome]}>{t.outcomes[outcome]}</Label>,
+  ),
   { heading: t.why, isProse: true, cell: ({ reason }) => reason },
 ];
 

@@ -1,6 +1,5 @@
 import { Button, Label } from '@patternfly/react-core';
 import { BanIcon, CheckCircleIcon, ExclamationCircleIcon, OutlinedClockIcon } from '@patternfly/react-icons';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -9,7 +8,9 @@ import { useMay } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { Loaded } from '../../ui/page.js';
 import { ProblemCard } from '../../ui/problem-card.js';
-import { Ago } from '../../ui/time.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+import { agoColumn } from '../../ui/table/common-columns.js';
 
 type Delivery = Schemas['DeliveryView'];
 const t = texts.webhooks;
@@ -34,6 +35,21 @@ function LastAttempt({ attempts }: Delivery): ReactElement {
     </>
   );
 }
+
+const COLUMNS: readonly Column<Delivery>[] = [
+  {
+    heading: texts.common.state,
+    value: ({ state }) => state,
+    cell: (delivery) => (
+      <Label isCompact variant="outline" {...LOOKS[delivery.state]}>
+        {t.states[delivery.state]}
+      </Label>
+    ),
+  },
+  { heading: t.types, value: ({ type }) => type },
+  agoColumn(texts.events.at, ({ createdAt }) => createdAt),
+  { heading: t.deliveries, isProse: true, cell: (delivery) => <LastAttempt {...delivery} /> },
+];
 
 /** What was sent to a webhook, what it answered, and a button to send it again. */
 export function Deliveries({ webhookId }: { webhookId: string }): ReactElement {
@@ -63,47 +79,24 @@ export function Deliveries({ webhookId }: { webhookId: string }): ReactElement {
           items.length === 0 ? (
             <p className="soft">{t.noDelivery}</p>
           ) : (
-            <Table aria-label={t.deliveries} variant="compact" borders={false}>
-              <Thead>
-                <Tr>
-                  <Th>{texts.common.state}</Th>
-                  <Th>{t.types}</Th>
-                  <Th>{texts.events.at}</Th>
-                  <Th>{t.deliveries}</Th>
-                  <Th screenReaderText={texts.common.actions} />
-                </Tr>
-              </Thead>
-              <Tbody>
-                {items.map((delivery) => (
-                  <Tr key={delivery.id}>
-                    <Td dataLabel={texts.common.state}>
-                      <Label isCompact variant="outline" {...LOOKS[delivery.state]}>
-                        {t.states[delivery.state]}
-                      </Label>
-                    </Td>
-                    <Td dataLabel={t.types}>{delivery.type}</Td>
-                    <Td dataLabel={texts.events.at}>
-                      <Ago at={delivery.createdAt} />
-                    </Td>
-                    <Td dataLabel={t.deliveries}>
-                      <LastAttempt {...delivery} />
-                    </Td>
-                    <Td isActionCell>
-                      {delivery.state !== 'pending' && (
-                        <Button
-                          size="sm"
-                          variant="link"
-                          isAriaDisabled={!mayWrite}
-                          onClick={() => replay.mutate(delivery.id)}
-                        >
-                          {t.replay}
-                        </Button>
-                      )}
-                    </Td>
-                  </Tr>
-                ))}
-              </Tbody>
-            </Table>
+            <ColumnTable
+              label={t.deliveries}
+              columns={COLUMNS}
+              rows={items}
+              keyOf={({ id }) => id}
+              buttons={(delivery) =>
+                delivery.state !== 'pending' && (
+                  <Button
+                    size="sm"
+                    variant="link"
+                    isAriaDisabled={!mayWrite}
+                    onClick={() => replay.mutate(delivery.id)}
+                  >
+                    {t.replay}
+                  </Button>
+                )
+              }
+            />
           )
         }
       </Loaded>

@@ -18,6 +18,7 @@ export function RollingApply(): ReactElement | null {
   const { name, revision } = data;
   const { topology, quorumIp, minHealthyNodes } = data.spec;
   if (name === null || topology === null || quorumIp === null) return null;
+  const isCount = /^\d*$/.test(typed?.trim() ?? '');
   const save = (count: string) =>
     answerOf(
       api.PUT('/api/v1/cluster', {
@@ -34,7 +35,7 @@ export function RollingApply(): ReactElement | null {
         <FormDialog
           title={t.rollingTitle}
           submit={t.save}
-          isFit={/^\d*$/.test(typed.trim())}
+          isFit={isCount}
           send={() => save(typed.trim())}
           onDone={() => void queries.invalidateQueries({ queryKey: ['cluster'] })}
           onClose={() => setTyped(null)}
@@ -44,6 +45,7 @@ export function RollingApply(): ReactElement | null {
             label={t.minHealthy}
             help={t.minHealthyHelp}
             value={typed}
+            fault={isCount ? null : t.noCount}
             onChange={setTyped}
             pointer="/spec/minHealthyNodes"
             autoFocus

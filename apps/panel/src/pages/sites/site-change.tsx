@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
@@ -40,13 +41,13 @@ function CertificateDialog({ site, onClose }: { site: Site; onClose: () => void 
   const [redirect, setRedirect] = useState(certificate?.redirect ?? true);
   const onDone = useDone();
   const wanted = chain.trim() === '' ? null : { chain, redirect, ...(key.trim() === '' ? {} : { key }) };
+  const { dialog, patchOf } = useTwoEditors(site, { spec: { certificate: wanted } });
   return (
     <FormDialog
+      {...dialog}
       title={t.uploadTitle(site.title)}
       submit={t.save}
-      send={() =>
-        answerOf(api.PATCH('/api/v1/sites/{id}', { params: paramsOf(site), body: { spec: { certificate: wanted } } }))
-      }
+      send={(_isMeant, over) => answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(over) }))}
       onDone={onDone}
       onClose={onClose}
     >

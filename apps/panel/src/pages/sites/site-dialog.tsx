@@ -6,9 +6,12 @@ import { answerOf, api } from '../../api/client.js';
 import { storesQuery } from '../../api/hosting.js';
 import { addressesQuery } from '../../api/machines.js';
 import { useMay } from '../../api/session.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 const t = texts.sites;
@@ -63,23 +66,23 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const addresses = useQuery(addressesQuery).data?.items ?? [];
   const queries = useQueryClient();
   const { follow } = useToasts();
+  const quotaBytes = quota.trim() === '' ? 0 : bytesIn(quota);
   const common = {
     ...{ domains: listOf(domains), php, keepsFilesOpen },
-    ...(mayShare ? { quotaBytes: Math.round(Number(quota.trim().replace(',', '.')) * GIB) } : {}),
+    ...(mayShare && quotaBytes !== null ? { quotaBytes } : {}),
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
-  const send = async () => {
-    if (site !== null) {
-      const params = { path: { id: site.id }, header: { 'If-Match': `"${site.revision}"` } };
-      return answerOf(api.PATCH('/api/v1/sites/{id}', { params, body: { spec: common } }));
-    }
+  const { dialog, patchOf } = useTwoEditors(site, { spec: common });
+  const send = async (_isMeant: boolean, over: string | null) => {
+    if (site !== null) return answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(over) }));
     return answerOf(api.POST('/api/v1/sites', { body: { spec: { ...common, ...(store === '' ? {} : { store }) } } }));
   };
   return (
     <FormDialog
+      {...dialog}
       title={site === null ? t.addTitle : t.editTitle(site.title)}
       submit={t.save}
-      isFit={common.domains.length > 0}
+      isFit={common.domains.length > 0 && quotaBytes !== null}
       send={send}
       onDone={({ operation, object }) => {
         follow(operation);
@@ -103,39 +106,42 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
           label={t.quotaGib}
           help={t.quotaHelp}
           value={quota}
+          fault={quotaBytes === null ? texts.storage.noSize : null}
           onChange={setQuota}
           pointer="/spec/quotaBytes"
           placeholder="10"
         />
       )}
       <Checkbox id="site-php" label={t.phpOn} isChecked={php} onChange={(_event, checked) => setPhp(checked)} />
-      <Checkbox
-        id="site-open-files"
-        label={t.keepsFilesOpen}
-        description={t.keepsFilesOpenHelp}
-        isChecked={keepsFilesOpen}
-        onChange={(_event, checked) => setKeepsFilesOpen(checked)}
-      />
-      {site === null && stores.length > 1 && (
-        <Choice
-          label={t.store}
-          pointer="/spec/store"
-          value={store}
-          onChange={setStore}
-          otherwise={t.defaultStore}
-          values={stores.map(({ name }) => name)}
+      <MoreSettings>
+        <Checkbox
+          id="site-open-files"
+          label={t.keepsFilesOpen}
+          description={t.keepsFilesOpenHelp}
+          isChecked={keepsFilesOpen}
+          onChange={(_event, checked) => setKeepsFilesOpen(checked)}
         />
-      )}
-      {mayShare && (
-        <Choice
-          label={t.virtualIp}
-          pointer="/spec/virtualIp"
-          value={virtualIp}
-          onChange={setVirtualIp}
-          otherwise={t.firstIp}
-          values={addresses.filter(({ spec }) => spec.purpose === 'virtual-ip').map(({ spec }) => spec.address)}
-        />
-      )}
+        {site === null && stores.length > 1 && (
+          <Choice
+            label={t.store}
+            pointer="/spec/store"
+            value={store}
+            onChange={setStore}
+            otherwise={t.defaultStore}
+            values={stores.map(({ name }) => name)}
+          />
+        )}
+        {mayShare && (
+          <Choice
+            label={t.virtualIp}
+            pointer="/spec/virtualIp"
+            value={virtualIp}
+            onChange={setVirtualIp}
+            otherwise={t.firstIp}
+            values={addresses.filter(({ spec }) => spec.purpose === 'virtual-ip').map(({ spec }) => spec.address)}
+          />
+        )}
+      </MoreSettings>
     </FormDialog>
   );
 }

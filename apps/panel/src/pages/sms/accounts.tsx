@@ -6,11 +6,12 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { smsAccountsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
-import { TextField } from '../../ui/dialogs/field.js';
 import { Choice } from '../../ui/dialogs/choices.js';
-import { paramsOf, PartForm } from './part-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import type { Column } from '../../ui/table/columns.js';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';
+import { PartForm } from './part-form.js';
+import { PartsPage } from './parts-page.js';
 
 type Account = Schemas['SmsAccountView'];
 const t = texts.smsAccounts;
@@ -21,24 +22,24 @@ const CLASSES = [
   ['bulk', classes.bulk],
 ] as const;
 
-const COLUMNS: readonly PartColumn<Account>[] = [
+const COLUMNS: readonly Column<Account>[] = [
   {
     heading: t.name,
+    value: ({ name }) => name,
     cell: ({ name, spec }) => (
       <>
         <strong>{name}</strong> {!spec.enabled && <span className="soft">{t.disabled}</span>}
       </>
     ),
   },
-  { heading: t.senders, cell: ({ spec }) => spec.senders.join(', ') || any },
-  { heading: texts.smsRoutes.classes, cell: ({ spec }) => classes[spec.class] },
-  { heading: t.networks, cell: ({ spec }) => spec.networks.join(', ') || any },
-  { heading: t.perSecond, cell: ({ spec }) => spec.messagesPerSecond ?? any },
+  { heading: t.senders, value: ({ spec }) => spec.senders.join(', ') || any },
+  { heading: texts.smsRoutes.classes, value: ({ spec }) => classes[spec.class] },
+  { heading: t.networks, value: ({ spec }) => spec.networks.join(', ') || any },
+  { heading: t.perSecond, value: ({ spec }) => spec.messagesPerSecond ?? any },
 ];
 
 function AccountForm({ present, onClose }: { present: Account | null; onClose: () => void }): ReactElement {
   const spec = present?.spec;
-  const [name, setName] = useState(present?.name ?? '');
   const [password, setPassword] = useState('');
   const [senders, setSenders] = useState(spec?.senders.join(', ') ?? '');
   const [urgency, setUrgency] = useState(spec?.class ?? 'normal');
@@ -59,22 +60,12 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
   };
   return (
     <PartForm
-      title={present === null ? t.addTitle : t.editTitle(present.name)}
-      nameLabel={t.name}
-      nameHelp={t.nameHelp}
-      name={name}
-      onName={setName}
+      words={t}
+      present={present}
+      spec={wanted}
       isFit={present !== null || password !== ''}
-      send={() =>
-        present === null
-          ? answerOf(api.POST('/api/v1/sms/accounts', { body: { name: name.trim(), spec: wanted } }))
-          : answerOf(
-              api.PATCH('/api/v1/sms/accounts/{id}', {
-                params: paramsOf(present),
-                body: { name: name.trim(), spec: wanted },
-              }),
-            )
-      }
+      create={(body) => answerOf(api.POST('/api/v1/sms/accounts', { body }))}
+      patch={(request) => answerOf(api.PATCH('/api/v1/sms/accounts/{id}', { ...request }))}
       onClose={onClose}
       more={
         <>
@@ -83,7 +74,7 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
             help={t.networksHelp}
             value={networks}
             onChange={setNetworks}
-            pointer="/spec/networks/0"
+            pointer="/spec/networks"
           />
           <TextField
             label={t.perSecond}
@@ -166,7 +157,7 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
         placeholder="SHOP"
         value={senders}
         onChange={setSenders}
-        pointer="/spec/senders/0"
+        pointer="/spec/senders"
       />
       <Choice label={t.class} value={urgency} options={CLASSES} onChange={setUrgency} pointer="/spec/class" />
     </PartForm>

@@ -7,16 +7,17 @@ import { answerOf, api } from '../../api/client.js';
 import { smsBlockListsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { paramsOf, PartForm } from './part-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
+import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
+import { PartForm } from './part-form.js';
+import { PartsPage } from './parts-page.js';
 
 type List = Schemas['SmsBlockListItemView'];
 const t = texts.smsBlocked;
 
-const COLUMNS: readonly PartColumn<List>[] = [
-  { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.count, cell: ({ status }) => status.count.toLocaleString() },
+const COLUMNS: readonly Column<List>[] = [
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.count, value: ({ status }) => status.count, cell: ({ status }) => status.count.toLocaleString() },
 ];
 
 /** Spreadsheets write UTF-16, too. */
@@ -29,25 +30,31 @@ async function readText(file: File): Promise<string> {
 }
 
 function BlockListForm({ present, onClose }: { present: List | null; onClose: () => void }): ReactElement {
-  const [name, setName] = useState(present?.name ?? '');
   const [added, setAdded] = useState('');
   const [file, setFile] = useState<File | null>(null);
   const [taken, setTaken] = useState('');
   const files = useRef<HTMLInputElement>(null);
-  const send = async () => {
-    const parts = [added.trim(), file === null ? '' : await readText(file)].filter((part) => part !== '');
-    const spec = { added: parts.join('\n'), ...(taken.trim() === '' ? {} : { removed: wordsIn(taken) }) };
-    if (present === null) return answerOf(api.POST('/api/v1/sms/block-lists', { body: { name: name.trim(), spec } }));
-    const body = { name: name.trim(), spec };
-    return answerOf(api.PATCH('/api/v1/sms/block-lists/{id}', { params: paramsOf(present), body }));
-  };
+  const wanted = { added: added.trim(), ...(taken.trim() === '' ? {} : { removed: wordsIn(taken) }) };
+  const allAdded = async (): Promise<string> =>
+    [wanted.added, file === null ? '' : await readText(file)].filter((part) => part !== '').join('\n');
   return (
     <PartForm
-      title={present === null ? t.addTitle : t.editTitle(present.name)}
-      nameLabel={t.name}
-      name={name}
-      onName={setName}
-      send={send}
+      words={t}
+      present={present}
+      spec={wanted}
+      create={async (body) =>
+        answerOf(
+          api.POST('/api/v1/sms/block-lists', { body: { ...body, spec: { ...wanted, added: await allAdded() } } }),
+        )
+      }
+      patch={async ({ params, body }) =>
+        answerOf(
+          api.PATCH('/api/v1/sms/block-lists/{id}', {
+            params,
+            body: { ...body, spec: { ...wanted, added: await allAdded() } },
+          }),
+        )
+      }
       onClose={onClose}
     >
       <Field label={t.numbers} help={t.numbersHelp} pointer="/spec/added">
@@ -79,7 +86,7 @@ function BlockListForm({ present, onClose }: { present: List | null; onClose: ()
         <span className="soft">{file?.name ?? t.fileHelp}</span>
       </div>
       {present !== null && (
-        <TextField label={t.taken} help={t.takenHelp} value={taken} onChange={setTaken} pointer="/spec/removed/0" />
+        <TextField label={t.taken} help={t.takenHelp} value={taken} onChange={setTaken} pointer="/spec/removed" />
       )}
     </PartForm>
   );

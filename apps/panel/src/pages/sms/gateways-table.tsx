@@ -1,5 +1,4 @@
-import { Card, CardFooter, CardTitle } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { Card, CardBody, CardFooter, CardTitle } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
@@ -9,13 +8,30 @@ import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import type { ShownState } from '../../ui/shown-state.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 const t = texts.smsOverview;
 const SHOWN: Readonly<Record<Schemas['SmsGatewayState'], ShownState>> = {
   ...{ serving: 'up', draining: 'applying', refusing: 'degraded', down: 'down' },
 };
+
+const COLUMNS: readonly Column<Schemas['SmsGatewayView']>[] = [
+  {
+    heading: t.gateway,
+    value: ({ name }) => name,
+    cell: ({ id, name }) => (
+      <Link to="/nodes/$nodeId" params={{ nodeId: id }}>
+        <strong>{name}</strong>
+      </Link>
+    ),
+  },
+  healthColumn(({ state, reason }) => ({ state: SHOWN[state], reason: reason || t.gatewayStates[state] })),
+  { heading: t.perSecond, value: ({ acceptedPerSecond }) => acceptedPerSecond },
+  { heading: t.binds, value: ({ binds }) => binds },
+];
 
 function Rebalance(): ReactElement {
   const { say } = useToasts();
@@ -38,33 +54,9 @@ export function GatewaysTable({ gateways }: { gateways: readonly Schemas['SmsGat
   return (
     <Card isCompact className="above">
       <CardTitle component="h2">{t.gateways}</CardTitle>
-      <Table aria-label={t.gateways} variant="compact">
-        <Thead>
-          <Tr>
-            <Th>{t.gateway}</Th>
-            <Th>{texts.common.state}</Th>
-            <Th>{t.perSecond}</Th>
-            <Th>{t.binds}</Th>
-          </Tr>
-        </Thead>
-        <Tbody>
-          {gateways.map(({ id, name, state, reason, acceptedPerSecond, binds }) => (
-            <Tr key={id}>
-              <Td dataLabel={t.gateway}>
-                <Link to="/nodes/$nodeId" params={{ nodeId: id }}>
-                  <strong>{name}</strong>
-                </Link>
-              </Td>
-              <Td dataLabel={texts.common.state}>
-                <StateLabel state={SHOWN[state]} />{' '}
-                <span className="soft">{reason === '' ? t.gatewayStates[state] : reason}</span>
-              </Td>
-              <Td dataLabel={t.perSecond}>{acceptedPerSecond.toLocaleString()}</Td>
-              <Td dataLabel={t.binds}>{binds}</Td>
-            </Tr>
-          ))}
-        </Tbody>
-      </Table>
+      <CardBody>
+        <ColumnTable label={t.gateways} columns={COLUMNS} rows={gateways} keyOf={({ id }) => id} prefix="gateways-" />
+      </CardBody>
       {gateways.length > 1 && <Rebalance />}
     </Card>
   );

@@ -5,11 +5,12 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { smsKeywordsQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
-import { TextField } from '../../ui/dialogs/field.js';
 import { Choice } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
-import { paramsOf, PartForm } from './part-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
+import { PartForm } from './part-form.js';
+import { PartsPage } from './parts-page.js';
 
 type Keyword = Schemas['SmsKeywordView'];
 type Kind = Keyword['spec']['action']['kind'];
@@ -25,12 +26,14 @@ function detailOf(action: Keyword['spec']['action'] | undefined): string {
   return 'url' in action ? action.url : action.to;
 }
 
-const COLUMNS: readonly PartColumn<Keyword>[] = [
-  { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.word, cell: ({ spec }) => spec.word || t.wordAny },
-  { heading: t.numbers, cell: ({ spec }) => spec.numbers.join(', ') || texts.sms.any },
+const COLUMNS: readonly Column<Keyword>[] = [
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.word, value: ({ spec }) => spec.word || t.wordAny },
+  { heading: t.numbers, value: ({ spec }) => spec.numbers.join(', ') || texts.sms.any },
   {
     heading: t.action,
+    isProse: true,
+    value: ({ spec }) => `${t.actions[spec.action.kind]} ${detailOf(spec.action)}`,
     cell: ({ spec }) => (
       <>
         {t.actions[spec.action.kind]} <span className="soft">{detailOf(spec.action)}</span>
@@ -46,7 +49,6 @@ function actionOf(kind: Kind, detail: string, secret: string): NonNullable<Schem
 
 function KeywordForm({ present, onClose }: { present: Keyword | null; onClose: () => void }): ReactElement {
   const spec = present?.spec;
-  const [name, setName] = useState(present?.name ?? '');
   const [word, setWord] = useState(spec?.word ?? '');
   const [kind, setKind] = useState<Kind>(spec?.action.kind ?? 'answer');
   const [detail, setDetail] = useState(detailOf(spec?.action));
@@ -62,21 +64,12 @@ function KeywordForm({ present, onClose }: { present: Keyword | null; onClose: (
   const pointer = `/spec/action/${kind === 'post' ? 'url' : kind === 'mail' ? 'to' : 'text'}`;
   return (
     <PartForm
-      title={present === null ? t.addTitle : t.editTitle(present.name)}
-      nameLabel={t.name}
-      name={name}
-      onName={setName}
+      words={t}
+      present={present}
+      spec={wanted}
       isFit={isOptional || detail.trim() !== ''}
-      send={() =>
-        present === null
-          ? answerOf(api.POST('/api/v1/sms/keywords', { body: { name: name.trim(), spec: wanted } }))
-          : answerOf(
-              api.PATCH('/api/v1/sms/keywords/{id}', {
-                params: paramsOf(present),
-                body: { name: name.trim(), spec: wanted },
-              }),
-            )
-      }
+      create={(body) => answerOf(api.POST('/api/v1/sms/keywords', { body }))}
+      patch={(request) => answerOf(api.PATCH('/api/v1/sms/keywords/{id}', { ...request }))}
       onClose={onClose}
       more={
         <>
@@ -85,7 +78,7 @@ function KeywordForm({ present, onClose }: { present: Keyword | null; onClose: (
             help={t.numbersHelp}
             value={numbers}
             onChange={setNumbers}
-            pointer="/spec/numbers/0"
+            pointer="/spec/numbers"
           />
           <TextField
             label={texts.smsRoutes.order}

@@ -8,7 +8,7 @@ import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { Ticks } from '../../ui/dialogs/choices.js';
 import { countIn, textOf } from '../../ui/typed.js';
-import { paramsOf, PartForm } from './part-form.js';
+import { PartForm } from './part-form.js';
 import { draftOf, isFitTransport, transportOf, type TransportDraft } from './transport-draft.js';
 import { HttpFields, ModemFields, ReceiptFields, SmppFields } from './transport-fields.js';
 
@@ -20,7 +20,6 @@ const AT = '/spec/transport';
 /** A way out: where it leads, and which nodes may hold it. */
 export function LinkForm({ present, onClose }: { present: Link | null; onClose: () => void }): ReactElement {
   const spec = present?.spec;
-  const [name, setName] = useState(present?.name ?? '');
   const [draft, setDraft] = useState(draftOf(spec?.transport));
   const [nodeIds, setNodeIds] = useState<readonly string[]>(spec?.nodeIds ?? []);
   const [isManual, setManual] = useState(spec?.takeover === 'manual');
@@ -38,21 +37,12 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
   };
   return (
     <PartForm
-      title={present === null ? t.addTitle : t.editTitle(present.name)}
-      nameLabel={t.name}
-      name={name}
-      onName={setName}
+      words={t}
+      present={present}
+      spec={wanted}
       isFit={isFitTransport(draft)}
-      send={() =>
-        present === null
-          ? answerOf(api.POST('/api/v1/sms/links', { body: { name: name.trim(), spec: wanted } }))
-          : answerOf(
-              api.PATCH('/api/v1/sms/links/{id}', {
-                params: paramsOf(present),
-                body: { name: name.trim(), spec: wanted },
-              }),
-            )
-      }
+      create={(body) => answerOf(api.POST('/api/v1/sms/links', { body }))}
+      patch={(request) => answerOf(api.PATCH('/api/v1/sms/links/{id}', { ...request }))}
       onClose={onClose}
       more={
         <>
@@ -62,7 +52,7 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
             <Ticks
               label={t.nodes}
               help={t.nodesHelp}
-              pointer="/spec/nodeIds/0"
+              pointer="/spec/nodeIds"
               isOrdered
               options={gateways.map((node) => [node.id, node.name] as const)}
               chosen={nodeIds}

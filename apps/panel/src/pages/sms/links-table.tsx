@@ -1,23 +1,22 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
 import { useRight } from '../../api/rights.js';
+import { smsLinksQuery } from '../../api/sms.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { RowMenu, type RowAction } from '../../ui/row-menu.js';
-import type { ShownState } from '../../ui/shown-state.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
+import { linkHealth } from './link-health.js';
 
 type LinkStatus = Schemas['SmsLinkStatusView'];
 const t = texts.smsOverview;
-const SHOWN: Readonly<Record<Schemas['SmsLinkHealth'], ShownState>> = {
-  ...{ up: 'up', degraded: 'degraded', down: 'down', disabled: 'unknown' },
-};
 
 /** Who holds it, and who stands by. */
 function Holders({ owner, moved, shared, nodes }: LinkStatus): ReactElement {
@@ -36,8 +35,8 @@ function Holders({ owner, moved, shared, nodes }: LinkStatus): ReactElement {
   );
 }
 
-function LinkRow({ link, move }: { link: LinkStatus; move: (heldBy: string | null) => void }): ReactElement {
-  const { name, state, reason, owner, moved, shared, queued, nodes } = link;
+function LinkMenu({ link, move }: { link: LinkStatus; move: (heldBy: string | null) => void }): ReactElement | null {
+  const { name, owner, moved, shared } = link;
   const { may, needs } = useRight('sms:write');
   const { data } = useQuery(nodesQuery);
   const others = (data?.items ?? []).filter((node) => node.spec.roles.includes('sms') && node.id !== owner?.id);
@@ -49,43 +48,38 @@ function LinkRow({ link, move }: { link: LinkStatus; move: (heldBy: string | nul
     ...(shared ? [] : others.map((node) => item(t.moveTo(node.name), node.id))),
     ...(moved ? [item(t.giveBack, null)] : []),
   ];
-  const held = nodes.filter(({ node }) => shared || node.id === owner?.id);
-  const sumOf = (valueOf: (one: (typeof nodes)[number]) => number): number =>
-    held.reduce((sum, one) => sum + valueOf(one), 0);
-  return (
-    <Tr>
-      <Td dataLabel={t.link}>
-        <strong>{name}</strong>
-      </Td>
-      <Td dataLabel={texts.common.state}>
-        {state === 'disabled' ? (
-          <span className="soft">{t.disabled}</span>
-        ) : (
-          <>
-            <StateLabel state={SHOWN[state]} /> {state !== 'up' && <span className="soft">{reason}</span>}
-          </>
-        )}
-      </Td>
-      <Td dataLabel={t.owner}>
-        <Holders {...link} />
-      </Td>
-      <Td dataLabel={t.perSecond}>{sumOf(({ perSecond }) => perSecond).toLocaleString()}</Td>
-      <Td dataLabel={t.window}>
-        {held.length > 0 &&
-          t.ofWindow(
-            sumOf(({ inFlight }) => inFlight),
-            sumOf(({ window }) => window),
-          )}
-      </Td>
-      <Td dataLabel={t.refused}>{held.length > 0 && t.refusedOf(Math.max(...held.map(({ refused }) => refused)))}</Td>
-      <Td dataLabel={t.queued}>{queued.toLocaleString()}</Td>
-      <Td isActionCell>{items.length > 0 && <RowMenu name={name} items={items} />}</Td>
-    </Tr>
-  );
+  return items.length === 0 ? null : <RowMenu name={name} items={items} />;
 }
+
+const heldOf = ({ nodes, shared, owner }: LinkStatus): LinkStatus['nodes'] =>
+  nodes.filter(({ node }) => shared || node.id === owner?.id);
+const sumOf = (link: LinkStatus, figure: 'perSecond' | 'inFlight' | 'window'): number =>
+  heldOf(link).reduce((sum, one) => sum + one[figure], 0);
+
+const columnsWith = (configured: readonly Schemas['SmsLinkView'][]): Column<LinkStatus>[] => [
+  { heading: t.link, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  healthColumn((link) => linkHealth(link, configured.find(({ id }) => id === link.id)?.updatedAt)),
+  { heading: t.owner, isProse: true, value: ({ owner }) => owner?.name ?? '', cell: (link) => <Holders {...link} /> },
+  {
+    heading: t.perSecond,
+    value: (link) => sumOf(link, 'perSecond'),
+    cell: (link) => sumOf(link, 'perSecond').toLocaleString(),
+  },
+  {
+    heading: t.window,
+    value: (link) => (heldOf(link).length === 0 ? '' : t.ofWindow(sumOf(link, 'inFlight'), sumOf(link, 'window'))),
+  },
+  {
+    heading: t.refused,
+    value: (link) =>
+      heldOf(link).length === 0 ? '' : t.refusedOf(Math.max(...heldOf(link).map(({ refused }) => refused))),
+  },
+  { heading: t.queued, value: ({ queued }) => queued, cell: ({ queued }) => queued.toLocaleString() },
+];
 
 /** How each link is now; one can be moved to another node, and back. */
 export function LinksTable({ links }: { links: readonly LinkStatus[] }): ReactElement {
+  const configured = useQuery(smsLinksQuery).data?.items ?? [];
   const follow = useFollow();
   const { mutate, error } = useMutation({
     mutationFn: ({ id, heldBy }: { id: string; heldBy: string | null }) =>
@@ -104,25 +98,16 @@ export function LinksTable({ links }: { links: readonly LinkStatus[] }): ReactEl
       {links.length === 0 ? (
         <CardBody>{t.noLinks}</CardBody>
       ) : (
-        <Table aria-label={t.links} variant="compact">
-          <Thead>
-            <Tr>
-              <Th>{t.link}</Th>
-              <Th>{texts.common.state}</Th>
-              <Th>{t.owner}</Th>
-              <Th>{t.perSecond}</Th>
-              <Th>{t.window}</Th>
-              <Th>{t.refused}</Th>
-              <Th>{t.queued}</Th>
-              <Th screenReaderText={texts.common.actions} />
-            </Tr>
-          </Thead>
-          <Tbody>
-            {links.map((link) => (
-              <LinkRow key={link.id} link={link} move={(heldBy) => mutate({ id: link.id, heldBy })} />
-            ))}
-          </Tbody>
-        </Table>
+        <CardBody>
+          <ColumnTable
+            label={t.links}
+            columns={columnsWith(configured)}
+            rows={links}
+            keyOf={({ id }) => id}
+            prefix="links-"
+            menu={(link) => <LinkMenu link={link} move={(heldBy) => mutate({ id: link.id, heldBy })} />}
+          />
+        </CardBody>
       )}
     </Card>
   );

@@ -3,10 +3,13 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { smsLinksQuery } from '../../api/sms.js';
+import { smsLinksQuery, smsStatusQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
+import type { Column } from '../../ui/table/columns.js';
+import { healthColumn } from '../../ui/table/common-columns.js';
 import { LinkForm } from './link-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
+import { linkHealth } from './link-health.js';
+import { PartsPage } from './parts-page.js';
 
 type Link = Schemas['SmsLinkView'];
 const t = texts.smsLinks;
@@ -17,19 +20,18 @@ function placeOf({ transport }: Link['spec']): string {
   return transport.kind === 'modem' ? transport.devices.map(({ path }) => path).join(', ') : t.itself;
 }
 
-const COLUMNS: readonly PartColumn<Link>[] = [
-  {
-    heading: t.name,
-    cell: ({ name, spec }) => (
-      <>
-        <strong>{name}</strong> {!spec.enabled && <span className="soft">{texts.smsOverview.disabled}</span>}
-      </>
+const columnsWith = (seen: readonly Schemas['SmsLinkStatusView'][]): Column<Link>[] => [
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  healthColumn(({ id, updatedAt }) =>
+    linkHealth(
+      seen.find((one) => one.id === id),
+      updatedAt,
     ),
-  },
-  { heading: t.kind, cell: ({ spec }) => t.kinds[spec.transport.kind] },
-  { heading: t.to, cell: ({ spec }) => placeOf(spec) },
-  { heading: t.perSecond, cell: ({ spec }) => spec.messagesPerSecond ?? texts.sms.any },
-  { heading: t.cost, cell: ({ spec }) => spec.cost },
+  ),
+  { heading: t.kind, value: ({ spec }) => t.kinds[spec.transport.kind] },
+  { heading: t.to, isProse: true, value: ({ spec }) => placeOf(spec) },
+  { heading: t.perSecond, value: ({ spec }) => spec.messagesPerSecond ?? texts.sms.any },
+  { heading: t.cost, value: ({ spec }) => spec.cost },
 ];
 
 /** SMS → Links. */
@@ -39,7 +41,7 @@ export function SmsLinksPage(): ReactElement {
       words={t}
       icon={LinkIcon}
       parts={useQuery(smsLinksQuery)}
-      columns={COLUMNS}
+      columns={columnsWith(useQuery(smsStatusQuery).data?.links ?? [])}
       form={(present, onClose) => <LinkForm present={present} onClose={onClose} />}
       remove={(params) => answerOf(api.DELETE('/api/v1/sms/links/{id}', { params }))}
     />

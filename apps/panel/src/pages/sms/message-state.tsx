@@ -8,11 +8,19 @@ interface MessageStateProps {
   readonly doubled: boolean;
 }
 
+const MARKS: Partial<Record<Schemas['SmsState'], string>> = {
+  delivered: 'mark-up',
+  uncertain: 'mark-degraded',
+  failed: 'mark-down',
+  expired: 'mark-down',
+};
+
 /** What became of a message, and why. */
 export function MessageState({ state, reason, doubled }: MessageStateProps): ReactElement {
   return (
     <>
-      <strong>{texts.sms.states[state]}</strong> {doubled && <span>({texts.smsMessages.doubled}) </span>}
+      <strong className={`mark ${MARKS[state] ?? ''}`}>{texts.sms.states[state]}</strong>{' '}
+      {doubled && <span>({texts.smsMessages.doubled}) </span>}
       {reason !== null && <span className="soft">{reason}</span>}
     </>
   );

@@ -1,5 +1,4 @@
 import { Card, CardBody, CardTitle, DescriptionList } from '@patternfly/react-core';
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
@@ -10,6 +9,8 @@ import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Fact } from '../../ui/fact.js';
 import { Loaded, Page } from '../../ui/page.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import { timeColumn } from '../../ui/table/common-columns.js';
 import { ExactTime } from '../../ui/time.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { MessageState } from './message-state.js';
@@ -38,28 +39,20 @@ function Timeline({ timeline }: Pick<Story, 'timeline'>): ReactElement {
   return (
     <Card isCompact>
       <CardTitle component="h2">{t.timeline}</CardTitle>
-      <Table aria-label={t.timeline} variant="compact">
-        <Thead>
-          <Tr>
-            {[texts.smsOverview.at, t.state, t.node, t.link, t.why].map((heading) => (
-              <Th key={heading}>{heading}</Th>
-            ))}
-          </Tr>
-        </Thead>
-        <Tbody>
-          {timeline.map(({ at, state, node, link, reason }, index) => (
-            <Tr key={`${at} ${index}`}>
-              <Td dataLabel={texts.smsOverview.at}>
-                <ExactTime at={at} />
-              </Td>
-              <Td dataLabel={t.state}>{texts.sms.states[state]}</Td>
-              <Td dataLabel={t.node}>{nameOf(node)}</Td>
-              <Td dataLabel={t.link}>{nameOf(link)}</Td>
-              <Td dataLabel={t.why}>{reason}</Td>
-            </Tr>
-          ))}
-        </Tbody>
-      </Table>
+      <CardBody>
+        <ColumnTable<(typeof timeline)[number]>
+          label={t.timeline}
+          columns={[
+            timeColumn(texts.smsOverview.at, ({ at }) => at),
+            { heading: t.state, value: ({ state }) => texts.sms.states[state] },
+            { heading: t.node, value: ({ node }) => nameOf(node) },
+            { heading: t.link, value: ({ link }) => nameOf(link) },
+            { heading: t.why, isProse: true, cell: ({ reason }) => reason },
+          ]}
+          rows={timeline}
+          keyOf={(step) => String(timeline.indexOf(step))}
+        />
+      </CardBody>
     </Card>
   );
 }

@@ -2,6 +2,7 @@ import { ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
+import { useAddressedChoice } from '../../ui/addressed.js';
 import { Page } from '../../ui/page.js';
 import { ReceivedMessages } from './received-messages.js';
 import { SendDialog } from './send-dialog.js';
@@ -11,7 +12,8 @@ const t = texts.smsMessages;
 
 /** SMS → Messages. */
 export function SmsMessagesPage(): ReactElement {
-  const [view, setView] = useState<'sent' | 'received'>('sent');
+  const [chosen, setView] = useAddressedChoice('list', ['sent', 'received']);
+  const view = chosen ?? 'sent';
   const [isSending, setSending] = useState(false);
   const send = (
     <ActionButton scope="sms:write" onClick={() => setSending(true)}>

@@ -4,9 +4,10 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { smsBalanceQuery, smsStatusQuery } from '../../api/sms.js';
+import { smsBalanceQuery, smsStatusQuery, smsAccountsQuery, smsRoutesQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
+import { AreaAlarms } from '../../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
 import { span } from '../../ui/time.js';
 import { GatewaysTable } from './gateways-table.js';
@@ -22,19 +23,30 @@ function Tile({
   title,
   figure,
   about,
+  state,
   isBad = false,
 }: {
   title: string;
   figure: string;
   about: string;
+  /** Of the messages that it tells of. */
+  state: Schemas['SmsState'];
   isBad?: boolean;
 }): ReactElement {
   return (
     <Card isCompact>
-      <CardTitle component="h2">{title}</CardTitle>
+      <CardTitle component="h2">
+        <Link to="/sms/messages" search={{ state }}>
+          {title}
+        </Link>
+      </CardTitle>
       <CardBody>
         <div className="figure">{figure}</div>
-        {isBad ? <Alert isInline isPlain variant="warning" title={about} /> : <span className="soft">{about}</span>}
+        {isBad ? (
+          <Alert isInline isPlain component="p" variant="warning" title={about} />
+        ) : (
+          <span className="soft">{about}</span>
+        )}
       </CardBody>
     </Card>
   );
@@ -46,13 +58,36 @@ function Queue({ queue }: { queue: Schemas['SmsQueueView'] }): ReactElement {
     <div className="tiles">
       <Tile
         title={t.age}
+        state="queued"
         figure={oldestSeconds === null ? t.ageNone : span(oldestSeconds * 1000)}
         about={t.ageAbout}
         isBad={(oldestSeconds ?? 0) >= OLD_SECONDS}
       />
-      <Tile title={t.waiting} figure={messages.toLocaleString()} about={t.scheduled(scheduled)} />
-      <Tile title={t.doubt} figure={uncertain.toLocaleString()} about={t.doubtAbout} isBad={uncertain > 0} />
+      <Tile title={t.waiting} state="queued" figure={messages.toLocaleString()} about={t.scheduled(scheduled)} />
+      <Tile
+        title={t.doubt}
+        state="uncertain"
+        figure={uncertain.toLocaleString()}
+        about={t.doubtAbout}
+        isBad={uncertain > 0}
+      />
     </div>
+  );
+}
+
+/** What is still missing before a program can send a message. */
+function NextStep({ hasLink }: { hasLink: boolean }): ReactElement | null {
+  const lacks = {
+    links: !hasLink,
+    routes: useQuery(smsRoutesQuery).data?.items.length === 0,
+    accounts: useQuery(smsAccountsQuery).data?.items.length === 0,
+  };
+  const next = (['links', 'routes', 'accounts'] as const).find((part) => lacks[part]);
+  if (next === undefined) return null;
+  return (
+    <Alert isInline className="above" component="h2" variant="info" title={t.unfinished}>
+      <Link to={`/sms/${next}`}>{t.next[next]}</Link>
+    </Alert>
   );
 }
 
@@ -74,7 +109,11 @@ function Balance(): ReactElement {
                   .map(({ state, messages }) => `${messages.toLocaleString()} ${texts.sms.states[state].toLowerCase()}`)
                   .join(' + ') || '0'}
               </p>
-              <span className="soft">{balanced ? t.balanced : t.unbalanced}</span>
+              {balanced ? (
+                <span className="soft">{t.balanced}</span>
+              ) : (
+                <Alert isInline component="p" variant="danger" title={t.unbalanced} />
+              )}
             </>
           )}
         </Loaded>
@@ -94,6 +133,7 @@ export function SmsOverviewPage(): ReactElement {
   );
   return (
     <Page title={t.title} about={t.about} actions={settings}>
+      <AreaAlarms of={['/sms/overview']} />
       <Loaded query={status}>
         {({ queue, gateways, links }) => (
           <>
@@ -107,6 +147,7 @@ export function SmsOverviewPage(): ReactElement {
             )}
             {(gateways.length > 0 || links.length > 0) && (
               <>
+                {gateways.length > 0 && <NextStep hasLink={links.length > 0} />}
                 <Queue queue={queue} />
                 <LinksTable links={links} />
                 {gateways.length > 0 && <GatewaysTable gateways={gateways} />}

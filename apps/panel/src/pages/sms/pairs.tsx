@@ -7,8 +7,9 @@ import { smsPairsQuery, smsStatusQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { paramsOf, PartForm } from './part-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
+import type { Column } from '../../ui/table/columns.js';
+import { PartForm } from './part-form.js';
+import { PartsPage } from './parts-page.js';
 
 type Pair = Schemas['SmsPairView'];
 const t = texts.smsPairs;
@@ -32,15 +33,14 @@ function Server({ pair, server }: { pair: Pair; server: string }): ReactElement 
   );
 }
 
-const COLUMNS: readonly PartColumn<Pair>[] = [
-  { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.server('A'), cell: (pair) => <Server pair={pair} server="A" /> },
-  { heading: t.server('B'), cell: (pair) => <Server pair={pair} server="B" /> },
+const COLUMNS: readonly Column<Pair>[] = [
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  { heading: t.server('A'), isProse: true, cell: (pair) => <Server pair={pair} server="A" /> },
+  { heading: t.server('B'), isProse: true, cell: (pair) => <Server pair={pair} server="B" /> },
 ];
 
 function PairForm({ present, onClose }: { present: Pair | null; onClose: () => void }): ReactElement {
   const before = present?.spec ?? NEW_PAIR;
-  const [name, setName] = useState(present?.name ?? '');
   const [draft, setDraft] = useState({
     ...before,
     address: before.address ?? '',
@@ -56,19 +56,15 @@ function PairForm({ present, onClose }: { present: Pair | null; onClose: () => v
   const { mode, nodeAId, nodeBId, address, stableSeconds } = draft;
   const hasPrimary = mode === 'primary' || mode === 'secondary';
   const shared = { address: address.trim() || null, stableSeconds: Number(stableSeconds || before.stableSeconds) };
-  const body = { name: name.trim(), spec: { mode, nodeAId, nodeBId, ...(hasPrimary ? shared : {}) } };
+  const wanted = { mode, nodeAId, nodeBId, ...(hasPrimary ? shared : {}) };
   return (
     <PartForm
-      title={present === null ? t.add : t.editTitle(present.name)}
-      nameLabel={t.name}
-      name={name}
-      onName={setName}
+      words={t}
+      present={present}
+      spec={wanted}
       isFit={nodeAId !== '' && nodeBId !== ''}
-      send={() =>
-        present === null
-          ? answerOf(api.POST('/api/v1/sms-pairs', { body }))
-          : answerOf(api.PATCH('/api/v1/sms-pairs/{id}', { params: paramsOf(present), body }))
-      }
+      create={(body) => answerOf(api.POST('/api/v1/sms-pairs', { body }))}
+      patch={(request) => answerOf(api.PATCH('/api/v1/sms-pairs/{id}', { ...request }))}
       onClose={onClose}
     >
       <Choice label={t.server('A')} options={nodes} {...field('nodeAId')} />

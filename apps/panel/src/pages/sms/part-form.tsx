@@ -1,19 +1,27 @@
-import { ExpandableSection } from '@patternfly/react-core';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { useFollow } from '../../changes/changes.js';
+import { useTwoEditors, type Patch, type Shared } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 
-interface PartFormProps {
-  readonly title: string;
-  readonly nameLabel: string;
-  readonly nameHelp?: string;
-  readonly name: string;
-  readonly onName: (name: string) => void;
+type Answer = Promise<{ readonly operation: Schemas['OperationView'] | null }>;
+
+interface PartFormProps<Spec> {
+  readonly words: {
+    readonly addTitle: string;
+    readonly editTitle: (name: string) => string;
+    readonly name: string;
+    readonly nameHelp?: string;
+  };
+  /** Null: a new one. */
+  readonly present: (Shared & { readonly name: string }) | null;
+  readonly spec: Spec;
   readonly isFit?: boolean;
-  readonly send: () => Promise<{ readonly operation: Schemas['OperationView'] | null }>;
+  readonly create: (body: { name: string; spec: Spec }) => Answer;
+  readonly patch: (request: Patch<Spec>) => Answer;
   readonly onClose: () => void;
   readonly children: ReactNode;
   /** What most leave as it is. */
@@ -21,44 +29,33 @@ interface PartFormProps {
 }
 
 /** The form of one part of the SMS configuration. */
-export function PartForm(props: PartFormProps): ReactElement {
-  const { title, nameLabel, nameHelp, name, onName, isFit = true, send, onClose, children, more } = props;
-  const [isOpen, setOpen] = useState(false);
+export function PartForm<Spec extends object>(props: PartFormProps<Spec>): ReactElement {
+  const { words, present, spec, isFit = true, create, patch, onClose, children, more } = props;
+  const [name, setName] = useState(present?.name ?? '');
+  const body = { name: name.trim(), spec };
+  const { dialog, patchOf } = useTwoEditors(present, body);
   const follow = useFollow();
   return (
     <FormDialog
-      title={title}
+      {...dialog}
+      title={present === null ? words.addTitle : words.editTitle(present.name)}
       submit={texts.sms.save}
-      isFit={name.trim() !== '' && isFit}
-      send={send}
+      isFit={body.name !== '' && isFit}
+      send={(_isMeant, over) => (present === null ? create(body) : patch(patchOf(over)))}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >
       <TextField
-        label={nameLabel}
-        help={nameHelp}
+        label={words.name}
+        help={words.nameHelp}
         value={name}
-        onChange={onName}
+        onChange={setName}
         pointer="/name"
         isRequired
         autoFocus
       />
       {children}
-      {more !== undefined && (
-        <ExpandableSection
-          toggleText={texts.sms.more}
-          isExpanded={isOpen}
-          onToggle={(_event, expanded) => setOpen(expanded)}
-        >
-          <div className="stack">{more}</div>
-        </ExpandableSection>
-      )}
+      {more !== undefined && <MoreSettings>{more}</MoreSettings>}
     </FormDialog>
   );
 }
-
-/** How a part that is there is named in a request. */
-export const paramsOf = ({ id, revision }: { readonly id: string; readonly revision: number }) => ({
-  path: { id },
-  header: { 'If-Match': `"${revision}"` },
-});

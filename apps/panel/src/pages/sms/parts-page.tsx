@@ -1,4 +1,3 @@
-import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useState, type ComponentType, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import type { Scope } from '../../api/right.js';
@@ -7,17 +6,14 @@ import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
 
 /** One part of the SMS configuration, such as a link. */
 interface Part {
   readonly id: string;
   readonly name: string;
   readonly revision: number;
-}
-
-export interface PartColumn<Row> {
-  readonly heading: string;
-  readonly cell: (row: Row) => ReactNode;
 }
 
 interface Words {
@@ -38,15 +34,15 @@ interface PartsPageProps<Row extends Part> {
     readonly error: Error | null;
     readonly refetch: () => unknown;
   };
-  readonly columns: readonly PartColumn<Row>[];
+  readonly columns: readonly Column<Row>[];
   /** The form of one; null: of a new one. */
   readonly form: (present: Row | null, onClose: () => void) => ReactElement;
   readonly remove: (params: {
     path: { id: string };
     header: { 'If-Match': string };
   }) => Promise<{ readonly operation: Schemas['OperationView'] | null }>;
-  /** Why none can be added yet. */
-  readonly blocked?: string | null;
+  /** Stands in place of the button while none can be added yet. */
+  readonly first?: ReactElement | null;
   readonly scope?: Scope;
   readonly children?: ReactNode;
 }
@@ -55,13 +51,13 @@ type Asked<Row> = { readonly what: 'add' } | { readonly what: 'edit' | 'remove';
 
 /** A page of the SMS configuration: a table of its parts, and what can be done with each. */
 export function PartsPage<Row extends Part>(props: PartsPageProps<Row>): ReactElement {
-  const { words, icon, parts, columns, form, remove, blocked = null, scope = 'sms:write', children } = props;
+  const { words, icon, parts, columns, form, remove, first, scope = 'sms:write', children } = props;
   const [asked, setAsked] = useState<Asked<Row> | null>(null);
   const follow = useFollow();
   const close = (): void => setAsked(null);
   const isEmpty = parts.data?.items.length === 0;
-  const add = (
-    <ActionButton scope={scope} blocked={blocked} onClick={() => setAsked({ what: 'add' })}>
+  const add = first ?? (
+    <ActionButton scope={scope} onClick={() => setAsked({ what: 'add' })}>
       {words.add}
     </ActionButton>
   );
@@ -75,48 +71,34 @@ export function PartsPage<Row extends Part>(props: PartsPageProps<Row>): ReactEl
               <div className="empty-action">{add}</div>
             </Nothing>
           ) : (
-            <Table aria-label={words.title} variant="compact">
-              <Thead>
-                <Tr>
-                  {columns.map(({ heading }) => (
-                    <Th key={heading}>{heading}</Th>
-                  ))}
-                  <Th screenReaderText={texts.common.actions} />
-                </Tr>
-              </Thead>
-              <Tbody>
-                {items.map((row) => (
-                  <Tr key={row.id}>
-                    {columns.map(({ heading, cell }) => (
-                      <Td key={heading} dataLabel={heading} className="wrap">
-                        {cell(row)}
-                      </Td>
-                    ))}
-                    <Td dataLabel={texts.common.actions} className="row-actions">
-                      {(['edit', 'remove'] as const).map((what) => (
-                        <ActionButton
-                          key={what}
-                          scope={scope}
-                          variant="link"
-                          size="sm"
-                          isDanger={what === 'remove'}
-                          aria-label={`${texts.sms[what]} ${row.name}`}
-                          onClick={() => setAsked({ what, row })}
-                        >
-                          {texts.sms[what]}
-                        </ActionButton>
-                      ))}
-                    </Td>
-                  </Tr>
-                ))}
-              </Tbody>
-            </Table>
+            <ColumnTable
+              label={words.title}
+              columns={columns}
+              rows={items}
+              keyOf={({ id }) => id}
+              find={texts.table.find}
+              buttons={(row) =>
+                (['edit', 'remove'] as const).map((what) => (
+                  <ActionButton
+                    key={what}
+                    scope={scope}
+                    variant="link"
+                    size="sm"
+                    isDanger={what === 'remove'}
+                    aria-label={`${texts.sms[what]} ${row.name}`}
+                    onClick={() => setAsked({ what, row })}
+                  >
+                    {texts.sms[what]}
+                  </ActionButton>
+                ))
+              }
+            />
           )
         }
       </Loaded>
       {children}
       {asked?.what === 'add' && form(null, close)}
-      {asked?.what === 'edit' && form(asked.row, close)}
+      {asked?.what === 'edit' && form(parts.data?.items.find(({ id }) => id === asked.row.id) ?? asked.row, close)}
       {asked?.what === 'remove' && (
         <ConfirmDialog
           isDanger

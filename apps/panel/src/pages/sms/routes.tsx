@@ -1,16 +1,18 @@
 import { RouteIcon } from '@patternfly/react-icons';
 import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { smsAccountsQuery, smsLinksQuery, smsRoutesQuery } from '../../api/sms.js';
 import { texts } from '../../texts/index.js';
-import { TextField } from '../../ui/dialogs/field.js';
 import { Choice, Ticks } from '../../ui/dialogs/choices.js';
-import { paramsOf, PartForm } from './part-form.js';
-import { PartsPage, type PartColumn } from './parts-page.js';
-import { RouteTest } from './route-test.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
+import { PartForm } from './part-form.js';
+import { PartsPage } from './parts-page.js';
+import { RouteTest } from './route-test.js';
 
 type Route = Schemas['SmsRouteView'];
 const t = texts.smsRoutes;
@@ -20,21 +22,24 @@ const CHOICES = (['order', 'weighted', 'least-outstanding', 'cheapest'] as const
 );
 const CLASSES = (['urgent', 'normal', 'bulk'] as const).map((urgency) => [urgency, classes[urgency]] as const);
 
-const COLUMNS: readonly PartColumn<Route>[] = [
-  { heading: t.order, cell: ({ spec }) => spec.order },
-  { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.to, cell: ({ spec }) => spec.prefixes.map((prefix) => `+${prefix}`).join(', ') || t.toAny },
-  { heading: t.accounts, cell: ({ spec }) => spec.accounts.join(', ') || any },
-  { heading: t.classes, cell: ({ spec }) => spec.classes.map((urgency) => classes[urgency]).join(', ') || any },
-  { heading: t.links, cell: ({ spec }) => spec.links.map(({ link }) => link).join(', ') },
-  { heading: t.choice, cell: ({ spec }) => (spec.links.length === 1 ? '' : t.choices[spec.choice]) },
+const COLUMNS: readonly Column<Route>[] = [
+  { heading: t.order, value: ({ spec }) => spec.order },
+  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  {
+    heading: t.to,
+    isProse: true,
+    value: ({ spec }) => spec.prefixes.map((prefix) => `+${prefix}`).join(', ') || t.toAny,
+  },
+  { heading: t.accounts, value: ({ spec }) => spec.accounts.join(', ') || any },
+  { heading: t.classes, value: ({ spec }) => spec.classes.map((urgency) => classes[urgency]).join(', ') || any },
+  { heading: t.links, value: ({ spec }) => spec.links.map(({ link }) => link).join(', ') },
+  { heading: t.choice, isProse: true, value: ({ spec }) => (spec.links.length === 1 ? '' : t.choices[spec.choice]) },
 ];
 
 function RouteForm({ present, onClose }: { present: Route | null; onClose: () => void }): ReactElement {
   const spec = present?.spec;
   const links = useQuery(smsLinksQuery).data?.items ?? [];
   const accounts = useQuery(smsAccountsQuery).data?.items ?? [];
-  const [name, setName] = useState(present?.name ?? '');
   const [to, setTo] = useState(spec?.prefixes.map((prefix) => `+${prefix}`).join(', ') ?? '');
   const [chosen, setChosen] = useState<readonly string[]>(spec?.links.map(({ link }) => link) ?? []);
   const [weights, setWeights] = useState<Readonly<Record<string, string>>>(
@@ -52,21 +57,12 @@ function RouteForm({ present, onClose }: { present: Route | null; onClose: () =>
   };
   return (
     <PartForm
-      title={present === null ? t.addTitle : t.editTitle(present.name)}
-      nameLabel={t.name}
-      name={name}
-      onName={setName}
+      words={t}
+      present={present}
+      spec={wanted}
       isFit={chosen.length > 0}
-      send={() =>
-        present === null
-          ? answerOf(api.POST('/api/v1/sms/routes', { body: { name: name.trim(), spec: wanted } }))
-          : answerOf(
-              api.PATCH('/api/v1/sms/routes/{id}', {
-                params: paramsOf(present),
-                body: { name: name.trim(), spec: wanted },
-              }),
-            )
-      }
+      create={(body) => answerOf(api.POST('/api/v1/sms/routes', { body }))}
+      patch={(request) => answerOf(api.PATCH('/api/v1/sms/routes/{id}', { ...request }))}
       onClose={onClose}
       more={
         <>
@@ -85,7 +81,7 @@ function RouteForm({ present, onClose }: { present: Route | null; onClose: () =>
             help={t.sendersHelp}
             value={senders}
             onChange={setSenders}
-            pointer="/spec/senders/0"
+            pointer="/spec/senders"
           />
           <TextField
             label={t.order}
@@ -99,17 +95,11 @@ function RouteForm({ present, onClose }: { present: Route | null; onClose: () =>
         </>
       }
     >
-      <TextField
-        label={t.to}
-        help={t.toHelp}
-        value={to}
-        onChange={setTo}
-        pointer="/spec/prefixes/0"
-        placeholder="+44"
-      />
+      <TextField label={t.to} help={t.toHelp} value={to} onChange={setTo} pointer="/spec/prefixes" placeholder="+44" />
       <Ticks
         label={t.links}
         help={t.linksHelp}
+        pointer="/spec/links"
         isRequired
         isOrdered
         options={links.map((link) => [link.name, link.name] as const)}
@@ -143,7 +133,7 @@ export function SmsRoutesPage(): ReactElement {
       icon={RouteIcon}
       parts={useQuery(smsRoutesQuery)}
       columns={COLUMNS}
-      blocked={links?.length === 0 ? t.needLink : null}
+      first={links?.length === 0 ? <Link to="/sms/links">{t.needLink}</Link> : null}
       form={(present, onClose) => <RouteForm present={present} onClose={onClose} />}
       remove={(params) => answerOf(api.DELETE('/api/v1/sms/routes/{id}', { params }))}
     >

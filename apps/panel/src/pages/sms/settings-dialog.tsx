@@ -4,10 +4,11 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { smsSettingsQuery } from '../../api/sms.js';
 import { useFollow } from '../../changes/changes.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
+import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { Choice } from '../../ui/dialogs/choices.js';
 import { PemField } from '../../ui/dialogs/pem-field.js';
 
 type Settings = Schemas['SmsSettingsView'];
@@ -16,7 +17,7 @@ const URGENCIES = ['urgent', 'normal', 'bulk'] as const;
 const RULES = (['resend', 'await-receipt', 'ask'] as const).map((rule) => [rule, t.rules[rule]] as const);
 
 function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () => void }): ReactElement {
-  const { spec, revision } = settings;
+  const { spec } = settings;
   const [country, setCountry] = useState(spec.country ?? '');
   const [validity, setValidity] = useState(String(spec.validityMinutes));
   const [keep, setKeep] = useState(String(spec.keepDays));
@@ -29,18 +30,16 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
     ...{ validityMinutes: Number(validity), keepDays: Number(keep), doubt },
     certificate: chain.trim() === '' ? null : { chain, key: key.trim() === '' ? null : key },
   };
+  const { dialog, patchOf } = useTwoEditors(settings, { spec: wanted });
   return (
     <FormDialog
+      {...dialog}
       title={t.title}
       submit={texts.sms.save}
-      send={() =>
-        answerOf(
-          api.PATCH('/api/v1/sms/settings', {
-            params: { header: { 'If-Match': `"${revision}"` } },
-            body: { spec: wanted },
-          }),
-        )
-      }
+      send={(_isMeant, over) => {
+        const { params, body } = patchOf(over);
+        return answerOf(api.PATCH('/api/v1/sms/settings', { params: { header: params.header }, body }));
+      }}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

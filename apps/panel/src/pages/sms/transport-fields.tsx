@@ -78,7 +78,7 @@ export function HttpFields({ draft, isNew, set }: TransportFieldsProps): ReactEl
         isRequired
       />
       <Choice label={t.method} value={draft.method} options={METHODS} onChange={(method) => set({ method })} />
-      <Field label={t.headers} help={t.headersHelp} pointer={`${AT}/headers/0/value`}>
+      <Field label={t.headers} help={t.headersHelp} pointer={`${AT}/headers`}>
         {({ id, describedBy }) => (
           <TextArea
             id={id}

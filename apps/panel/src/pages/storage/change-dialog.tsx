@@ -5,6 +5,7 @@ import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { MoveDialog } from '../sites/moves/move-dialog.js';
 import { ReturnDialog } from '../sites/moves/return-dialog.js';
@@ -22,6 +23,7 @@ export interface AskedStore {
 export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClose: () => void }): ReactElement {
   const { id, name, revision, spec } = asked.store;
   const [sizeGib, setSizeGib] = useState(String(Math.ceil((spec.sizeBytes ?? 0) / GIB)));
+  const sizeBytes = bytesIn(sizeGib);
   const queries = useQueryClient();
   const { follow } = useToasts();
   const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
@@ -41,12 +43,14 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           {...common}
           title={t.growTitle(name)}
           submit={t.save}
-          send={() => patch({ sizeBytes: Math.round(Number(sizeGib.replace(',', '.')) * GIB) })}
+          isFit={sizeBytes !== null}
+          send={() => patch({ sizeBytes: sizeBytes ?? 0 })}
         >
           <TextField
             label={t.sizeGib}
             help={t.sizeHelp}
             value={sizeGib}
+            fault={sizeBytes === null ? t.noSize : null}
             onChange={setSizeGib}
             pointer="/spec/sizeBytes"
             isRequired

@@ -6,11 +6,11 @@ import { nodesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { FilerExamination } from './filer-examination.js';
 
 const t = texts.storage;
-const GIB = 1024 ** 3;
 const KINDS = ['machine', 'external'] as const;
 
 /** A new store: on a machine of the cluster, or on a filer that is there. */
@@ -24,6 +24,7 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
   const [path, setPath] = useState('');
   const [fsid, setFsid] = useState('');
   const { data } = useQuery(nodesQuery);
+  const sizeBytes = bytesIn(sizeGib);
   const queries = useQueryClient();
   const { follow } = useToasts();
   const keepers = (data?.items ?? []).filter(({ spec }) =>
@@ -42,10 +43,13 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
       : {
           kind,
           nodeId,
-          ...(disk === '' ? { sizeBytes: Math.round(Number(sizeGib.replace(',', '.')) * GIB) } : { device: disk }),
+          ...(disk === '' ? { sizeBytes: sizeBytes ?? 0 } : { device: disk }),
         };
+  const isFsid = /^\d*$/.test(fsid.trim());
   const isFit =
-    kind === 'external' ? servers.trim() !== '' && path.trim() !== '' && /^\d*$/.test(fsid.trim()) : nodeId !== '';
+    kind === 'external'
+      ? servers.trim() !== '' && path.trim() !== '' && isFsid
+      : nodeId !== '' && (disk !== '' || sizeBytes !== null);
   return (
     <FormDialog
       title={t.addTitle}
@@ -98,6 +102,7 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
               label={t.sizeGib}
               help={t.sizeHelp}
               value={sizeGib}
+              fault={sizeBytes === null ? t.noSize : null}
               onChange={setSizeGib}
               pointer="/spec/sizeBytes"
               isRequired
@@ -132,7 +137,14 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
             placeholder="/export/sites"
             isRequired
           />
-          <TextField label={t.fsid} help={t.fsidHelp} value={fsid} onChange={setFsid} pointer="/spec/fsid" />
+          <TextField
+            label={t.fsid}
+            help={t.fsidHelp}
+            value={fsid}
+            fault={isFsid ? null : t.noFsid}
+            onChange={setFsid}
+            pointer="/spec/fsid"
+          />
           <FilerExamination {...filer} />
         </>
       )}

@@ -42,7 +42,7 @@ export const clustering = {
     purpose: 'Purpose',
     purposes: { 'virtual-ip': 'Virtual IP', 'quorum-ip': 'Quorum IP' },
     state: 'Use',
-    states: { free: 'free', 'in-use': 'in use', quorum: 'the cluster itself' },
+    states: { conflict: 'in conflict', free: 'free', 'in-use': 'in use', quorum: 'the cluster itself' },
     services: 'Virtual services',
     director: 'Preferred director',
     carrier: 'Carried by',

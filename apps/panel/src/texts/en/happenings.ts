@@ -55,11 +55,9 @@ export const happenings = {
     raised: 'Open',
     all: 'Past ones too',
     cleared: 'Over',
-    anySeverity: 'All severities',
     code: 'Alarm',
     times: (count: number) => (count === 1 ? 'once' : `${count} times`),
     last: 'Last seen',
-    noMatch: 'No alarm like this',
   },
   notification: {
     open: 'Notifications',

@@ -16,8 +16,6 @@ export const machines = {
     tags: 'Tags',
     add: 'Add node',
     find: 'Find by name, address, role or tag',
-    noMatch: 'No node matches',
-    noMatchWhy: (query: string) => `Nothing in its name, addresses, roles or tags is “${query}”.`,
     empty: 'No machine has joined yet',
     emptyWhy:
       'A node does the work behind your virtual services. Run “directorate-agent setup” on the machine, copy the key that it shows, and paste it here. Do this before the machine holds any hosting account.',

@@ -24,7 +24,6 @@ export const services = {
     empty: 'No virtual service yet',
     emptyWhy: 'A virtual service puts one address in front of several real servers, so that each can fail unnoticed.',
     filter: 'Find by name, address or tag',
-    anyState: 'All states',
     choose: (name: string) => `Choose ${name}`,
     chooseAll: 'Choose all',
     chosen: (count: number) => `${count} chosen: clear`,

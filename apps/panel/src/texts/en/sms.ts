@@ -6,7 +6,6 @@ export const sms = {
     save: 'Save',
     edit: 'Edit',
     remove: 'Delete',
-    more: 'More settings',
     classes: { urgent: 'Urgent', normal: 'Normal', bulk: 'Bulk' },
     states: {
       queued: 'Waits',
@@ -27,6 +26,12 @@ export const sms = {
     noGateway: 'No node sends SMS yet',
     noGatewayWhy: 'Give a node the role “SMS” on its page. Two of them go on when one ends.',
     toNodes: 'Nodes',
+    unfinished: 'Programs cannot send messages yet',
+    next: {
+      links: 'Next: add a link to a provider or a modem',
+      routes: 'Next: add a route to your link',
+      accounts: 'Next: add an account for each program',
+    },
     age: 'Oldest waiting message',
     ageNone: 'None waits',
     ageAbout: 'The number that matters: it grows when messages come in faster than they go out.',
@@ -72,7 +77,9 @@ export const sms = {
     resent: 'Sent again at once',
     open: 'In doubt now',
     resend: 'Send again',
+    resendWhy: 'Those that were delivered after all arrive twice, and are paid for twice.',
     letGo: 'Leave as they are',
+    letGoWhy: 'They count as cancelled. Those that were not delivered never will be.',
     settings: 'Settings',
   },
   smsSettings: {
@@ -288,6 +295,7 @@ export const sms = {
     nav: 'Pairs',
     about: 'Two gateways, A and B, that stand in for each other. Both are set up here at once.',
     add: 'Add pair',
+    addTitle: 'Add a pair',
     editTitle: (name: string) => `The pair ${name}`,
     empty: 'Every gateway is standalone',
     emptyWhy: 'A pair shares its links. As primary and secondary it also shares an address, without a director.',

@@ -1,5 +1,6 @@
 import { FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from '@patternfly/react-core';
 import { useId, type ReactElement, type ReactNode } from 'react';
+import { texts } from '../../texts/index.js';
 import { useFault } from './faults.js';
 
 interface FieldProps {
@@ -56,8 +57,9 @@ export function TextField({
   autoFocus,
   ...field
 }: TextFieldProps): ReactElement {
+  const isBeyond = min !== undefined && value !== '' && (Number(value) < min || Number(value) > (max ?? Infinity));
   return (
-    <Field {...field}>
+    <Field {...field} fault={field.fault ?? (isBeyond ? texts.dialogs.range(min, max) : null)}>
       {({ id, describedBy, isFaulty }) => (
         <TextInput
           id={id}

@@ -8,6 +8,7 @@ import { storesQuery } from '../../../api/hosting.js';
 import { texts } from '../../../texts/index.js';
 import { Field, TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
 import { Loaded } from '../../../ui/page.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { Forecast } from './forecast.js';
@@ -61,7 +62,15 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
     retry: false,
     gcTime: 0,
   });
-  const send = () => ask({}, { keepDays: Number(keepDays), maxPauseSeconds: Number(maxPause) });
+  // An empty field is not 0, which would delete the way back at once.
+  const send = () =>
+    ask(
+      {},
+      {
+        ...(keepDays === '' ? {} : { keepDays: Number(keepDays) }),
+        ...(maxPause === '' ? {} : { maxPauseSeconds: Number(maxPause) }),
+      },
+    );
   const isLonely = stores.data !== undefined && others.length === 0;
   return (
     <FormDialog
@@ -103,7 +112,7 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
             />
           )}
           <Loaded query={plan}>{(known) => <Forecast plan={known} />}</Loaded>
-          <div className="fields">
+          <MoreSettings>
             <TextField
               label={t.keepDays}
               help={t.keepDaysHelp}
@@ -122,7 +131,7 @@ export function MoveDialog({ what, to, onClose, onBegun }: MoveDialogProps): Rea
               type="number"
               min={5}
             />
-          </div>
+          </MoreSettings>
         </>
       )}
     </FormDialog>

@@ -1,0 +1,15 @@
+import type { Schemas } from '#libs/api-client/browser';
+
+type Status = Pick<Schemas['RealServerStatusView'], 'state' | 'reason'> & {
+  readonly checks: readonly Pick<Schemas['ObservedCheck'], 'lastLatencyMs'>[];
+};
+
+const PASSED = /^(?:\S+ port \d+ answered (\w+) to [^;]*|(connected) to \S+ port \d+)$/;
+
+/** A server that simply passes its check says `200, 3 ms`; all others give their whole reason. */
+export function shortReason({ state, reason, checks }: Status): string {
+  if (state !== 'up' || !PASSED.test(reason)) return reason;
+  const answer = reason.replace(PASSED, '$1$2');
+  const latencyMs = checks[0]?.lastLatencyMs ?? null;
+  return latencyMs === null ? answer : `${answer}, ${Math.ceil(latencyMs)} ms`;
+}

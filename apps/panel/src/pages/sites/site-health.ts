@@ -1,0 +1,19 @@
+import type { Schemas } from '#libs/api-client/browser';
+import { texts } from '../../texts/index.js';
+import { type ShownState, isRecent } from '../../ui/shown-state.js';
+
+interface Site {
+  readonly updatedAt: string;
+  readonly spec: Pick<Schemas['SiteView']['spec'], 'state'>;
+  readonly status: Pick<Schemas['SiteStatusView'], 'state' | 'reason'> & {
+    readonly nodes: readonly Pick<Schemas['SiteNodeView'], 'state'>[];
+  };
+}
+
+/** What somebody has ordered is neither an outage nor "up". */
+export function siteHealth({ updatedAt, spec, status }: Site): { state: ShownState | 'off'; reason: string } {
+  if (spec.state !== 'active') return { state: 'off', reason: texts.sites.resting[spec.state] };
+  const states = new Set(status.nodes.map(({ state }) => state));
+  const isComing = states.has('waiting') && !states.has('failed') && !states.has('unknown') && isRecent(updatedAt);
+  return { state: isComing ? 'applying' : status.state, reason: status.reason };
+}

@@ -1,0 +1,19 @@
+import type { Schemas } from '#libs/api-client/browser';
+import { texts } from '../../texts/index.js';
+import { type ShownState, isRecent } from '../../ui/shown-state.js';
+
+type Status = Pick<Schemas['SmsLinkStatusView'], 'state' | 'reason'> & {
+  readonly nodes: readonly Pick<Schemas['SmsLinkOnNodeView'], 'state'>[];
+};
+
+/** A link that was just added, changed or moved is not down until a gateway has failed with it, or a minute is over. */
+export function linkHealth(status: Status | undefined, updatedAt = ''): { state: ShownState | 'off'; reason: string } {
+  if (status === undefined) return { state: 'unknown', reason: '' };
+  const { state, reason, nodes } = status;
+  if (state === 'disabled') return { state: 'off', reason: texts.smsOverview.disabled };
+  const isComing =
+    state === 'down' &&
+    isRecent(updatedAt) &&
+    nodes.every((node) => node.state !== 'failed' && node.state !== 'paused');
+  return { state: isComing ? 'applying' : state, reason };
+}

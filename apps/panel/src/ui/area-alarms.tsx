@@ -1,0 +1,36 @@
+import { Alert } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { ReactElement } from 'react';
+import { alarmsQuery } from '../api/machines.js';
+import { texts } from '../texts/index.js';
+import { inPanelWords } from './advice.js';
+import { pageOfAlarm, type AlarmPage } from './alarm-pages.js';
+
+/** More would push the page itself out of sight. */
+const SHOWN = 3;
+
+/** On top of a page: the raised alarms of these pages, errors first, each with what to do. */
+export function AreaAlarms({ of }: { of: readonly AlarmPage[] }): ReactElement | null {
+  const alarms = (useQuery(alarmsQuery).data?.items ?? [])
+    .filter(({ code }) => of.some((page) => page === pageOfAlarm(code)))
+    .sort((one, other) => Number(other.severity === 'error') - Number(one.severity === 'error'));
+  if (alarms.length === 0) return null;
+  return (
+    <div className="above wrap">
+      {alarms.slice(0, SHOWN).map(({ id, severity, message, hint }) => (
+        <Alert
+          key={id}
+          isInline
+          className="above"
+          component="h2"
+          variant={severity === 'error' ? 'danger' : 'warning'}
+          title={message}
+        >
+          {inPanelWords(hint)}
+        </Alert>
+      ))}
+      {alarms.length > SHOWN && <Link to="/alarms">{texts.dashboard.more(alarms.length - SHOWN)}</Link>}
+    </div>
+  );
+}

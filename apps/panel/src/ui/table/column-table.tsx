@@ -1,0 +1,118 @@
+import { Button, Checkbox } from '@patternfly/react-core';
+import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
+import { useId, useState, type ReactElement, type ReactNode } from 'react';
+import { texts } from '../../texts/index.js';
+import { TableFilters } from './table-filters.js';
+import { useTableView, type TableSource } from './table-view.js';
+
+const t = texts.table;
+/** So many rows are drawn at first. Search, filter and order always concern all of them. */
+const DRAWN = 100;
+/** More columns do not fit a tablet. */
+const FEW_COLUMNS = 4;
+
+interface ColumnTableProps<Row> extends TableSource<Row> {
+  readonly label: string;
+  readonly keyOf: (row: Row) => string;
+  /** The label of the search field. Absent: the table is short, or its page lets the manager search. */
+  readonly find?: string;
+  /** What ends a row: buttons with words, or a menu. */
+  readonly buttons?: (row: Row) => ReactNode;
+  readonly menu?: (row: Row) => ReactNode;
+  /** Rows can be ticked. A ticked row that the filter hides is not acted on. */
+  readonly ticks?:
+    | {
+        readonly all: string;
+        readonly labelOf: (row: Row) => string;
+        readonly actions: (chosen: readonly Row[], clear: () => void) => ReactNode;
+      }
+    | undefined;
+  /** Where the older rows of a log come from. */
+  readonly older?: {
+    readonly hasNextPage: boolean;
+    readonly isFetchingNextPage: boolean;
+    readonly fetchNextPage: () => unknown;
+  };
+}
+
+/** The table of every list: it sorts, filters and searches, and keeps all three in the address. */
+export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
+  const { label, columns, rows, keyOf, find, buttons, menu, ticks, older } = props;
+  const id = useId();
+  const view = useTableView({ isLog: older !== undefined, ...props });
+  const { shown, heads } = view;
+  const [most, setMost] = useState(DRAWN);
+  const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
+  const chosen = shown.filter((row) => ticked.has(keyOf(row)));
+  const hasOlder = older?.hasNextPage === true;
+  const actions = buttons ?? menu;
+  const tick = (name: string, key: string, some: readonly Row[]): ReactElement => {
+    const keys = new Set(some.map(keyOf));
+    const count = [...keys].filter((one) => ticked.has(one)).length;
+    return (
+      <Td className="tick">
+        <Checkbox
+          id={`${id}-${key}`}
+          aria-label={name}
+          isChecked={count > 0 && (count === keys.size || null)}
+          onChange={(_event, isOn) =>
+            setTicked(new Set(isOn ? [...ticked, ...keys] : [...ticked].filter((one) => !keys.has(one))))
+          }
+        />
+      </Td>
+    );
+  };
+  const showMore = (): void => {
+    if (shown.length <= most) older?.fetchNextPage();
+    setMost(most + DRAWN);
+  };
+  return (
+    <div className="column-table">
+      {find !== undefined && (
+        <TableFilters label={find} view={view} count={t.count(shown.length, rows.length, hasOlder)} />
+      )}
+      <Table aria-label={label} variant="compact" gridBreakPoint={columns.length > FEW_COLUMNS ? 'grid-lg' : 'grid-md'}>
+        <Thead>
+          <Tr>
+            {ticks && tick(ticks.all, 'all', shown)}
+            {heads.map(({ heading, sorting }) => (
+              <Th key={heading} {...sorting}>
+                {heading}
+              </Th>
+            ))}
+            {actions && <Th screenReaderText={texts.common.actions} />}
+          </Tr>
+        </Thead>
+        <Tbody>
+          {shown.slice(0, most).map((row) => (
+            <Tr key={keyOf(row)}>
+              {ticks && tick(ticks.labelOf(row), keyOf(row), [row])}
+              {columns.map(({ heading, value, cell = value, isProse = false }) => (
+                // PatternFly's own cell measures itself each time it is drawn.
+                <td key={heading} className="pf-v6-c-table__td" data-label={heading}>
+                  <div className={isProse ? 'cell-prose' : 'cell-words'}>{cell?.(row)}</div>
+                </td>
+              ))}
+              {actions && (
+                <Td isActionCell className={buttons ? 'own-line row-actions' : ''}>
+                  {actions(row)}
+                </Td>
+              )}
+            </Tr>
+          ))}
+        </Tbody>
+      </Table>
+      {shown.length === 0 && <p className="soft below">{t.noMatch}</p>}
+      {(shown.length > most || hasOlder) && (
+        <Button variant="link" isLoading={older?.isFetchingNextPage === true} onClick={showMore}>
+          {texts.common.more}
+        </Button>
+      )}
+      {ticks && (
+        <div className={chosen.length > 0 ? 'foot' : 'table-foot page-actions'}>
+          {ticks.actions(chosen, () => setTicked(new Set()))}
+        </div>
+      )}
+    </div>
+  );
+}

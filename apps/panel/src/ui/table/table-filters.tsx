@@ -1,0 +1,34 @@
+import type { ReactElement } from 'react';
+import { texts } from '../../texts/index.js';
+import { FilterChoice } from '../filter-choice.js';
+import { SearchField } from './search-field.js';
+import type { TableView } from './table-view.js';
+
+interface TableFiltersProps {
+  readonly label: string;
+  readonly view: TableView<unknown>;
+  /** How many rows match, in words. */
+  readonly count: string;
+}
+
+export function TableFilters({ label, view, count }: TableFiltersProps): ReactElement {
+  const { find, setFind, states, state, setState } = view;
+  return (
+    <div className="toolbar table-filters">
+      <SearchField label={label} value={find} onChange={setFind} />
+      {states.size > 0 && (
+        <FilterChoice
+          label={texts.table.only}
+          any={texts.table.anyState}
+          all={[...states.keys()]}
+          nameOf={(one) => states.get(one) ?? one}
+          value={state}
+          onChange={setState}
+        />
+      )}
+      <span className="soft" role="status">
+        {count}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,76 @@
+import type { ThProps } from '@patternfly/react-table';
+import { useDeferredValue, useMemo } from 'react';
+import { useAddressed, useAddressedChoice } from '../addressed.js';
+import { keyOfColumn, linesOf, matching, type Column } from './columns.js';
+
+export interface TableSource<Row> {
+  readonly rows: readonly Row[];
+  readonly columns: readonly Column<Row>[];
+  /** What a row is found by, besides the texts of its columns. */
+  readonly wordsOf?: (row: Row) => readonly string[];
+  /** Tells its parameters in the address from those of another table on the page. */
+  readonly prefix?: string;
+  /** The rows tell what happened: they stay in the order of time until somebody sorts them. */
+  readonly isLog?: boolean;
+}
+
+export interface TableView<Row> {
+  readonly shown: readonly Row[];
+  readonly heads: readonly { readonly heading: string; readonly sorting: Pick<ThProps, 'sort'> }[];
+  readonly find: string;
+  readonly setFind: (text: string) => void;
+  /** The states that occur, each with its name and the number of its rows. */
+  readonly states: ReadonlyMap<string, string>;
+  readonly state: string | null;
+  readonly setState: (state: string | null) => void;
+}
+
+/** Rows as the address of the page wants them: searched, filtered and sorted, broken ones first by default. */
+export function useTableView<Row>({
+  rows,
+  columns,
+  wordsOf,
+  prefix = '',
+  isLog = false,
+}: TableSource<Row>): TableView<Row> {
+  const stating = columns.find(({ states }) => states !== undefined);
+  const known = stating?.states ?? [];
+  const [find, setFind] = useAddressed(`${prefix}find`);
+  const [state, setState] = useAddressedChoice(
+    `${prefix}state`,
+    known.map(([one]) => one),
+  );
+  const [chosen, setSort] = useAddressed(`${prefix}sort`);
+  const sort = chosen || (isLog || stating === undefined ? '' : keyOfColumn(stating));
+  const wanted = useDeferredValue(find);
+  const lines = useMemo(() => linesOf(rows, columns, sort, wordsOf), [rows, columns, sort, wordsOf]);
+  const shown = useMemo(() => matching(lines, wanted, state), [lines, wanted, state]);
+  const heads = useMemo(
+    () =>
+      columns.map((column, place) => ({ heading: column.heading, sorting: sortingOf(column, place, sort, setSort) })),
+    [columns, sort, setSort],
+  );
+  const states = new Map<string, string>();
+  for (const [one, name] of known) {
+    const count = lines.filter((line) => line.state === one).length;
+    if (count > 0 || one === state) states.set(one, `${name} (${count})`);
+  }
+  return { shown, heads, find, setFind, states, state, setState };
+}
+
+function sortingOf<Row>(
+  column: Column<Row>,
+  columnIndex: number,
+  sort: string,
+  setSort: (sort: string) => void,
+): Pick<ThProps, 'sort'> {
+  if (column.value === undefined) return {};
+  const key = keyOfColumn(column);
+  return {
+    sort: {
+      columnIndex,
+      sortBy: [key, `-${key}`].includes(sort) ? { index: columnIndex, direction: sort === key ? 'asc' : 'desc' } : {},
+      onSort: () => setSort(sort === key ? `-${key}` : key),
+    },
+  };
+}
