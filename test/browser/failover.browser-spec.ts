@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../e2e/harness/api-client.js';
 import { eventually } from '../e2e/harness/hand-machine.js';
 import { TestManager } from '../e2e/harness/manager.js';
@@ -72,6 +72,8 @@ describe('automatic takeover among the settings', () => {
     );
     await page.goto('/panel/redundancy/switches');
     await page.getByRole('row', { name: /Failure.*The directors.*310 ms.*260.*Unknown/ }).waitFor();
+    const last = await page.getByRole('columnheader', { name: 'Lost' }).boundingBox();
+    expect(last!.x + last!.width).toBeLessThan(page.viewportSize()!.width);
     await expectFit(page, 'virtual-ip-switches');
     await page.goto('/panel/redundancy/heartbeats');
     await page.getByRole('columnheader', { name: 'VRRP' }).waitFor();

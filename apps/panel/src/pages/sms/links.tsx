@@ -29,7 +29,7 @@ const columnsWith = (seen: readonly Schemas['SmsLinkStatusView'][]): Column<Link
     ),
   ),
   { heading: t.kind, value: ({ spec }) => t.kinds[spec.transport.kind] },
-  { heading: t.to, isProse: true, value: ({ spec }) => placeOf(spec) },
+  { heading: t.to, value: ({ spec }) => placeOf(spec) },
   { heading: t.perSecond, value: ({ spec }) => spec.messagesPerSecond ?? texts.sms.any },
   { heading: t.cost, value: ({ spec }) => spec.cost },
 ];

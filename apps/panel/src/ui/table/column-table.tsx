@@ -10,6 +10,8 @@ const t = texts.table;
 const DRAWN = 100;
 /** More columns do not fit a tablet. */
 const FEW_COLUMNS = 4;
+/** More columns fit a laptop only if every cell may wrap. */
+const MANY_COLUMNS = 8;
 
 interface ColumnTableProps<Row> extends TableSource<Row> {
   readonly label: string;
@@ -90,7 +92,9 @@ export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
               {columns.map(({ heading, value, cell = value, isProse = false }) => (
                 // PatternFly's own cell measures itself each time it is drawn.
                 <td key={heading} className="pf-v6-c-table__td" data-label={heading}>
-                  <div className={isProse ? 'cell-prose' : 'cell-words'}>{cell?.(row)}</div>
+                  <div className={isProse ? 'cell-prose' : columns.length > MANY_COLUMNS ? undefined : 'cell-words'}>
+                    {cell?.(row)}
+                  </div>
                 </td>
               ))}
               {actions && (
