@@ -4,7 +4,7 @@ import { addressOf, familyOf, hostPrefixOf, integerOf } from '../values.js';
 
 const BLOCKS = ['virtual_ipaddress', 'virtual_ipaddress_excluded'];
 const ELECTION = 'Who carries an address is decided by the manager, not by an election of VRRP';
-const ELECTION_INSTEAD = 'Prefer a director for each address (preferredDirectorId of the address).';
+const ELECTION_INSTEAD = 'Give each address a preferred director.';
 /** Words after an address that take a value (ip-address(8)); the rest take none. */
 const OPTIONS = new Set(['dev', 'brd', 'broadcast', 'scope', 'label', 'peer', 'preferred_lft', 'valid_lft', 'proto']);
 

@@ -14,7 +14,7 @@ import { readVirtualServer, type ReadVirtualServer } from './virtual-server.js';
 
 const UNKNOWN = 'keepalived.conf(5) has no such directive here, or none that is known';
 const EMPTY_POOL =
-  'When all servers fail nobody answers, as before; set pool.panicPercent to 1 to serve in spite of it.';
+  'When all servers fail nobody answers, as before; set the panic threshold of its pool to 1 % to serve in spite of it.';
 
 function keyOf(endpoint: Endpoint, { protocol, family }: ReadVirtualServer): VirtualServiceKey {
   return endpoint.kind === 'address'
@@ -75,7 +75,7 @@ function serviceOf(
         ({ address, port }) =>
           `${address} gets the port ${key.kind === 'address' ? key.port : 0} instead of ${port}: packets keep their port on this way.`,
       ),
-      ...(read.health.checks.length > 0 ? [EMPTY_POOL] : []),
+      ...(read.health.checks.length > 0 && read.sorryServers.length === 0 ? [EMPTY_POOL] : []),
     ],
   };
 }

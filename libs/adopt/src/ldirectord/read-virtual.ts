@@ -25,7 +25,7 @@ import { Settings } from './settings.js';
 
 const INTERNAL = 'It is about ldirectord itself';
 const EMPTY_POOL =
-  'When all servers fail nobody answers, as before; set pool.panicPercent to 1 to serve in spite of it.';
+  'When all servers fail nobody answers, as before; set the panic threshold of its pool to 1 % to serve in spite of it.';
 
 /** Null when it names nothing (the record knows why). */
 function readKey(settings: Settings, statement: Statement): VirtualServiceKey | null {
