@@ -4009,6 +4009,8 @@ export interface components {
             servers: components["schemas"]["TouchedServerView"][];
             /** @description Connections that live on all of these servers now. */
             connections: number;
+            /** @description Those of them that have ended: the kernel remembers a TCP connection for up to two minutes. */
+            closingConnections: number;
         };
         ClusterSpec: {
             /**
@@ -4383,7 +4385,7 @@ export interface components {
          */
         AdminState: "enabled" | "drain" | "disabled";
         /**
-         * @description `graceful`: no new clients, those that are bound to it come back. `firm`: bound clients move too. `immediate`: connections end at once.
+         * @description `graceful`: no new clients, those that are bound to it come back. `firm`: persistent clients move too. `immediate`: connections end at once.
          * @enum {string}
          */
         DrainMode: "graceful" | "firm" | "immediate";
@@ -4425,7 +4427,7 @@ export interface components {
              */
             adminState?: components["schemas"]["AdminState"];
             /**
-             * @description `graceful`: no new clients, those that are bound to it come back. `firm`: bound clients move too. `immediate`: connections end at once.
+             * @description `graceful`: no new clients, those that are bound to it come back. `firm`: persistent clients move too. `immediate`: connections end at once.
              * @default graceful
              */
             drainMode?: components["schemas"]["DrainMode"];
@@ -4911,7 +4913,7 @@ export interface components {
              */
             adminState?: components["schemas"]["AdminState"];
             /**
-             * @description `graceful`: no new clients, those that are bound to it come back. `firm`: bound clients move too. `immediate`: connections end at once.
+             * @description `graceful`: no new clients, those that are bound to it come back. `firm`: persistent clients move too. `immediate`: connections end at once.
              * @default graceful
              */
             drainMode?: components["schemas"]["DrainMode"];
@@ -5130,6 +5132,24 @@ export interface components {
             tunnelTypes: components["schemas"]["AbilityView"][];
             persistenceEngines: components["schemas"]["AbilityView"][];
             kernelSettings: components["schemas"]["AbilityView"][];
+            /**
+             * @description The values of net.ipv4.vs.* in its kernel, by name; empty until it has reported them.
+             * @example {
+             *       "conntrack": "0"
+             *     }
+             */
+            kernelValues: {
+                [key: string]: string;
+            };
+            /**
+             * @description The idle times in its kernel: `tcpSeconds`, `tcpFinSeconds`, `udpSeconds`; empty until it has reported them.
+             * @example {
+             *       "tcpSeconds": 900
+             *     }
+             */
+            timeouts: {
+                [key: string]: number;
+            };
             directorId: string;
             at: string | null;
             fresh: boolean;
@@ -6710,7 +6730,7 @@ export interface components {
              * @example 42
              */
             number: number;
-            /** @example Change a virtual service: shop */
+            /** @example shop: scheduler wlc → rr */
             title: string;
             /** @example virtual-service.update */
             action: string;
@@ -6743,7 +6763,7 @@ export interface components {
              * @example 42
              */
             number: number;
-            /** @example Change a virtual service: shop */
+            /** @example shop: scheduler wlc → rr */
             title: string;
             /** @example virtual-service.update */
             action: string;
@@ -7710,7 +7730,7 @@ export interface components {
             id: string;
             type: components["schemas"]["EventType"];
             severity: components["schemas"]["EventSeverity"];
-            /** @example node-1 is unknown: node-1 has not reported for 11 s. */
+            /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             message: string;
             /** @description What was done about it, each as a command of the machine. */
             steps: string[];
@@ -8131,7 +8151,7 @@ export interface components {
             code: components["schemas"]["AlarmCode"];
             /** @enum {string} */
             severity: "warning" | "error";
-            /** @example node-1 is unknown: node-1 has not reported for 11 s. */
+            /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             message: string;
             /** @description How often it was found since it was raised. */
             occurrences: number;
@@ -8174,7 +8194,7 @@ export interface components {
         HealthView: {
             /** @description The worst of all that is expected; what has not been seen for ten seconds counts as unknown. */
             state: components["schemas"]["ObservedState"];
-            /** @example node-1 is unknown: node-1 has not reported for 11 s. */
+            /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             reason: string;
             parts: components["schemas"]["PartView"][];
             /** @description Alarms that nobody has acknowledged. */

@@ -88,7 +88,7 @@ describe('directorate change-set', () => {
     await done('change-set', 'apply', id, '--dry-run');
     expect((await newest()).number).toBe(number);
     await done('change-set', 'apply', id, '--wait');
-    expect(await newest()).toMatchObject({ number: number + 1, title: 'Apply the change set Two edits' });
+    expect(await newest()).toMatchObject({ number: number + 1, title: 'Apply 2 changes: Two edits' });
     expect(await done('change-set', 'list')).toContain('applied');
     await done('change-set', 'discard', id);
   });

@@ -438,6 +438,6 @@ describe('actions', () => {
     const trial = { spec, realServers: [{ spec: { address: '10.77.0.21' } }], directorId: first.machine.id };
     const refused = problemOf(await admin.post('/check-trials', trial));
     expect(refused).toMatchObject({ status: 422, code: 'node-unreachable' });
-    expect(refused.detail).toContain('director-1 has not reported for');
+    expect(refused.detail).toContain('director-1 has been silent for');
   });
 });

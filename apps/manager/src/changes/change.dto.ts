@@ -62,11 +62,15 @@ export class ImpactView {
   /** Connections that live on all of these servers now. */
   @ApiProperty({ type: 'integer' })
   connections!: number;
+
+  /** Those of them that have ended: the kernel remembers a TCP connection for up to two minutes. */
+  @ApiProperty({ type: 'integer' })
+  closingConnections!: number;
 }
 
 export const toPlanView = (plan: readonly MachinePreview[]): MachinePlanView[] =>
   plan.map(({ machineId, name, steps }) => ({ machineId, name, steps: steps.map((step) => ({ ...step })) }));
 
-export function toImpactView({ services, servers, connections }: Impact): ImpactView {
-  return { services: [...services], servers: [...servers], connections };
+export function toImpactView({ services, servers, ...counts }: Impact): ImpactView {
+  return { services: [...services], servers: [...servers], ...counts };
 }

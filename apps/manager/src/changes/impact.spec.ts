@@ -36,9 +36,16 @@ const document = (realServers: DirectorRealServer[] | null): MachineState => ({
           ],
   },
 });
-const reportOf = (id: string, activeConnections: number, inactiveConnections: number): MachineReport =>
+const reportOf = (
+  id: string,
+  activeConnections: number,
+  inactiveConnections: number,
+  protocol = 'tcp',
+): MachineReport =>
   ({
-    virtualServices: [{ realServers: [{ id, activeConnections, inactiveConnections }] }],
+    virtualServices: [
+      { key: { kind: 'address', protocol }, realServers: [{ id, activeConnections, inactiveConnections }] },
+    ],
   }) as unknown as MachineReport;
 
 describe(impactOf.name, () => {
@@ -54,6 +61,15 @@ describe(impactOf.name, () => {
       ['server-4', 'created', false],
     ]);
     expect(impact.connections).toBe(8);
+  });
+
+  it.each([
+    ['tcp', 68],
+    ['udp', 0],
+  ])('tells connections of %s that have ended from those in use', (protocol, closingConnections) => {
+    const change = { before: document([server(1), server(2)]), after: document([server(2)]) };
+    const reports = [reportOf('server-1', 0, 68, protocol), reportOf('server-2', 0, 5, protocol)];
+    expect(impactOf([change], reports)).toMatchObject({ connections: 68, closingConnections });
   });
 
   it('counts a service of two directors once', () => {

@@ -27,6 +27,8 @@ export interface Impact {
   readonly services: readonly TouchedService[];
   readonly servers: readonly TouchedServer[];
   readonly connections: number;
+  /** Those of them that have ended, and that the kernel only remembers. */
+  readonly closingConnections: number;
 }
 
 const takesTraffic = (server: DirectorRealServer | undefined): boolean =>
@@ -68,7 +70,22 @@ export function impactOf(documents: readonly ChangedDocument[], reports: readonl
   }
   const touched = [...servers.values()];
   const connections = touched.reduce((sum, server) => sum + server.connections, 0);
-  return { services: [...services.values()], servers: touched, connections };
+  return {
+    services: [...services.values()],
+    servers: touched,
+    connections,
+    closingConnections: closingAt(servers, reports),
+  };
+}
+
+/** Only of TCP is it known that an inactive connection is not in use: every flow of UDP is called so. */
+function closingAt(servers: ReadonlyMap<string, TouchedServer>, reports: readonly MachineReport[]): number {
+  return reports
+    .flatMap(({ virtualServices }) => virtualServices)
+    .filter(({ key }) => key.kind === 'address' && key.protocol === 'tcp')
+    .flatMap(({ realServers }) => realServers)
+    .filter(({ id }) => id !== null && servers.has(id))
+    .reduce((sum, { inactiveConnections }) => sum + inactiveConnections, 0);
 }
 
 function serversOf(

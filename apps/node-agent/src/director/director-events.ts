@@ -80,7 +80,7 @@ export function drainedEvent(service: string, server: { readonly address: string
     event: 'drain-finished',
     severity: 'info',
     subject: `${service} ${server.address} port ${server.port}`,
-    message: 'No connection and no bound client is left',
+    message: 'No connection and no persistent client is left',
     steps: [],
   };
 }

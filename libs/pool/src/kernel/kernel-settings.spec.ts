@@ -25,7 +25,7 @@ describe(kernelSettingsFor.name, () => {
       'a graceful drain',
       template(draining('graceful')),
       '0',
-      'A graceful drain of web keeps its bound clients until they end.',
+      'A graceful drain of web keeps its persistent clients until they end.',
     ],
     [
       'a graceful drain without persistence',
@@ -34,12 +34,12 @@ describe(kernelSettingsFor.name, () => {
       'Clients of a dead server move.',
     ],
     ['an immediate drain', template(draining('immediate')), '1', 'Clients of a dead server move.'],
-    ['a firm drain', template(draining('firm')), '1', 'A firm drain of web moves bound clients.'],
+    ['a firm drain', template(draining('firm')), '1', 'A firm drain of web moves persistent clients.'],
     [
       'a firm drain beside graceful ones',
       template(draining('firm'), draining('graceful'), draining('graceful')),
       '1',
-      'A firm drain of web moves bound clients; clients that 2 services would hold move too.',
+      'A firm drain of web moves persistent clients; clients that 2 services would hold move too.',
     ],
   ])('with %s', (_what, seen, value, reason) => {
     expect(seen).toEqual({ value, reason });

@@ -52,10 +52,10 @@ function byDrains(services: readonly DirectorVirtualService[], hosting: HostingS
   const firm = draining('firm');
   if (firm.length > 0) {
     const also = graceful.length === 0 ? '' : `; clients that ${namesOf(graceful)} would hold move too`;
-    return { ...hosting, value: '1', reason: `A firm drain of ${namesOf(firm)} moves bound clients${also}.` };
+    return { ...hosting, value: '1', reason: `A firm drain of ${namesOf(firm)} moves persistent clients${also}.` };
   }
   if (graceful.length > 0) {
-    const reason = `A graceful drain of ${namesOf(graceful)} keeps its bound clients until they end.`;
+    const reason = `A graceful drain of ${namesOf(graceful)} keeps its persistent clients until they end.`;
     return { ...hosting, value: '0', reason };
   }
   return hosting;

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError, type FieldFault } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
+import { counted } from '#libs/pool';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import type { ChangeTerms } from '../change.js';
 import { type ChangeResult, ChangesService } from '../changes.service.js';
@@ -106,7 +107,7 @@ export class ChangeSetsService {
       actor,
       ...terms,
       action: 'change-set.apply',
-      title: `Apply the change set ${set.title}`,
+      title: `Apply ${counted(set.items.length, 'change')}: ${set.title}`,
       subject: subjectOf(set),
       prepare: async (tx) => {
         await prepare(tx);

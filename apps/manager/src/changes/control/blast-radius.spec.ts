@@ -11,6 +11,7 @@ const impact = (services: number, losing: number, effect: ImpactEffect = 'change
     losesTraffic: n < losing,
   })),
   connections: 0,
+  closingConnections: 0,
 });
 
 describe(assertWithin.name, () => {

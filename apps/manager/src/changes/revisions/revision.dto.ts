@@ -17,7 +17,7 @@ export class RevisionView {
 
   createdAt!: Date;
 
-  @ApiProperty({ example: 'Change a virtual service: shop' })
+  @ApiProperty({ example: 'shop: scheduler wlc → rr' })
   title!: string;
 
   @ApiProperty({ example: 'virtual-service.update' })

@@ -14,7 +14,7 @@ export function isFresh(observation: Observation | null, now: Date): observation
 /** Why nothing is known of a machine, in one sentence. */
 export function staleReason(name: string, observation: Observation | null, now: Date): string {
   if (observation === null) return `${name} has not reported yet.`;
-  return `${name} has not reported for ${durationText(now.getTime() - observation.observedAt.getTime())}.`;
+  return `${name} has been silent for ${durationText(now.getTime() - observation.observedAt.getTime())}.`;
 }
 
 /** The same in words that stay true while it lasts. */

@@ -39,7 +39,7 @@ const ALL = { revision: 4, behindSince: null };
 describe(machineCondition.name, () => {
   it.each([
     ['up', 'Reports', seen(), ALL],
-    ['unknown', 'has not reported for 11 s', seen({}, 11), ALL],
+    ['unknown', 'has been silent for 11 s', seen({}, 11), ALL],
     ['unknown', 'has not reported yet', null, ALL],
     ['degraded', 'eth0: no such device (and 1 more)', seen({ failures: Array(2).fill(failure()) as [] }), ALL],
     ['up', 'Works; configuration 5 is being applied.', seen(), { revision: 5, behindSince: ago(40) }],

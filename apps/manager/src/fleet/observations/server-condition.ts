@@ -105,11 +105,11 @@ function drained(desired: DirectorRealServer, seen: ObservedRealServer, { key }:
   return { state: 'up', standing: 'answers', reason };
 }
 
-/** `1 connection is`, `2 connections and 1 bound client are`. */
+/** `1 connection is`, `2 connections and 1 persistent client are`. */
 function holdersText({ connections, clients }: LeftOver): string {
   const some = [
     ...(connections === 0 ? [] : [counted(connections, 'connection')]),
-    ...(clients === 0 ? [] : [counted(clients, 'bound client')]),
+    ...(clients === 0 ? [] : [counted(clients, 'persistent client')]),
   ];
   return `${some.join(' and ')} ${connections + clients === 1 ? 'is' : 'are'}`;
 }

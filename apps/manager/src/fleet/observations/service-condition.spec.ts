@@ -100,6 +100,14 @@ describe(serviceCondition.name, () => {
     expect(condition.reason).toContain(reason);
   });
 
+  it('does not call two servers all while a third one drains', () => {
+    const service = desired(wanted('1'), wanted('2'), wanted('3', { adminState: 'drain' }));
+    expect(serviceCondition(service, observed(seen('1'), seen('2'), seen('3')), director)).toMatchObject({
+      state: 'up',
+      reason: '2 real servers answer. 1 more is set to take no new connections.',
+    });
+  });
+
   it('is down when nobody answers, whatever weights the kernel keeps', () => {
     const dead = [seen('1', 'down'), seen('2', 'down')];
     const panic = { ...observed(...dead), pool: pool('panic') };
@@ -168,7 +176,7 @@ describe(serviceCondition.name, () => {
     const failures = [{ subject: 'tcp 10.0.0.100:80', message: 'no such scheduler' }];
     const refused = serviceCondition(one, null, { ...young, failures });
     expect(refused).toMatchObject({ state: 'down', isAwaited: false });
-    expect(refused.reason).toBe('It is not in the kernel of director. no such scheduler');
+    expect(refused.reason).toBe('Not active on director. no such scheduler');
   });
 
   it('counts no server whose node could not do its part, or is silent while nobody asks the server', () => {
@@ -205,7 +213,7 @@ describe(serviceCondition.name, () => {
   it('is down while the director’s kernel does not have it', () => {
     expect(serviceCondition(desired(wanted('1')), null, director)).toMatchObject({ state: 'down' });
     const missing = { ...observed(seen('1')), presence: 'missing' as const };
-    expect(serviceCondition(desired(wanted('1')), missing, director).reason).toContain('kernel of director');
+    expect(serviceCondition(desired(wanted('1')), missing, director).reason).toContain('Not active on director');
   });
 
   it('is down while somebody else’s service has its place in the kernel', () => {
@@ -242,8 +250,8 @@ describe(serviceCondition.name, () => {
   it.each([
     ['tcp', 'graceful', [0, 2, 0], 'Drained: no connection is left.'],
     ['tcp', 'graceful', [1, 0, 0], 'Drains: 1 connection is left.'],
-    ['tcp', 'graceful', [0, 0, 1], 'Drains: 1 bound client is left.'],
-    ['tcp', 'graceful', [1, 0, 2], 'Drains: 1 connection and 2 bound clients are left.'],
+    ['tcp', 'graceful', [0, 0, 1], 'Drains: 1 persistent client is left.'],
+    ['tcp', 'graceful', [1, 0, 2], 'Drains: 1 connection and 2 persistent clients are left.'],
     ['tcp', 'firm', [0, 0, 2], 'Drained: no connection is left.'],
     ['udp', 'graceful', [0, 1, 0], 'Drains: 1 connection is left.'],
   ] as const)(

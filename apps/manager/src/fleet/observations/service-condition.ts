@@ -53,7 +53,7 @@ export function serviceCondition(
       return { ...known, state: 'unknown', isAwaited: true, reason };
     }
     const why = refusal === null ? '' : ` ${refusal.message}`;
-    return { ...known, state: 'down', isAwaited: false, reason: `It is not in the kernel of ${directorName}.${why}` };
+    return { ...known, state: 'down', isAwaited: false, reason: `Not active on ${directorName}.${why}` };
   }
   if (observed.presence === 'foreign') {
     const reason = `The kernel of ${directorName} has this service already, made by somebody else; adopt or remove it there.`;
@@ -68,7 +68,7 @@ export function serviceCondition(
     ({ desired: wanted, adminState }) => adminState === 'enabled' && (wanted?.weight ?? 0) > 0,
   );
   const isAwaited = expected.some(({ standing }) => standing === 'awaited');
-  const { reason, ...condition } = rollUp(expected, pool);
+  const { reason, ...condition } = rollUp(expected, servers.length - expected.length, pool);
   return { ...known, isAwaited, ...condition, reason: [reason, ...sorryWaits(desired, troubles)].join(' ') };
 }
 
@@ -90,7 +90,7 @@ const PANIC = 'Traffic is still sent to all of them, in case the checks are wron
 type Judged = Pick<ServerCondition, 'standing' | 'reason'>;
 
 /** What a visitor gets: from the servers that are expected to serve, or from those that stand in for them. */
-function rollUp(expected: readonly Judged[], pool: ObservedPool | null): Condition {
+function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool | null): Condition {
   if (pool?.state === 'sorry') {
     return { state: 'degraded', reason: `Visitors get a sorry server, not the service. ${sentence(pool.reason)}` };
   }
@@ -98,7 +98,8 @@ function rollUp(expected: readonly Judged[], pool: ObservedPool | null): Conditi
   const of = (...standings: Standing[]): readonly Judged[] =>
     expected.filter(({ standing }) => standings.includes(standing));
   const [serving, bad, awaited] = [of('answers', 'unchecked'), of('failing', 'unknown'), of('awaited')];
-  const counts = countsText(expected.length, of('answers').length, of('unchecked').length, awaited.length);
+  const inUse = countsText(expected.length, of('answers').length, of('unchecked').length, awaited.length);
+  const counts = resting === 0 ? inUse : withResting(expected.length, resting, inUse, of('answers').length);
   const first = of('failing')[0]?.reason ?? bad[0]?.reason ?? '';
   const why = pool?.state === 'panic' ? `${sentence(first)} ${PANIC}` : first;
   if (serving.length === 0) {
@@ -122,6 +123,13 @@ function countsText(all: number, answering: number, unchecked: number, awaited: 
     ...(awaited === 0 ? [] : [`${awaited} ${are(awaited)} on the way`]),
   ];
   return `${parts.join(', ')}.`;
+}
+
+/** Names those that are drained, disabled or without weight too, so that the figures add up to the list of servers. */
+function withResting(expected: number, resting: number, inUse: string, answering: number): string {
+  const others = `${resting} more ${resting === 1 ? 'is' : 'are'} set to take no new connections.`;
+  if (answering < expected) return `${inUse} ${others}`;
+  return `${counted(answering, 'real server')} ${answering === 1 ? 'answers' : 'answer'}. ${others}`;
 }
 
 const sentence = (text: string): string => (text === '' || /[.!?…]$/.test(text) ? text : `${text}.`);

@@ -8,6 +8,7 @@ import { ConfigurationHistory } from './configuration-history.js';
 import { type NewRevision, RevisionRepository } from './revision.repository.js';
 import { SYSTEM } from '../../platform/actor/system-actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { editTitle } from './edit-title.js';
 
 interface OperationRow {
   readonly kind: string;
@@ -45,24 +46,25 @@ export class RevisionRecorder implements OnApplicationBootstrap {
     const { kind: action, actor, subject_name: name } = operation;
     const isNamed = name === null || name === '' || operation.title.includes(name);
     const title = isNamed ? operation.title : `${operation.title}: ${name}`;
-    return this.write(tx, { title, action, actor, operationId }, false);
+    return this.write(tx, { title, action, actor, operationId }, false, name);
   }
 
   private async write(
     tx: EntityManager,
     revision: Omit<NewRevision, 'number'>,
     always: boolean,
+    subject: string | null = null,
   ): Promise<number | null> {
     await lockUntilCommit(tx, 'revision-record');
     const objects = await this.history.pending(tx);
     await this.history.followRevisions(tx);
     if (objects.length === 0 && !always) return null;
     const number = ((await this.revisions.newestNumber(tx)) ?? -1) + 1;
-    await this.revisions.insert(tx, { ...revision, number });
+    const title = (revision.action.endsWith('.update') ? editTitle(objects, subject) : null) ?? revision.title;
+    await this.revisions.insert(tx, { ...revision, title, number });
     await this.history.record(tx, number, objects);
     // What was there before the first change is no news.
-    if (number > 0)
-      await noteChanges(tx, objects, `Revision ${number} by ${revision.actor.userName}: ${revision.title}.`);
+    if (number > 0) await noteChanges(tx, objects, `Revision ${number} by ${revision.actor.userName}: ${title}.`);
     await this.revisions.prune(tx);
     await this.history.forgetOld(tx);
     return number;

@@ -36,7 +36,7 @@ export class HealthView {
   @ApiProperty({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
   state!: ObservedState;
 
-  @ApiProperty({ example: 'node-1 is unknown: node-1 has not reported for 11 s.' })
+  @ApiProperty({ example: 'node-1 is unknown: node-1 has been silent for 11 s.' })
   reason!: string;
 
   at!: Date;

@@ -38,7 +38,7 @@ export class AlarmView extends ObjectView {
 
   subject!: SubjectView;
 
-  @ApiProperty({ example: 'node-1 is unknown: node-1 has not reported for 11 s.' })
+  @ApiProperty({ example: 'node-1 is unknown: node-1 has been silent for 11 s.' })
   message!: string;
 
   /** What you can do. */

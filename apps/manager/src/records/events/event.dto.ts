@@ -88,7 +88,7 @@ export class EventView {
 
   subject!: SubjectView;
 
-  @ApiProperty({ example: 'node-1 is unknown: node-1 has not reported for 11 s.' })
+  @ApiProperty({ example: 'node-1 is unknown: node-1 has been silent for 11 s.' })
   message!: string;
 
   /** What was done about it, each as a command of the machine. */

@@ -104,7 +104,7 @@ export class RealServerSettings {
   @IsIn(ADMIN_STATES)
   adminState?: AdminState;
 
-  /** `graceful`: no new clients, those that are bound to it come back. `firm`: bound clients move too. `immediate`: connections end at once. */
+  /** `graceful`: no new clients, those that are bound to it come back. `firm`: persistent clients move too. `immediate`: connections end at once. */
   @ApiPropertyOptional({ enum: DRAIN_MODES, enumName: 'DrainMode', default: 'graceful' })
   @Optional()
   @IsIn(DRAIN_MODES)

@@ -144,6 +144,14 @@ export class DirectorCapabilitiesView {
 
   @ApiProperty({ type: [AbilityView] })
   kernelSettings!: AbilityView[];
+
+  /** The values of net.ipv4.vs.* in its kernel, by name; empty until it has reported them. */
+  @ApiProperty({ type: 'object', additionalProperties: { type: 'string' }, example: { conntrack: '0' } })
+  kernelValues!: Record<string, string>;
+
+  /** The idle times in its kernel: `tcpSeconds`, `tcpFinSeconds`, `udpSeconds`; empty until it has reported them. */
+  @ApiProperty({ type: 'object', additionalProperties: { type: 'integer' }, example: { tcpSeconds: 900 } })
+  timeouts!: Record<string, number>;
 }
 
 export class CapabilitiesView {

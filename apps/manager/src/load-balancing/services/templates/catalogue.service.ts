@@ -50,6 +50,8 @@ export class Catalogue {
       schedulers: abilities(SCHEDULERS, schedulersOf(report)),
       tunnelTypes: abilities(TUNNEL_TYPES, ipvs?.tunnelTypes ?? null),
       persistenceEngines: abilities(PERSISTENCE_ENGINES, ipvs?.persistenceEngines ?? null),
+      kernelValues: ipvs?.settings ?? {},
+      timeouts: ipvs?.timeouts ?? {},
       kernelSettings: abilities(
         KERNEL_SETTINGS.map((setting) => setting.name),
         settings,
