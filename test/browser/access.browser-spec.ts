@@ -135,6 +135,10 @@ describe('a user', () => {
     await row(page, 'ada').getByText('One-time password').waitFor();
     await inOwnBrowser(async (own) => {
       await logInAs(own, 'ada', oneTime);
+      await own.getByLabel('New password, at least 12 characters').fill('too short');
+      await own.getByText('Too short by 3 characters.').waitFor();
+      await own.getByLabel('New password again').fill('another');
+      await own.getByText('This is not the same password.').waitFor();
       await own.getByLabel('New password, at least 12 characters').fill(OWN);
       await own.getByLabel('New password again').fill(OWN);
       await own.getByRole('button', { name: 'Set the password' }).click();
@@ -184,33 +188,29 @@ describe('a user', () => {
     });
   });
 
-  it('that only looks sees what it may not do in grey, with the scope that it needs', async () => {
+  it('that only looks is told so, and is offered nothing that it may not do', async () => {
     await makeUser('looker', 'viewer');
     await inOwnBrowser(async (own) => {
       await logInAs(own, 'looker', OWN);
       await own.getByRole('heading', { name: 'Dashboard' }).waitFor();
       await own.goto('/panel/policies');
-      const create = own.getByRole('button', { name: 'Create a policy' });
-      await create.waitFor();
-      expect(await create.getAttribute('aria-disabled')).toBe('true');
-      await create.hover();
-      await own.getByText('This needs services:write.').waitFor();
-      await own.goto('/panel/settings');
-      const save = own.getByRole('button', { name: 'Save', exact: true });
-      await save.waitFor();
-      expect(await save.getAttribute('aria-disabled')).toBe('true');
-      await own.goto('/panel/settings?tab=webhooks');
-      await own.getByText('This needs webhooks:read.').waitFor();
-      await own.goto('/panel/users');
-      await own.getByText('This needs users:read.').waitFor();
+      await own.getByText('Read only').waitFor();
+      await own.getByText('Followed by').waitFor();
+      expect(await own.getByRole('main').getByRole('button').allInnerTexts()).toEqual([]);
+      expect(await own.getByRole('link', { name: 'Users' }).count()).toBe(0);
       await takePicture(own, 'viewer');
+      await own.goto('/panel/services/new');
+      await own.getByText('This is for operators and admins.').waitFor();
+      for (const path of ['settings?tab=webhooks', 'users']) {
+        await own.goto(`/panel/${path}`);
+        await own.getByText('This is for admins only.').waitFor();
+      }
       await own.keyboard.press('Control+k');
-      await own.getByRole('combobox').fill('add a virtual');
-      const lacking = own.getByRole('option', { name: 'Add a virtual service This needs services:write.' });
-      expect(await lacking.getAttribute('aria-disabled')).toBe('true');
+      await own.getByRole('combobox').fill('add node');
+      await own.getByText('Nothing matches').waitFor();
+      await own.getByRole('combobox').fill('log out');
+      await own.getByRole('option', { name: 'Log out' }).waitFor();
       expect(await seriousFaults(own)).toEqual([]);
-      await own.keyboard.press('Enter');
-      expect(own.url()).toContain('/panel/users');
     });
   });
 });
@@ -304,7 +304,10 @@ describe('settings', () => {
   });
 
   it('of the kernel say what the kernel lacks, by the name of the director', async () => {
+    await page.goto('/panel/settings?tab=directors');
+    await page.getByText('In force: 900 s (kernel).').waitFor();
     await page.goto('/panel/settings?tab=kernel');
+    await page.getByText('1 (kernel)').first().waitFor();
     await page.getByText('The kernel of director-1 lacks this.').waitFor();
     expect(await page.getByRole('button', { name: `Edit ${LACKING}` }).getAttribute('aria-disabled')).toBe('true');
     await page.getByRole('button', { name: 'Edit expire_nodest_conn' }).click();
@@ -334,12 +337,22 @@ describe('a policy', () => {
     await page.goto('/panel/policies');
     await page.getByRole('button', { name: 'Create a policy' }).click();
     await page.getByLabel('Name').fill('sticky');
-    await page.getByLabel('Picks a server by').selectOption('rr');
+    await page.getByRole('combobox', { name: 'Scheduler' }).selectOption('rr');
     await page.getByLabel('Persistence').selectOption({ label: '30 minutes' });
     expect(await seriousFaults(page)).toEqual([]);
     await takePicture(page, 'policy-form');
     await page.getByRole('dialog').getByRole('button', { name: 'Create the policy' }).click();
     await page.getByText('same server for 30 min').waitFor();
+    await act(page, 'sticky', 'Edit');
+    await page.getByLabel('What it is for').fill('shops');
+    const { items } = (await admin.get('/policies')).body as { items: { id: string; name: string }[] };
+    const path = `/policies/${items.find(({ name }) => name === 'sticky')?.id ?? ''}`;
+    await admin.patch(path, { spec: { scheduler: 'wlc' } });
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('scheduler: rr → wlc').waitFor();
+    await page.getByRole('button', { name: 'Keep both changes' }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect((await admin.get(path)).body).toMatchObject({ spec: { description: 'shops', scheduler: 'wlc' } });
     await act(page, 'sticky', 'Make it the default');
     await page.getByRole('dialog').getByRole('button', { name: 'Make it the default' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });

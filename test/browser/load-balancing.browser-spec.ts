@@ -16,7 +16,10 @@ interface Service {
   readonly name: string;
   readonly key: string;
   readonly spec: { readonly scheduler: string };
-  readonly realServers: readonly { readonly spec: { readonly address: string; readonly weight: number } }[];
+  readonly realServers: readonly {
+    readonly id: string;
+    readonly spec: { readonly address: string; readonly weight: number };
+  }[];
 }
 
 let stores: Stores;
@@ -97,6 +100,7 @@ describe('load balancing in the panel', () => {
     await pick(page, /^Maglev hashing/);
     await page.getByLabel('30 minutes').check();
     await page.getByRole('button', { name: /^Health check: HTTPS/ }).click();
+    await page.getByText('the virtual IP when empty').waitFor();
     await page.getByLabel('Path').fill('healthz');
     await page.getByText(/^Must begin with/).waitFor();
     await takePicture(page, 'wizard-fault');
@@ -108,11 +112,14 @@ describe('load balancing in the panel', () => {
     await dialog().getByText('HTTP/1.1 404 Not Found').waitFor();
     await takePicture(page, 'wizard-answer');
     await page.keyboard.press('Escape');
-    for (const server of ['2001:db8::31', 'a mistake']) {
+    for (const server of ['2001:db8::31', '10.77.0.31', 'a mistake']) {
       await page.getByLabel('A server outside of the cluster').fill(server);
       await button('Add this server').click();
     }
-    await button('Remove a mistake').click();
+    await page.getByText('This is not an IP address.').waitFor();
+    await page.getByRole('row', { name: '10.77.0.31' }).locator('.pf-m-error').waitFor();
+    await button('Remove 10.77.0.31').click();
+    await page.getByText('Nothing is known of 1 server yet.').waitFor();
     await page.getByLabel('Weight of 2001:db8::31').fill('3');
     await button('Run the check again').click();
     await page
@@ -154,6 +161,10 @@ describe('load balancing in the panel', () => {
     await page.getByRole('tab', { name: 'Set to and is now' }).click();
     await page.getByText('The kernel has what is set').waitFor();
     await page.getByRole('tab', { name: 'Traffic' }).click();
+    await page.getByRole('list', { name: 'Who got the connections' }).getByText('10.77.0.21:80').waitFor();
+    const bytes = page.getByRole('figure', { name: 'Bytes' });
+    await bytes.getByText('from clients').waitFor();
+    expect(await bytes.getByText('to clients').count()).toBe(0);
     await page.getByRole('button', { name: 'Table' }).first().click();
     await page.getByRole('tab', { name: 'Servers' }).click();
     await act('10.77.0.21:80', 'Run the check now');
@@ -176,7 +187,17 @@ describe('load balancing in the panel', () => {
     const weights = async (): Promise<number[]> =>
       (await serviceOf('shop')).realServers.map(({ spec }) => spec.weight).sort();
     expect(await weights()).toEqual([1, 7]);
+    await button('Undo').waitFor();
+    expect((await button('Undo').boundingBox())?.y).toBeGreaterThan(600);
+    const toast = await page.locator('.pf-m-toast').boundingBox();
+    expect((await button('Actions for 10.77.0.22:80').boundingBox())?.x).toBeGreaterThan(
+      (toast?.x ?? Infinity) + (toast?.width ?? 0),
+    );
+    await takePicture(page, 'toast');
+    // The same account, but not this tab.
+    await admin.patch(`/virtual-services/${(await serviceOf('mail')).id}`, { tags: ['later'] });
     await button('Undo').click();
+    await dialog().getByText('weight 1 → 7').waitFor();
     await inDialog('Undo').click();
     await eventually('the weight to be back', 10_000, async () => (await weights()).join() === '1,1');
     faults.splice(0, faults.length, ...faults.filter((fault) => !fault.includes('400')));
@@ -194,6 +215,8 @@ describe('load balancing in the panel', () => {
     await button('Confirm').click();
     await page.getByText(/goes back in/).waitFor({ state: 'hidden' });
     expect((await serviceOf('shop')).spec.scheduler).toBe('rr');
+    await page.getByRole('link', { name: 'Policies' }).click();
+    await page.getByText(/shop \(own [^)]*scheduler/).waitFor();
   });
 
   it('shows beside the button who was quicker and what they changed, and keeps both changes', async () => {
@@ -219,9 +242,22 @@ describe('load balancing in the panel', () => {
     expect(back.status).toBeLessThan(300);
   });
 
+  it('keeps the changes of two people to one server', async () => {
+    const { id, realServers } = await serviceOf('blog');
+    const path = `/virtual-services/${id}/real-servers/${realServers.find(({ spec }) => spec.address === '10.77.0.21')?.id ?? ''}`;
+    await open('blog');
+    await act('10.77.0.21:80', 'Change…');
+    await dialog().getByLabel('Upper threshold').fill('500');
+    await admin.patch(path, { spec: { weight: 2 } });
+    await inDialog('Save').click();
+    await inDialog('Keep both changes').click();
+    await dialog().waitFor({ state: 'hidden' });
+    expect((await admin.get(path)).body).toMatchObject({ spec: { weight: 2, upperThreshold: 500 } });
+  });
+
   it('collects changes, shows what they do together, and applies them as one', async () => {
     await page.goto('/panel/services');
-    await button('Collect changes').click();
+    await button('Change several things at once').click();
     await page.getByText('0 pending changes').waitFor();
     for (const name of ['shop', 'blog']) {
       await page.getByRole('link', { name, exact: true }).click();
@@ -236,6 +272,7 @@ describe('load balancing in the panel', () => {
     expect((await serviceOf('blog')).spec.scheduler).toBe('wlc');
     await button('Review and apply').click();
     await dialog().getByText('ipvsadm -E -t 192.0.2.81:80 -s lc').waitFor();
+    await dialog().locator('.lines').getByText('scheduler wlc → lc').waitFor();
     await expectFit(page, 'pending');
     await inDialog('Apply').click();
     await dialog().waitFor({ state: 'hidden' });
@@ -246,16 +283,25 @@ describe('load balancing in the panel', () => {
     director.connections.set('10.77.0.21', 4);
     await open('blog');
     await page.getByText('4 active, 0 inactive').waitFor();
-    await act('10.77.0.21:80', 'Drain…');
+    await page.keyboard.press('Control+k');
+    await dialog().getByRole('combobox').fill('drain blog');
+    await page.getByRole('option', { name: 'blog: drain 10.77.0.21:80' }).click();
     await dialog().getByText('4 connections live there now.').waitFor();
+    await inDialog('The way of the packets: what this cuts').click();
+    await dialog().locator('.topology-broken').waitFor();
     await expectFit(page, 'drain');
     await inDialog('Begin the drain').click();
     const card = page.locator('.drain');
     await card.getByText('0 of 1 empty').waitFor();
-    await card.getByText('4 connections, 0 persistent clients').waitFor();
+    await card.getByText('4 active, 0 inactive, 0 persistent clients').waitFor();
     director.connections.set('10.77.0.21', 0);
     await card.getByText('1 of 1 empty').waitFor();
+    await page.getByText('1 real server answers. 1 more is set to take no new connections.').waitFor();
+    await page.locator('.pf-m-toast').getByRole('progressbar').waitFor({ state: 'detached' });
+    director.isBusy = true;
     await button('Back into service').click();
+    await card.getByText('0 of 1 back').waitFor();
+    director.isBusy = false;
     await card.waitFor({ state: 'hidden' });
   });
 
@@ -310,7 +356,7 @@ describe('load balancing in the panel', () => {
       const card = page.locator('.drain');
       await card.getByRole('heading', { name: /^Drain old and delete it/ }).waitFor();
       await card.getByText('1 of 2 empty').waitFor();
-      await card.getByText('6 connections, 0 persistent clients').waitFor();
+      await card.getByText('6 active, 0 inactive, 0 persistent clients').waitFor();
       await expectFit(page, 'drain-service');
       await button('Cancel, do not delete').click();
       await card.waitFor({ state: 'hidden' });
@@ -319,6 +365,7 @@ describe('load balancing in the panel', () => {
       await button('Delete').click();
       await dialog().getByText('Nobody answers any more for old.').waitFor();
       expect(await dialog().getByLabel('Drain first, then delete').isChecked()).toBe(true);
+      await dialog().getByText('192.0.2.83 stays as a free virtual IP').waitFor();
       await expectFit(page, 'delete');
       expect(await inDialog('Drain, then delete').isDisabled()).toBe(true);
       await dialog().getByLabel('Type old to go on').fill('old');
@@ -338,6 +385,7 @@ describe('load balancing in the panel', () => {
     await page.route(TRIED, outdated, { times: 1 });
     await button('Delete').click();
     await dialog().getByLabel('Delete now').check();
+    await dialog().getByLabel('Also delete 192.0.2.82').check();
     await dialog().getByLabel('Type mail to go on').fill('mail');
     await page.keyboard.press('Enter');
     await dialog().getByText('It is done as soon as it is known').waitFor();
@@ -347,6 +395,11 @@ describe('load balancing in the panel', () => {
     await page.unroute(TRIED);
     await eventually('the service to be gone', 10_000, async () =>
       (await services()).every(({ name }) => name !== 'mail'),
+    );
+    await eventually(
+      'its virtual IP to be gone',
+      PATIENCE_MS,
+      async () => !JSON.stringify((await admin.get('/addresses')).body).includes('192.0.2.82'),
     );
   });
 
@@ -372,6 +425,8 @@ describe('load balancing in the panel', () => {
   it('lists revisions, compares and restores them', async () => {
     await page.goto('/panel/revisions');
     await page.getByRole('button', { name: 'Actions for revision 1', exact: true }).waitFor();
+    await page.getByText('shop: scheduler wlc → rr').waitFor();
+    await page.getByText('Apply 2 changes').waitFor();
     await expectFit(page, 'revisions');
     const newest = page.getByRole('button', { name: /^Actions for revision/ }).first();
     await newest.click();
@@ -402,7 +457,13 @@ describe('load balancing in the panel', () => {
     await page.getByText('ipvsadm -A -t 192.0.2.200:80 -s rr').waitFor();
     await expectFit(page, 'imports');
     await button('Skip').click();
-    await button('Watch again').waitFor();
+    await button('Watch again').click();
+    await button('Adopt').click();
+    await dialog().getByText('No director has it yet').waitFor();
+    await dialog().getByRole('textbox', { name: 'Name' }).fill('taken-over');
+    await inDialog('Adopt').click();
+    await dialog().waitFor({ state: 'hidden' });
+    expect((await serviceOf('taken-over')).key).toBe('tcp 192.0.2.200:80');
   });
 
   it.each(['services', 'operations', 'revisions', 'commands', 'events', 'audit', 'addresses', 'nodes'])(
@@ -459,6 +520,7 @@ describe('load balancing in the panel', () => {
     for (const node of ['node-41', 'node-42']) await flip(node);
     await page.reload();
     await page.getByText('This is your draft from before.').waitFor();
+    await takePicture(page, 'wizard-draft');
     await flip('node-43');
     await page.getByText(/^http at 192\.0\.2\.\d+ port 80: 3 servers\.$/).waitFor();
     expect((await button('Create').boundingBox())?.y).toBeLessThan(800);

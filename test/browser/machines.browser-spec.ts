@@ -46,7 +46,13 @@ function reportOf(state: MachineState | null): Partial<MachineReport> {
           ...{ id: server.id, address: server.address, port: server.port, role: 'pool' },
           config: { ...server.config, weight: isDraining ? 0 : server.config.weight },
           health: { state: 'up', reason: 'connected', since: at, consecutive: 3, lastLatencyMs: 1 },
-          ...{ checks: [], causes: [], persistentConnections: 0, counters: null, inactiveConnections: 0 },
+          ...{
+            checks: [],
+            causes: [],
+            persistentConnections: 0,
+            counters: null,
+            inactiveConnections: connections * 10,
+          },
           drain: isDraining
             ? { mode: server.drainMode, since: at, pinnedClients: 0, endingPerMinute: null, emptyInSeconds: null }
             : null,
@@ -122,7 +128,7 @@ describe('the first steps', () => {
       { prefer: 'wait=10' },
     );
     expect(made.status).toBe(201);
-    await page.getByRole('img', { name: /^shop: up in \d+ of the last 50 minutes$/ }).waitFor();
+    await page.getByRole('img', { name: /^shop: up in \d+ of the last 60 minutes$/ }).waitFor();
   });
 });
 
@@ -157,6 +163,10 @@ describe('joining a node', () => {
     await takePicture(page, 'node-added');
     await page.getByRole('button', { name: 'Open node-2' }).click();
     await heading('node-2');
+    for (const name of ['Memory', 'Disk'])
+      await page.locator('.pf-v6-c-description-list__group', { hasText: name }).getByText('% used').waitFor();
+    await page.getByText('Started', { exact: true }).waitFor();
+    await takePicture(page, 'node');
     await page.getByRole('tab', { name: 'Activity' }).click();
     await page.getByRole('link', { name: /Add the node/ }).waitFor();
     expect(new URL(page.url()).pathname).toMatch(/\/activity$/);
@@ -233,8 +243,10 @@ describe('the settings of one director', () => {
 describe('maintenance', () => {
   it('drains with a timer, says when a reboot is safe, and ends', async () => {
     await page.goto(`/panel/nodes/${worker.id}`);
+    await page.getByRole('link', { name: 'shop' }).waitFor();
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).waitFor();
     await page.getByRole('button', { name: 'Maintenance…' }).click();
-    await dialog().getByText('node-1: Takes new connections away from shop').waitFor();
+    await dialog().getByText('node-1: Takes new connections away from shop; 6 connections live there now.').waitFor();
     await dialog().getByLabel('4 hours', { exact: true }).check();
     await dialog().getByLabel('Reason').fill('new memory');
     await takePicture(page, 'maintenance-dialog');
@@ -246,8 +258,16 @@ describe('maintenance', () => {
     connections = 0;
     await page.getByText('Safe to reboot now.').waitFor();
     await takePicture(page, 'maintenance');
+    await page.locator('.mark', { hasText: 'In maintenance' }).first().waitFor();
+    expect(await page.locator('.mark-up').count()).toBe(0);
+    await page.getByRole('tab', { name: 'Activity' }).click();
+    await page
+      .locator('.lines')
+      .getByText(/until \w+ \d+, \d{4}, \d\d:\d\d:\d\d/)
+      .waitFor();
     await page.goto('/panel/nodes');
     await page.getByText(/Safe to reboot now, [34] h \d+ min left/).waitFor();
+    await page.getByRole('row', { name: 'node-1' }).getByText('In maintenance', { exact: true }).waitFor();
     await page.goto(`/panel/nodes/${worker.id}`);
     await page.getByRole('button', { name: 'Extend…' }).click();
     await dialog().getByLabel('Until I end it').check();
@@ -300,6 +320,7 @@ describe('by keyboard alone', () => {
     const { pathname } = new URL(page.url());
     await page.goto(pathname);
     await page.getByRole('list', { name: 'Steps' }).first().getByText('Apply it on the machines').waitFor();
+    expect(await page.getByRole('list', { name: 'Steps' }).getByText('0 s', { exact: true }).count()).toBe(0);
     await takePicture(page, 'operation');
   });
 });
@@ -307,14 +328,14 @@ describe('by keyboard alone', () => {
 describe('the topology', () => {
   it('is drawn from the real state, and can be read as a table', async () => {
     await page.goto('/panel/');
+    await page.getByRole('heading', { name: 'Topology' }).scrollIntoViewIfNeeded();
     const drawing = page.getByRole('group', { name: 'Topology', exact: true });
     for (const name of ['director-1', 'director-2', 'node-1', 'node-2', 'shop', '192.0.2.80']) {
       await drawing.getByRole('link', { name, exact: true }).first().waitFor();
     }
     await drawing.scrollIntoViewIfNeeded();
     await takePicture(page, 'dashboard-topology');
-    await drawing.getByRole('link', { name: 'node-1' }).focus();
-    await page.keyboard.press('Enter');
+    await drawing.getByRole('link', { name: 'node-1' }).click();
     await heading('node-1');
     await page.goBack();
     await page.getByRole('group', { name: 'Show the topology as' }).getByText('Table').click();
@@ -333,7 +354,7 @@ describe('addresses', () => {
       .getByText(/must be an IP/)
       .first()
       .waitFor();
-    await dialog().getByRole('textbox', { name: 'Address' }).fill('192.0.2.81');
+    await dialog().getByRole('textbox', { name: 'Address' }).fill('192.0.2.81/24');
     await dialog().getByRole('button', { name: 'Save' }).click();
     await page.getByRole('row', { name: /192\.0\.2\.81/ }).waitFor();
     await page.getByRole('button', { name: 'Delete… 192.0.2.80' }).click();
@@ -381,7 +402,7 @@ describe('removing', () => {
     await page.getByRole('checkbox', { name: 'Select node-2' }).check();
     await page.getByRole('button', { name: 'With 1 selected node', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
-    await dialog().getByText('What this does').waitFor();
+    await dialog().getByText('Impact').waitFor();
     await dialog().getByLabel('Type node-2 to go on').fill('node-1');
     expect(await dialog().getByRole('button', { name: 'Remove' }).isDisabled()).toBe(true);
     await dialog().getByLabel('Type node-2 to go on').fill('node-2');

@@ -48,7 +48,7 @@ function report(): Partial<MachineReport> {
     virtualServices: (state?.director?.virtualServices ?? []).map(({ id, key, config, realServers }) => ({
       ...{ id, key, config, presence: 'ours', counters: null, pool: null },
       realServers: realServers.map((server): ObservedRealServer => {
-        const isDead = server.address === deadServer;
+        const isDead = server.address === deadServer || deadServer === 'all';
         const health = { state: isDead ? 'down' : 'up', reason: isDead ? 'connection refused' : 'connected' } as const;
         return {
           ...{ id: server.id, address: server.address, port: server.port, role: 'pool' },
@@ -180,6 +180,75 @@ describe('the panel', () => {
     await page.getByTitle('All 2 real servers answer.').waitFor();
   });
 
+  it('shows an outage in red on the first screen, and its broken links on a phone', async () => {
+    deadServer = 'all';
+    await page.goto('/panel/');
+    const outage = page.locator('.attention-down li', { hasText: /No real server answers.*connection refused/ });
+    expect((await outage.boundingBox())?.y).toBeLessThan(400);
+    await page.waitForFunction(`document.title === '● 1 down – Dashboard – main'`);
+    await outage.getByRole('link', { name: 'shop' }).click();
+    await page.getByRole('tab', { name: 'Why?' }).click();
+    const way = page.getByRole('group', { name: 'The way of the packets' });
+    await way.locator('.topology-broken').nth(1).waitFor();
+    await takePicture(page, 'why');
+
+    await page.setViewportSize({ width: 360, height: 740 });
+    const server = way.getByRole('link', { name: '10.77.0.22:80' });
+    await server.click({ trial: true });
+    await takePicture(page, 'why-narrow');
+    expect((await server.boundingBox())?.height).toBeGreaterThan(20);
+    const head = page.getByRole('banner');
+    await head.getByText('main', { exact: true }).waitFor();
+    expect((await head.boundingBox())?.height).toBeLessThan(80);
+    await page.setViewportSize({ width: 1280, height: 800 });
+    deadServer = '';
+    await page.getByText('All 2 real servers answer.').waitFor();
+  });
+
+  it('has all that happened under Activity, and saves no set-up by a stray click', async () => {
+    await page.getByRole('link', { name: 'Activity' }).click();
+    const views = page.getByRole('navigation', { name: 'Activity' });
+    await views.getByRole('link', { name: 'Audit log' }).click();
+    await page.getByRole('heading', { name: 'Audit log', level: 1 }).waitFor();
+    expect(await views.getByRole('link').count()).toBe(6);
+    await page.getByRole('navigation', { name: 'Main navigation' }).getByRole('link').last().click();
+    const save = page.getByRole('button', { name: 'Save' });
+    expect(await save.getAttribute('aria-disabled')).toBe('true');
+    expect(await page.evaluate(`getComputedStyle(document.querySelector('input[type=text]')).outlineOffset`)).toBe(
+      '0px',
+    );
+    await page.getByLabel('One network').check();
+    await page.locator('[name=quorum-ip]:enabled:not(:checked)').first().click();
+    await save.click();
+    await page.getByRole('dialog', { name: 'the quorum IP?' }).getByRole('button', { name: 'Cancel' }).click();
+  });
+
+  it('says where an address leads nowhere, and outlives a page that breaks', async () => {
+    await page.goto('/panel/nowhere');
+    await page.getByRole('heading', { name: 'There is no such page' }).waitFor();
+    await page.goto('/panel/services/01JXYZ00000000000000000000');
+    await page.getByRole('heading', { name: 'There is no such service' }).waitFor();
+    await page.route('**/api/v1/policies?*', (route) => route.fulfill({ json: { items: [{}] } }));
+    await page.getByRole('link', { name: 'Policies' }).click();
+    await page.getByRole('heading', { name: 'This page broke' }).waitFor();
+    await page.getByRole('link', { name: 'Nodes' }).click();
+    await page.getByRole('heading', { name: 'Nodes', level: 1 }).waitFor();
+    await page.unroute('**/api/v1/policies?*');
+  });
+
+  it('keeps the last hour of a service however often another one flaps', async () => {
+    const columns = 'INSERT INTO event (at, type, severity, subject_type, subject_id, subject_name, message)';
+    const kind = `'service-state-changed', 'info', 'virtual-service'`;
+    await manager.query(
+      `${columns} VALUES (now() - interval '2 hours', ${kind}, '${objects.get(':service') ?? ''}', 'shop', 'shop is up: well')`,
+    );
+    await manager.query(
+      `${columns} SELECT now(), ${kind}, '01JXYZ00000000000000000000', 'other', 'other is down: flaps' FROM generate_series(1, 600)`,
+    );
+    await page.goto('/panel/');
+    await page.getByRole('img', { name: /^shop: up in [3-6]\d of the last 60 minutes$/ }).waitFor();
+  });
+
   it('opens the menu of a real server at its button', async () => {
     await page.goto(`/panel/services/${objects.get(':service') ?? ''}`);
     await page.getByRole('tab', { name: 'Servers' }).click();
@@ -228,6 +297,8 @@ describe('the panel', () => {
     await behind.getByText('The connection to the manager is lost').first().waitFor({ timeout: 30_000 });
     expect(await behind.getByText('Live', { exact: true }).count()).toBe(0);
     await behind.getByRole('heading', { name: 'Dashboard' }).waitFor();
+    await behind.getByRole('heading', { name: 'Topology' }).scrollIntoViewIfNeeded();
+    expect((await behind.getByText(/No news since \d\d:\d\d:\d\d/).boundingBox())?.y).toBeGreaterThan(0);
     line.thaw();
     await behind.getByText('Live', { exact: true }).waitFor({ timeout: 30_000 });
     await own.close();

@@ -32,6 +32,8 @@ const KNOWN: InvalidateQueryFilters = {
 };
 /** A stream that comes back within this time was not worth a word. */
 const PATIENCE_MS = 2_500;
+/** However it was lost, it is told this long after the manager was heard last. */
+const LATEST_MS = 9_000;
 
 /** Follows the manager's events: each makes what is shown fresh; a lost connection is told, never hidden. */
 export function LiveProvider({ children }: { children: ReactNode }): ReactElement {
@@ -72,7 +74,7 @@ export function LiveProvider({ children }: { children: ReactNode }): ReactElemen
       setStale(false);
       return;
     }
-    const timer = window.setTimeout(() => setStale(true), PATIENCE_MS);
+    const timer = window.setTimeout(() => setStale(true), Math.min(PATIENCE_MS, lostAt + LATEST_MS - Date.now()));
     return () => window.clearTimeout(timer);
   }, [lostAt]);
   return <LiveContext value={{ state, lostAt, isStale }}>{children}</LiveContext>;

@@ -5,11 +5,11 @@ const shop = { resource: 'virtual-service', id: 'S1' } as const;
 const grant = { ...shop, scopes: ['services:drain'] } as const;
 
 describe('rightOf', () => {
-  it('lets a role do what it has, and names the scope of what it has not', () => {
+  it('lets a role do what it has, and says who may do the rest', () => {
     expect(rightOf(['services:read'], [], 'services:read')).toEqual({ may: true, needs: null });
     expect(rightOf(['services:read'], [], 'services:write')).toEqual({
       may: false,
-      needs: 'This needs services:write.',
+      needs: 'This is for operators and admins.',
     });
   });
 

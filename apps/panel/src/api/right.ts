@@ -15,6 +15,12 @@ export interface Right {
   readonly needs: string | null;
 }
 
+const OF_ADMINS = /^(?:users:|audit:|webhooks:|cluster:write)/;
+
+/** Who has one of these scopes, by the roles that people know. */
+export const whoMay = (scopes: readonly Scope[]): string =>
+  scopes.every((scope) => OF_ADMINS.test(scope)) ? texts.common.forAdmins : texts.common.forOperators;
+
 /** One scope of several is enough; on an object a grant counts as well as the role. */
 export function rightOf(
   held: readonly Scope[],
@@ -27,5 +33,5 @@ export function rightOf(
     .filter(({ resource, id }) => resource === object?.resource && id === object.id)
     .flatMap((grant) => grant.scopes);
   const may = scopes.some((scope) => held.includes(scope) || granted.includes(scope));
-  return { may, needs: may ? null : texts.common.mayNot(scopes.join(' or ')) };
+  return { may, needs: may ? null : whoMay(scopes) };
 }

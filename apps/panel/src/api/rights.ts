@@ -1,16 +1,25 @@
 import { useQuery } from '@tanstack/react-query';
 import { answerOf, api } from './client.js';
 import { rightOf, type GrantedObject, type Right, type Scope } from './right.js';
-import { useSession } from './session.js';
+import { useMay, useSession } from './session.js';
 
-/** Answers what this user may do: by role, and on an object by grant. The API decides by the same rule. */
-export function useRights(): (wanted: Scope | readonly Scope[], object?: GrantedObject) => Right {
-  const { scopes } = useSession();
-  const grants = useQuery({
+const useGrants = () =>
+  useQuery({
     queryKey: ['grants', 'own'],
     queryFn: () => answerOf(api.GET('/api/v1/users/me/grants')),
     staleTime: 60_000,
   });
+
+/** Whether this user is a viewer who was granted nothing. */
+export function useReadOnly(): boolean {
+  const may = useMay('services:write');
+  return useGrants().data?.items.length === 0 && !may;
+}
+
+/** Answers what this user may do: by role, and on an object by grant. The API decides by the same rule. */
+export function useRights(): (wanted: Scope | readonly Scope[], object?: GrantedObject) => Right {
+  const { scopes } = useSession();
+  const grants = useGrants();
   return (wanted, object) => rightOf(scopes, grants.data?.items ?? [], wanted, object);
 }
 

@@ -115,7 +115,7 @@ export function useSession(): Session {
   return session;
 }
 
-/** Whether this user may do it; what they may not is shown, but cannot be pressed. */
+/** Whether this user may do it. */
 export function useMay(scope: Scope): boolean {
   return useSession().scopes.includes(scope);
 }

@@ -1,4 +1,6 @@
 import type { RegisteredRouter } from '@tanstack/react-router';
+import type { Scope } from '../api/right.js';
+import { useSession } from '../api/session.js';
 import { texts } from '../texts/index.js';
 
 /** A page that needs nothing in its address. */
@@ -7,8 +9,10 @@ export type PagePath = Exclude<keyof RegisteredRouter['routesByPath'], `${string
 export interface Entry {
   readonly to: PagePath;
   readonly text: string;
-  /** Another page that belongs to it. */
-  readonly also?: PagePath;
+  /** What seeing it needs, where not every role has that. */
+  readonly scope?: Scope;
+  /** Its pages, if it has several. */
+  readonly views?: readonly Entry[];
 }
 
 interface Group {
@@ -17,7 +21,7 @@ interface Group {
 }
 
 /** The pages where users of hosting panels look for them. */
-export const NAVIGATION: readonly Group[] = [
+const NAVIGATION: readonly Group[] = [
   { text: null, entries: [{ to: '/', text: texts.nav.dashboard }] },
   {
     text: texts.nav.clustering,
@@ -28,7 +32,6 @@ export const NAVIGATION: readonly Group[] = [
       { to: '/policies', text: texts.nav.policies },
       { to: '/addresses', text: texts.nav.addresses },
       { to: '/storage', text: texts.storage.title },
-      { to: '/set-up', text: texts.nav.setUp },
     ],
   },
   { text: texts.nav.hosting, entries: [{ to: '/sites', text: texts.sites.title }] },
@@ -56,23 +59,46 @@ export const NAVIGATION: readonly Group[] = [
     ],
   },
   {
-    text: texts.nav.activity,
+    text: texts.nav.monitoring,
     entries: [
       { to: '/metrics', text: texts.nav.metrics },
-      { to: '/operations', text: texts.nav.operations },
-      { to: '/commands', text: texts.nav.commands },
-      { to: '/revisions', text: texts.revisions.title },
-      { to: '/events', text: texts.nav.happenings, also: '/alarms' },
+      {
+        to: '/events',
+        text: texts.nav.activity,
+        views: [
+          { to: '/events', text: texts.nav.events },
+          { to: '/alarms', text: texts.nav.alarms },
+          { to: '/operations', text: texts.nav.operations },
+          { to: '/revisions', text: texts.revisions.title },
+          { to: '/commands', text: texts.nav.commands },
+          { to: '/audit', text: texts.nav.audit, scope: 'audit:read' },
+        ],
+      },
     ],
   },
   {
     text: texts.nav.access,
     entries: [
-      { to: '/users', text: texts.nav.users },
+      { to: '/users', text: texts.nav.users, scope: 'users:read' },
       { to: '/tokens', text: texts.nav.tokens },
-      { to: '/audit', text: texts.nav.audit },
       { to: '/sessions', text: texts.nav.sessions },
+    ],
+  },
+  {
+    text: texts.nav.administration,
+    entries: [
       { to: '/settings', text: texts.nav.settings },
+      { to: '/set-up', text: texts.nav.setUp },
     ],
   },
 ];
+
+/** The navigation without the pages that this user may not see. */
+export function useNavigation(): Group[] {
+  const { scopes } = useSession();
+  const open = (entries: readonly Entry[]): Entry[] =>
+    entries
+      .filter(({ scope }) => scope === undefined || scopes.includes(scope))
+      .map((entry) => (entry.views === undefined ? entry : { ...entry, views: open(entry.views) }));
+  return NAVIGATION.map(({ text, entries }) => ({ text, entries: open(entries) }));
+}

@@ -20,17 +20,19 @@ import { BarsIcon } from '@patternfly/react-icons';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState, type ReactElement } from 'react';
 import { LiveProvider, useLive } from '../api/live.js';
+import { useReadOnly } from '../api/rights.js';
 import { texts } from '../texts/index.js';
 import { Contained } from '../ui/broken.js';
 import { useIdle } from '../ui/later.js';
 import { ToastsProvider } from '../ui/toasts/toasts.js';
 import { MaintenanceBanner } from '../ui/maintenance/maintenance-banner.js';
+import { zone } from '../ui/time.js';
 import { useFocusHome } from './focus-home.js';
 import { ClusterLabel } from './cluster-label.js';
 import { GuideBanner } from './guide-banner.js';
 import { LiveLabel } from './live-label.js';
 import { LostBanner } from './lost-banner.js';
-import { NAVIGATION, type Entry } from './navigation.js';
+import { type Entry, useNavigation } from './navigation.js';
 import { OperationsButton } from './operations-button.js';
 import { PaletteHost } from './palette/palette-host.js';
 import { SessionWarning } from './session-warning.js';
@@ -41,14 +43,15 @@ const ChangeBar = lazy(async () => ({ default: (await import('../changes/change-
 const OperationsDrawer = lazy(async () => ({ default: (await import('./operations-drawer.js')).OperationsDrawer }));
 
 /** A page below another belongs to it in the navigation. */
-const isAt = (path: string, { to, also }: Entry): boolean =>
-  path === to || path === also || (to !== '/' && path.startsWith(`${to}/`));
+const isAt = (path: string, { to, views = [] }: Entry): boolean =>
+  path === to || views.some((view) => isAt(path, view)) || (to !== '/' && path.startsWith(`${to}/`));
 
 function Navigation(): ReactElement {
   const path = useRouterState({ select: ({ location }) => location.pathname });
+  const groups = useNavigation();
   return (
     <Nav aria-label={texts.shell.navigation}>
-      {NAVIGATION.map(({ text, entries }) => {
+      {groups.map(({ text, entries }) => {
         const items = entries.map((entry) => (
           <NavItem key={entry.to} isActive={isAt(path, entry)}>
             <Link to={entry.to}>{entry.text}</Link>
@@ -66,13 +69,32 @@ function Navigation(): ReactElement {
   );
 }
 
+/** The pages of one entry of the navigation, side by side. */
+function Views(): ReactElement | null {
+  const path = useRouterState({ select: ({ location }) => location.pathname });
+  const entry = useNavigation()
+    .flatMap(({ entries }) => entries)
+    .find((one) => isAt(path, one));
+  if (entry?.views === undefined) return null;
+  return (
+    <nav className="views" aria-label={entry.text}>
+      {entry.views.map(({ to, text }) => (
+        <Link key={to} to={to}>
+          {text}
+        </Link>
+      ))}
+    </nav>
+  );
+}
+
 function PageFrame(): ReactElement {
   const [isDrawerOpen, setDrawerOpen] = useState(false);
   const { isStale } = useLive();
   const isIdle = useIdle();
+  const isReadOnly = useReadOnly();
   useFocusHome();
   const masthead = (
-    <Masthead>
+    <Masthead display={{ default: 'inline' }} className="head">
       <MastheadMain>
         <MastheadToggle>
           <PageToggleButton aria-label={texts.shell.navigation}>
@@ -82,18 +104,23 @@ function PageFrame(): ReactElement {
         <MastheadBrand>
           <MastheadLogo component={(props) => <Link {...props} to="/" />} className="brand">
             <img src="/assets/icon.svg" alt="" width={28} height={28} />
-            <span>{texts.product}</span>
+            <span className="wide-only">{texts.product}</span>
           </MastheadLogo>
-          <ClusterLabel />
         </MastheadBrand>
       </MastheadMain>
       <MastheadContent>
         <div className="masthead-end">
+          <ClusterLabel />
+          {isIdle && <span className="soft wide-only">{texts.shell.zone(zone())}</span>}
+          {isReadOnly && <span className="mark mark-said wide-only">{texts.shell.readOnly}</span>}
           <Contained>
             <PaletteHost />
           </Contained>
           <OperationsButton isOpen={isDrawerOpen} onToggle={() => setDrawerOpen(!isDrawerOpen)} />
-          <LiveLabel />
+
+          <span className="wide-only">
+            <LiveLabel />
+          </span>
           <UserMenu />
         </div>
       </MastheadContent>
@@ -121,6 +148,7 @@ function PageFrame(): ReactElement {
         <MaintenanceBanner />
         <Suspense>{isIdle && <ChangeBar />}</Suspense>
       </Contained>
+      <Views />
       <Outlet />
       <SessionWarning />
       {isDrawerOpen && (

@@ -33,7 +33,7 @@ async function newestOf(id: string): Promise<Foreign | null> {
 export function Conflict({ id }: { id: string }): ReactElement {
   const { data } = useQuery({ queryKey: ['revisions', 'newest of', id], queryFn: () => newestOf(id) });
   const by = data?.revision;
-  const ago = by === undefined ? '' : texts.common.ago(span(Date.now() - Date.parse(by.createdAt)));
+  const ago = by === undefined ? '' : texts.common.ago(span(Math.max(1_000, Date.now() - Date.parse(by.createdAt))));
   return (
     <Alert isInline variant="warning" title={by === undefined ? t.outdated : t.outdatedBy(by.actor.userName, ago)}>
       <ul>

@@ -4,6 +4,7 @@ import { ApiProblem } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { Field } from '../ui/dialogs/field.js';
 import { FormDialog } from '../ui/dialogs/form-dialog.js';
+import { OUTDATED } from './both.js';
 import { useChanges } from './changes.js';
 import { Conflict } from './conflict.js';
 import { asOfNow, type ChangeAnswer, type Edit } from './edits.js';
@@ -52,8 +53,6 @@ interface EditDialogProps {
   readonly onDone?: (answer: ChangeAnswer | null) => void;
   readonly children?: ReactNode;
 }
-
-const OUTDATED = 'precondition-failed';
 
 /**
  * A form of one change of load balancing: applied with the wished safety, or collected with others. Who was slower than somebody else

@@ -3,8 +3,10 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { ApiProblem, problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { servicesQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { fieldWords } from '../ui/advice.js';
 import { FormDialog } from '../ui/dialogs/form-dialog.js';
 import { Loaded } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
@@ -43,13 +45,22 @@ export function CollectButton(): ReactElement | null {
   );
 }
 
-/** What a change sets, such as `scheduler: rr`. */
-function fieldsOf({ spec, ...others }: Readonly<Record<string, unknown>>): string[] {
+/** What a change sets, such as `scheduler wlc → rr`. */
+function fieldsOf(
+  { spec, ...others }: Readonly<Record<string, unknown>>,
+  present: Readonly<Record<string, unknown>>,
+): string[] {
   const fields = { ...others, ...(typeof spec === 'object' ? spec : {}) };
-  return Object.entries(fields).map(([field, value]) => `${field}: ${shownValue(value)}`);
+  return Object.entries(fields).map(
+    ([field, value]) =>
+      `${fieldWords(field).toLowerCase()} ${field in present ? `${shownValue(present[field])} → ` : ''}${shownValue(value)}`,
+  );
 }
 
 function Item({ set, item, name }: { set: ChangeSet; item: ChangeSet['items'][number]; name: string }): ReactElement {
+  const present = useQuery(servicesQuery)
+    .data?.items.flatMap((service) => [service, ...service.realServers])
+    .find(({ id }) => id === item.objectId);
   const follow = useFollow();
   const { mutate, isPending } = useMutation({
     mutationFn: () =>
@@ -64,7 +75,9 @@ function Item({ set, item, name }: { set: ChangeSet; item: ChangeSet['items'][nu
     <li>
       <span className="grow">
         <strong>{t.actions[item.action]}</strong> {t.resources[item.resource]} <strong>{name}</strong>{' '}
-        {item.body !== null && <span className="wrap">{fieldsOf(item.body).join(', ')}</span>}
+        {item.body !== null && (
+          <span className="wrap">{fieldsOf(item.body, { ...present, ...present?.spec }).join(', ')}</span>
+        )}
       </span>
       <Button variant="link" isInline isLoading={isPending} onClick={() => mutate()}>
         {t.takeOut}

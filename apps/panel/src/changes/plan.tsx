@@ -2,6 +2,7 @@ import { Alert, ClipboardCopyButton, CodeBlock, CodeBlockAction, CodeBlockCode, 
 import { useId, useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
+import { CutWays } from '../ui/topology/cut-ways.js';
 
 const t = texts.plan;
 
@@ -36,14 +37,17 @@ export function Impact({ impact }: { impact: Schemas['ImpactView'] }): ReactElem
   const gone = impact.services.filter(({ effect }) => effect === 'removed');
   const isHarmless = losing.length === 0 && gone.length === 0;
   return (
-    <Alert variant={isHarmless ? 'info' : 'warning'} isInline title={t.impact} component="h3">
-      <ul>
-        <li>{t.connections(impact.connections)}</li>
-        {gone.length > 0 && <li>{t.gone(gone.map(({ name }) => name))}</li>}
-        {losing.length > 0 && <li>{t.losing(losing.map(({ name }) => name))}</li>}
-        {isHarmless && <li>{t.harmless}</li>}
-      </ul>
-    </Alert>
+    <>
+      <Alert variant={isHarmless ? 'info' : 'warning'} isInline title={t.impact} component="h3">
+        <ul>
+          <li>{t.connections(impact.connections - impact.closingConnections)}</li>
+          {gone.length > 0 && <li>{t.gone(gone.map(({ name }) => name))}</li>}
+          {losing.length > 0 && <li>{t.losing(losing.map(({ name }) => name))}</li>}
+          {isHarmless && <li>{t.harmless}</li>}
+        </ul>
+      </Alert>
+      <CutWays impact={impact} />
+    </>
   );
 }
 

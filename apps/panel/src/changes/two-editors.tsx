@@ -1,10 +1,6 @@
 import { useState } from 'react';
-import { ApiProblem } from '#libs/api-client/browser';
-import { texts } from '../texts/index.js';
 import type { FormDialogProps } from '../ui/dialogs/form-dialog.js';
-import { Conflict } from './conflict.js';
-
-const OUTDATED = 'precondition-failed';
+import { changedOf, keepingBoth, OUTDATED } from './both.js';
 
 export interface Shared {
   readonly id: string;
@@ -23,11 +19,6 @@ interface TwoEditors<Spec> {
   readonly patchOf: (over: string | null) => Patch<Spec>;
 }
 
-const changedIn = <T extends object>(now: T, first: T): Partial<T> =>
-  Object.fromEntries(
-    Object.entries(now).filter(([field, value]) => JSON.stringify(value) !== JSON.stringify(first[field as keyof T])),
-  ) as Partial<T>;
-
 /**
  * For a form that edits an object which somebody else may change meanwhile. `present` is the object as it is now, or
  * null for a new one; `wanted` is what the form says. Only the fields that this user has changed are sent.
@@ -40,16 +31,13 @@ export function useTwoEditors<Spec extends object>(
   const [first] = useState(wanted);
   const [seen, setSeen] = useState(revision);
   return {
-    dialog: {
-      insist: { codes: [OUTDATED], text: texts.changes.both },
-      explain: (error) => (error instanceof ApiProblem && error.code === OUTDATED ? <Conflict id={id} /> : null),
-    },
+    dialog: keepingBoth(id),
     patchOf: (over) => {
       const known = over === OUTDATED ? revision : seen;
       setSeen(known);
       return {
         params: { path: { id }, header: { 'If-Match': `"${known}"` } },
-        body: { ...changedIn(wanted, first), spec: changedIn(wanted.spec, first.spec) },
+        body: { ...changedOf(first, wanted), spec: changedOf(first.spec, wanted.spec) },
       };
     },
   };

@@ -1,7 +1,18 @@
-import { Button, Card, CardBody, CardHeader, CardTitle, Radio, TextInput } from '@patternfly/react-core';
+import {
+  Button,
+  Card,
+  CardBody,
+  CardHeader,
+  CardTitle,
+  HelperText,
+  HelperTextItem,
+  Radio,
+  TextInput,
+} from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
+import { useFault } from '../ui/dialogs/faults.js';
 import { Loaded } from '../ui/page.js';
 import { useSchedulers, useTemplates } from './queries.js';
 
@@ -80,6 +91,7 @@ interface PersistenceChoiceProps {
 export function PersistenceChoice({ value, onChange }: PersistenceChoiceProps): ReactElement {
   const templates = useTemplates();
   const presets = templates.data?.persistencePresets ?? [];
+  const fault = useFault('/spec/persistence');
   const [isOwn, setOwn] = useState(false);
   const isCustom = isOwn || (presets.length > 0 && !presets.some(({ seconds }) => seconds === value));
   return (
@@ -117,6 +129,11 @@ export function PersistenceChoice({ value, onChange }: PersistenceChoiceProps): 
           )
         }
       />
+      {fault !== null && (
+        <HelperText>
+          <HelperTextItem variant="error">{fault}</HelperTextItem>
+        </HelperText>
+      )}
       {value > 0 && <p className="soft">{texts.persistence.drained}</p>}
     </fieldset>
   );

@@ -1,5 +1,5 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import type { Schemas } from '#libs/api-client/browser';
+import { ApiProblem, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { allOf } from '../api/pages.js';
 
@@ -21,7 +21,8 @@ export const useService = (id: string): UseQueryResult<Service> =>
   useQuery({
     queryKey: ['virtual-services', id],
     queryFn: () => answerOf(api.GET('/api/v1/virtual-services/{id}', { params: { path: { id } } })),
-    refetchInterval: ({ state }) => paceFor(state.data?.realServers.length),
+    refetchInterval: ({ state }) =>
+      state.error instanceof ApiProblem && state.error.status === 404 ? false : paceFor(state.data?.realServers.length),
   });
 
 /** Names of nodes by id. */
@@ -53,5 +54,4 @@ export const useNodes = (): UseQueryResult<{ items: Schemas['NodeView'][] }> =>
     queryFn: allOf((query) => answerOf(api.GET('/api/v1/nodes', { params: { query } }))),
   });
 
-export const endpointOf = ({ spec: { address, port } }: Server): string =>
-  address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+export { endpointOf } from '../ui/endpoint.js';

@@ -3,6 +3,7 @@ import { useQueries } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { answerOf, api } from '../api/client.js';
 import { texts } from '../texts/index.js';
+import { lookMs, type Span, startOf } from '../ui/chart/spans.js';
 import { endpointOf, type Server } from './queries.js';
 import { sharesOf } from './share.js';
 
@@ -11,18 +12,18 @@ const t = texts.traffic;
 const MOST = 24;
 
 /** How many connections each server got in the time that is shown, and which part of all. */
-export function Shares({ servers, seconds }: { servers: readonly Server[]; seconds: number }): ReactElement {
+export function Shares({ servers, span }: { servers: readonly Server[]; span: Span }): ReactElement {
   const shown = servers.slice(0, MOST);
   const counts = useQueries({
     queries: shown.map(({ id }) => ({
-      queryKey: ['statistics', 'real-server', id, 'connections', seconds],
+      queryKey: ['statistics', 'real-server', id, 'connections', span],
       queryFn: async () => {
-        const from = new Date(Date.now() - seconds * 1000).toISOString();
+        const from = startOf(span, Date.now());
         const query = { subject: `real-server:${id}`, from, metrics: 'connections' };
         const { values } = await answerOf(api.GET('/api/v1/statistics', { params: { query } }));
         return (values['connections'] ?? []).reduce<number>((sum, value) => sum + (value ?? 0), 0);
       },
-      refetchInterval: Math.max(5_000, seconds * 5),
+      refetchInterval: lookMs(span),
     })),
     combine: (answers) => answers.map(({ data }) => data ?? 0),
   });

@@ -1,7 +1,7 @@
 import { Label, Title } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { useQuery } from '@tanstack/react-query';
-import { lazy, Suspense, useMemo, type ReactElement } from 'react';
+import { useMemo, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { nodesQuery } from '../api/machines.js';
@@ -10,15 +10,31 @@ import { Folded } from '../ui/folded.js';
 import { Loaded } from '../ui/page.js';
 import { StateLabel } from '../ui/state-label.js';
 import { Ago } from '../ui/time.js';
+import { TopologyDrawing } from '../ui/topology/drawing.js';
+import { pathOf } from '../ui/topology/path.js';
 import { paceFor, type Service } from './queries.js';
-import { pathOf } from './topology/path.js';
 
 const t = texts.why;
-const TopologyDrawing = lazy(async () => ({ default: (await import('./topology/drawing.js')).TopologyDrawing }));
+
 /** Servers that are well have little to tell; of many, these come first and no more are drawn. */
 const MOST = 100;
 
 type WhyServer = Schemas['WhyServerView'];
+
+function Chain({ causes }: Pick<WhyServer, 'causes'>): ReactElement {
+  return (
+    <ol className="chain">
+      {causes.map(({ stage, text, since }) => (
+        <li key={stage}>
+          <Label isCompact variant="outline">
+            {t.stages[stage]}
+          </Label>{' '}
+          {text} <Ago at={since} />
+        </li>
+      ))}
+    </ol>
+  );
+}
 
 function Causes({ server: { name, state, fresh, reason, causes } }: { server: WhyServer }): ReactElement {
   return (
@@ -26,16 +42,7 @@ function Causes({ server: { name, state, fresh, reason, causes } }: { server: Wh
       <Title headingLevel="h3" size="md">
         {name} <StateLabel state={state} fresh={fresh} /> <span className="soft">{reason}</span>
       </Title>
-      <ol className="chain">
-        {causes.map(({ stage, text, since }) => (
-          <li key={stage}>
-            <Label isCompact variant="outline">
-              {t.stages[stage]}
-            </Label>{' '}
-            {text} <Ago at={since} />
-          </li>
-        ))}
-      </ol>
+      <Chain causes={causes} />
     </section>
   );
 }
@@ -59,18 +66,11 @@ export function Why({ service }: { service: Service }): ReactElement {
         const drawn = Math.min(ailing.length, MOST) + Math.min(well.length, MOST);
         return (
           <div className="stack">
-            <Suspense fallback={<p className="soft topology-waiting">{texts.common.loading}</p>}>
-              <TopologyDrawing key={graph.vertices.length} graph={graph} title={texts.topology.way} />
-            </Suspense>
-            <section aria-label={t.service}>
-              <ol className="chain">
-                {chain.map((line) => (
-                  <li key={line}>{line}</li>
-                ))}
-              </ol>
-            </section>
+            <TopologyDrawing graph={graph} title={texts.topology.way} />
             {ailing.slice(0, MOST).map((server) => (
-              <Causes key={server.id} server={server} />
+              <Folded key={server.id} title={server.name} summary={server.reason.replace(/^\S+ port \d+:? /, '')}>
+                <Chain causes={server.causes} />
+              </Folded>
             ))}
             {well.length > 0 && (
               <Folded title={t.well} summary={texts.dashboard.of(well.length, realServers.length)}>
@@ -80,22 +80,29 @@ export function Why({ service }: { service: Service }): ReactElement {
               </Folded>
             )}
             {realServers.length > drawn && <p className="soft">{t.more(realServers.length - drawn)}</p>}
-            <section aria-label={t.directors}>
-              <Title headingLevel="h3" size="md">
-                {t.directors}
-              </Title>
-              <ul className="lines">
-                {directors.map(({ directorId, name, state, fresh, reason, isCarrier, at }) => (
-                  <li key={directorId}>
-                    <StateLabel state={state} fresh={fresh} />
-                    <span className="grow">
-                      <strong>{name}</strong> {isCarrier && <Label isCompact>{t.carrier}</Label>} {reason}
-                    </span>
-                    <Ago at={at} />
-                  </li>
+            <Folded title={t.service} summary={t.stepByStep}>
+              <ol className="chain">
+                {chain.map((line) => (
+                  <li key={line}>{line}</li>
                 ))}
-              </ul>
-            </section>
+              </ol>
+              <section aria-label={t.directors}>
+                <Title headingLevel="h3" size="md">
+                  {t.directors}
+                </Title>
+                <ul className="lines">
+                  {directors.map(({ directorId, name, state, fresh, reason, isCarrier, at }) => (
+                    <li key={directorId}>
+                      <StateLabel state={state} fresh={fresh} />
+                      <span className="grow">
+                        <strong>{name}</strong> {isCarrier && <Label isCompact>{t.carrier}</Label>} {reason}
+                      </span>
+                      <Ago at={at} />
+                    </li>
+                  ))}
+                </ul>
+              </section>
+            </Folded>
           </div>
         );
       }}

@@ -1,18 +1,18 @@
 import { Alert } from '@patternfly/react-core';
 import { NetworkIcon } from '@patternfly/react-icons';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { addressesQuery, nodesQuery } from '../api/machines.js';
+import { useFollow } from '../changes/changes.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import { type Column, stateColumn } from '../ui/table/columns.js';
-import { useToasts } from '../ui/toasts/toasts.js';
 import { AddressDialog } from './addresses/address-dialog.js';
 
 type Address = Schemas['AddressView'];
@@ -88,8 +88,7 @@ const columnsWith = (nodes: readonly Schemas['NodeView'][]): Column<Address>[] =
 
 function RemoveAddress({ address: view, onClose }: { address: Address; onClose: () => void }): ReactElement {
   const { id, revision, spec, status } = view;
-  const { follow } = useToasts();
-  const queries = useQueryClient();
+  const follow = useFollow();
   const services = namesOf(status.virtualServices);
   return (
     <ConfirmDialog
@@ -112,10 +111,7 @@ function RemoveAddress({ address: view, onClose }: { address: Address; onClose: 
           }),
         )
       }
-      onDone={({ operation }) => {
-        follow(operation);
-        void queries.invalidateQueries({ queryKey: ['addresses'] });
-      }}
+      onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     />
   );

@@ -9,13 +9,12 @@ import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { useAddressedChoice } from '../ui/addressed.js';
 import { inPanelWords } from '../ui/advice.js';
-import { HappeningsTabs } from '../ui/happenings.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { SeverityLabel } from '../ui/severity-label.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import { type Column, stateColumn } from '../ui/table/columns.js';
-import { Ago } from '../ui/time.js';
+import { Ago, inLocalTimes } from '../ui/time.js';
 import { NotificationDialog } from './alarms/notification-dialog.js';
 import { NotificationStatus } from './alarms/notification-status.js';
 
@@ -39,7 +38,7 @@ const COLUMNS: readonly Column<Alarm>[] = [
     cell: ({ subject, message, hint, runbook }) => (
       <div>
         {message.includes(subject.name) ? null : <strong>{subject.name} </strong>}
-        {message}
+        {inLocalTimes(message)}
         <div className="soft">{inPanelWords(hint)}</div>
         <ExpandableSection toggleText={t.runbook} toggleAriaLabel={`${t.runbook}: ${subject.name}`}>
           <p>{runbook.meaning}</p>
@@ -109,7 +108,6 @@ export function AlarmsPage(): ReactElement {
         </ActionButton>
       }
     >
-      <HappeningsTabs present="/alarms" />
       <NotificationStatus />
       {acknowledge.error !== null && <ProblemCard error={acknowledge.error} />}
       <div className="toolbar" role="group" aria-label={texts.events.filters}>

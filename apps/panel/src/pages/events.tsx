@@ -6,12 +6,12 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { usePaged } from '../api/pages.js';
 import { texts } from '../texts/index.js';
-import { HappeningsTabs } from '../ui/happenings.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { SeverityLabel } from '../ui/severity-label.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import type { Column } from '../ui/table/columns.js';
 import { timeColumn } from '../ui/table/common-columns.js';
+import { inLocalTimes } from '../ui/time.js';
 import { EventFilters, queryOf, useEventFilter, type EventFilter } from './events/event-filters.js';
 
 type Event = Schemas['EventView'];
@@ -57,7 +57,7 @@ const COLUMNS: readonly Column<Event>[] = [
     value: ({ message }) => message,
     cell: ({ message, steps }) => (
       <>
-        {message}
+        {inLocalTimes(message)}
         {steps.length > 0 && <pre className="log">{steps.join('\n')}</pre>}
       </>
     ),
@@ -85,7 +85,6 @@ export function EventsPage(): ReactElement {
   const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
     <Page title={t.title} about={t.about}>
-      <HappeningsTabs present="/events" />
       <div className="toolbar" role="group" aria-label={t.filters}>
         <EventFilters
           filter={filter}

@@ -10,8 +10,10 @@ import { KernelSteps } from '../changes/plan.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
+import { TextField } from '../ui/dialogs/field.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
+import { exactly } from '../ui/time.js';
 
 const t = texts.imports;
 type Found = Schemas['ImportedServiceView'];
@@ -19,17 +21,20 @@ type Found = Schemas['ImportedServiceView'];
 /** Takes one found service over, after what directors would do differently was shown. */
 function AdoptDialog({ id, found, onClose }: { id: string; found: Found; onClose: () => void }): ReactElement {
   const follow = useFollow();
+  const [name, setName] = useState(found.name);
+  const isRunning = found.shadows.some(({ presence }) => presence !== 'missing');
   const adopt = (acceptRemovals: boolean) =>
     answerOf(
       api.POST('/api/v1/imports/{id}/services/{number}/adopt', {
         params: { path: { id, number: found.number } },
-        body: { acceptRemovals },
+        body: { acceptRemovals, name: name.trim() },
       }),
     );
   return (
     <ConfirmDialog
       title={t.adoptTitle(found.name)}
-      about={t.adoptAbout}
+      about={isRunning ? t.adoptAbout : t.createAbout}
+      isFit={name.trim() !== ''}
       size="medium"
       submit={t.adopt}
       insist={{ codes: ['confirmation-required'], text: t.acceptRemovals }}
@@ -37,6 +42,7 @@ function AdoptDialog({ id, found, onClose }: { id: string; found: Found; onClose
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >
+      <TextField label={texts.common.name} pointer="/name" value={name} onChange={setName} isRequired />
       <Shadows found={found} />
     </ConfirmDialog>
   );
@@ -139,7 +145,7 @@ function Report({ id }: { id: string }): ReactElement {
                     <span className="soft">{t.place(file, line)}</span>
                     <code>{text}</code>
                     <span className="grow">
-                      {why} {whatInstead}
+                      {why.replace(/\.?$/, '.')} {whatInstead}
                     </span>
                   </li>
                 ))}
@@ -186,7 +192,7 @@ export function ImportsPage(): ReactElement {
                   <FormSelectOption
                     key={id}
                     value={id}
-                    label={t.entry(t.sources[source], new Date(createdAt).toLocaleString(), counts)}
+                    label={t.entry(t.sources[source], exactly(createdAt), counts)}
                   />
                 ))}
               </FormSelect>

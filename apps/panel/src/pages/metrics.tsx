@@ -13,9 +13,10 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { texts } from '../texts/index.js';
 import { Chart } from '../ui/chart/chart.js';
+import { short } from '../ui/chart/series.js';
+import { lookMs, seriesOf, type Span, SPANS, startOf, timesOf } from '../ui/chart/spans.js';
 import { Loaded, Page } from '../ui/page.js';
 import { span as spanText } from '../ui/time.js';
-import { lookMs, seriesOf, SPANS, startOf, timesOf, type Span } from './metrics/spans.js';
 import { TopTable } from './metrics/top-table.js';
 
 const t = texts.metrics;
@@ -51,23 +52,34 @@ function SubjectChoice({ value, onChange }: { value: string; onChange: (value: s
   );
 }
 
-const CHARTS: readonly { readonly title: string; readonly labels: Readonly<Record<string, string>> }[] = [
-  { title: t.newConnections, labels: { connectionsPerSecond: t.new } },
-  { title: t.connections, labels: { activeConnections: t.active, inactiveConnections: t.inactive } },
-  { title: t.bytes, labels: { bytesInPerSecond: t.in, bytesOutPerSecond: t.out } },
-  { title: t.packets, labels: { packetsInPerSecond: t.in, packetsOutPerSecond: t.out } },
+const CHARTS: readonly {
+  readonly title: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly unit: (figure: string) => string;
+}[] = [
+  { title: t.newConnections, labels: { connectionsPerSecond: t.new }, unit: texts.traffic.perSecond },
+  { title: t.connections, labels: { activeConnections: t.active, inactiveConnections: t.inactive }, unit: String },
+  { title: t.bytes, labels: { bytesInPerSecond: t.in, bytesOutPerSecond: t.out }, unit: texts.traffic.bytesPerSecond },
+  { title: t.packets, labels: { packetsInPerSecond: t.in, packetsOutPerSecond: t.out }, unit: texts.traffic.perSecond },
 ];
 
 function Charts({ statistics }: { statistics: Schemas['StatisticsView'] }): ReactElement {
   const times = timesOf(statistics);
   return (
     <>
-      <p className="soft above">{t.step(spanText(statistics.stepSeconds * 1000))}</p>
+      <p className="soft above">
+        {t.step(spanText(statistics.stepSeconds * 1000))} {t.straight}
+      </p>
       <div className="columns above">
-        {CHARTS.map(({ title, labels }) => (
+        {CHARTS.map(({ title, labels, unit }) => (
           <Card key={title}>
             <CardBody>
-              <Chart title={title} times={times} series={seriesOf(statistics, labels)} />
+              <Chart
+                title={title}
+                times={times}
+                series={seriesOf(statistics, labels)}
+                format={(value) => unit(short(value))}
+              />
             </CardBody>
           </Card>
         ))}

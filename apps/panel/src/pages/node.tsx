@@ -74,7 +74,7 @@ function Content({ node }: { node: Node }): ReactElement {
   return (
     <div className="stack">
       <p>
-        <StateLabel state={status.state} fresh={status.fresh} />{' '}
+        <StateLabel state={status.state} fresh={status.fresh} isResting={node.spec.maintenance} />{' '}
         {status.membership !== 'member' && <Label isCompact>{t.membership[status.membership]}</Label>}{' '}
         <span className="soft">{status.reason}</span>
       </p>

@@ -34,7 +34,9 @@ const columnsWith = (maintenances: readonly Maintenance[]): Column<Node>[] => [
       );
     },
   },
-  healthColumn(({ status }) => status),
+  healthColumn(({ spec, status }) =>
+    spec.maintenance && status.state === 'up' ? { ...status, state: 'off', reason: texts.states.resting } : status,
+  ),
   { heading: t.roles, value: ({ spec }) => spec.roles.map((role) => texts.node.roleNames[role]).join(', ') },
   { heading: t.addresses, value: ({ spec }) => spec.addresses.map(({ address }) => address).join(', ') },
   { heading: t.connections, value: ({ status }) => status.connections },

@@ -1,17 +1,18 @@
 import { Card, CardBody, CardHeader, CardTitle, DescriptionList, Label } from '@patternfly/react-core';
 import { StarIcon } from '@patternfly/react-icons';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { useRight } from '../api/rights.js';
+import { useFollow } from '../changes/changes.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { fieldWords } from '../ui/advice.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { Loaded, Page } from '../ui/page.js';
 import { RowMenu, type RowAction } from '../ui/row-menu.js';
 import { span } from '../ui/time.js';
-import { useToasts } from '../ui/toasts/toasts.js';
 import { PolicyForm, type PolicyChange } from './policies/policy-form.js';
 import { Fact } from '../ui/fact.js';
 
@@ -38,6 +39,8 @@ function PolicyCard({ policy, ask }: { policy: Policy; ask: (asked: Asked) => vo
     item(t.remove, 'remove'),
   ];
   const actions = <RowMenu name={name} items={items} />;
+  const following = status.virtualServices.filter(({ overrides }) => overrides.length === 0);
+  const differing = status.virtualServices.filter(({ overrides }) => overrides.length > 0);
   const seconds = spec.persistence?.timeoutSeconds ?? 0;
   return (
     <Card isCompact>
@@ -58,7 +61,19 @@ function PolicyCard({ policy, ask }: { policy: Policy; ask: (asked: Asked) => vo
           <Fact term={t.persistence}>{seconds === 0 ? t.persistenceOff : t.persistenceFor(span(seconds * 1000))}</Fact>
           <Fact term={t.health}>{spec.health === null ? t.healthNone : t.healthCount(spec.health.checks.length)}</Fact>
           <Fact term={t.method}>{spec.forwardingMethod === null ? t.methodAny : t.methods[spec.forwardingMethod]}</Fact>
-          <Fact term={t.usedBy}>{status.virtualServices.map((one) => one.name).join(', ') || t.unused}</Fact>
+          <Fact term={t.usedBy}>{following.map((one) => one.name).join(', ') || t.unused}</Fact>
+          {differing.length > 0 && (
+            <Fact term={t.inPart}>
+              {differing
+                .map((one) =>
+                  t.own(
+                    one.name,
+                    one.overrides.map((field) => fieldWords(field).toLowerCase()),
+                  ),
+                )
+                .join(', ')}
+            </Fact>
+          )}
         </DescriptionList>
       </CardBody>
     </Card>
@@ -114,18 +129,14 @@ function Dialog({
 }
 
 export function PoliciesPage(): ReactElement {
-  const queries = useQueryClient();
-  const { follow } = useToasts();
+  const follow = useFollow();
   const [isAdding, setAdding] = useState(false);
   const [asked, ask] = useState<Asked | null>(null);
   const policies = useQuery({
     queryKey: KEY,
     queryFn: () => answerOf(api.GET('/api/v1/policies', { params: { query: { limit: 500 } } })),
   });
-  const onDone = ({ operation }: PolicyChange): void => {
-    follow(operation);
-    void queries.invalidateQueries({ queryKey: KEY });
-  };
+  const onDone = ({ operation }: PolicyChange): void => follow(operation);
   const add = (
     <ActionButton scope="services:write" onClick={() => setAdding(true)}>
       {t.add}

@@ -3,14 +3,14 @@ import { useMutation } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
-import { useSession } from '../api/session.js';
+import { useMay, useSession } from '../api/session.js';
 import { CheckForm } from '../load-balancing/checks/check-form.js';
 import { useChanges, useFollow } from '../changes/changes.js';
 import { withinOf } from '../changes/edit-dialog.js';
 import { isTakenElsewhere } from '../changes/insistence.js';
 import { PersistenceChoice, PolicyCards } from '../load-balancing/policy-choice.js';
 import { portsIn } from '../load-balancing/ports.js';
-import { useSchedulers, useVirtualIps } from '../load-balancing/queries.js';
+import { useSchedulers, useTemplates, useVirtualIps } from '../load-balancing/queries.js';
 import { create } from '../load-balancing/wizard/create.js';
 import {
   addressesKey,
@@ -30,17 +30,18 @@ import { TrialOutlook } from '../load-balancing/wizard/tried.js';
 import { usePreview, type Preview } from '../load-balancing/wizard/use-preview.js';
 import { useTrial } from '../load-balancing/wizard/use-trial.js';
 import { Door, What, type StepProps } from '../load-balancing/wizard/what.js';
-import { Where, withPlace } from '../load-balancing/wizard/where.js';
+import { OutsideRemark, Where, withPlace } from '../load-balancing/wizard/where.js';
 import { Who } from '../load-balancing/wizard/who.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { useAddressed } from '../ui/addressed.js';
 import { inFieldWords } from '../ui/advice.js';
+import { Closed } from '../ui/closed.js';
 import { FaultsContext, faultsOf } from '../ui/dialogs/faults.js';
 import { TextField } from '../ui/dialogs/field.js';
 import { Folded } from '../ui/folded.js';
 import { useKept } from '../ui/kept.js';
-import { Page } from '../ui/page.js';
+import { Loaded, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 
 const t = texts.wizard;
@@ -115,7 +116,7 @@ function Part({ title, children }: { title: string; children: ReactNode }): Reac
 }
 
 /** Adds a service on one page: what most leave as it is stands folded, and the exact effect is shown before anything is done. */
-export function ServiceWizardPage(): ReactElement {
+function ServiceForm(): ReactElement {
   const navigate = useNavigate();
   const follow = useFollow();
   const { make, isCollecting } = useChanges();
@@ -153,6 +154,76 @@ export function ServiceWizardPage(): ReactElement {
     void navigate({ to: '/services' });
   };
   return (
+    <FaultsContext value={faults}>
+      <Form onSubmit={(event) => event.preventDefault()}>
+        {isOld && (
+          <Alert
+            isInline
+            variant="info"
+            title={t.kept}
+            actionLinks={<AlertActionLink onClick={forget}>{t.anew}</AlertActionLink>}
+          />
+        )}
+        <What {...step} />
+        <div className="fields">
+          <TextField
+            {...{ label: texts.common.name, help: t.nameHelp, pointer: '/name', isRequired: true }}
+            value={draft.name}
+            onChange={(name) => keep({ ...draft, name })}
+          />
+          <Door {...step} />
+          <Where {...step} />
+        </div>
+        <OutsideRemark draft={draft} />
+        <Part title={t.steps.who}>
+          <Who {...step} trial={trial} isSound={preview.isCurrent && preview.answer !== null} />
+        </Part>
+        <Folded
+          title={t.steps.how}
+          summary={`${draft.scheduler}, ${texts.persistence.short(draft.persistence)}`}
+          isFaulty={isFaulty('scheduler') || isFaulty('persistence')}
+        >
+          <PolicyCards
+            value={draft.scheduler}
+            onChange={(scheduler) => keep({ ...draft, scheduler, isSchedulerChosen: true })}
+          />
+          <PersistenceChoice value={draft.persistence} onChange={(persistence) => keep({ ...draft, persistence })} />
+        </Folded>
+        <Folded
+          title={t.steps.health}
+          summary={draft.template === 'dns' ? texts.checks.kinds.dns : texts.checks.kinds[draft.check.kind]}
+          isFaulty={isFaulty('health')}
+        >
+          <Health {...step} />
+        </Folded>
+        <Folded title={t.exact} summary={plan === null ? t.unknownYet : t.commands(commands)}>
+          <Review {...{ draft, plan: plan ?? [], within, onWithin: setWithin }} />
+        </Folded>
+        {!hasCheck(draft) && <Alert isInline component="h3" variant="warning" title={t.unchecked} />}
+        {serversOf(draft).length === 0 ? (
+          <Alert isInline component="h3" variant="warning" title={t.noServers} />
+        ) : (
+          hasCheck(draft) && trial.trial !== null && <TrialOutlook trial={trial} servers={draft.servers} />
+        )}
+        {refusal !== null && faults.length === 0 && <ProblemCard error={refusal} />}
+        {isTakenElsewhere(refusal) && (
+          <div>
+            <Button variant="danger" onClick={() => keep({ ...draft, insistsOn: addressesKey(draft) })}>
+              {t.useAnyway}
+            </Button>
+          </div>
+        )}
+        <Foot {...{ draft, preview, isPending, isCollecting, onCreate: mutate, onCancel: leave }} />
+      </Form>
+    </FaultsContext>
+  );
+}
+
+/** The form comes when its types are known, so that no field moves under the pointer. */
+export function ServiceWizardPage(): ReactElement {
+  const may = useMay('services:write');
+  const templates = useTemplates();
+  return (
     <Page title={t.title} about={t.about}>
       <Breadcrumb className="above">
         <BreadcrumbItem
@@ -164,67 +235,11 @@ export function ServiceWizardPage(): ReactElement {
         />
         <BreadcrumbItem isActive>{t.title}</BreadcrumbItem>
       </Breadcrumb>
-      <FaultsContext value={faults}>
-        <Form onSubmit={(event) => event.preventDefault()}>
-          {isOld && (
-            <Alert
-              isInline
-              variant="info"
-              title={t.kept}
-              actionLinks={<AlertActionLink onClick={forget}>{t.anew}</AlertActionLink>}
-            />
-          )}
-          <What {...step} />
-          <div className="fields">
-            <TextField
-              {...{ label: texts.common.name, help: t.nameHelp, pointer: '/name', isRequired: true }}
-              value={draft.name}
-              onChange={(name) => keep({ ...draft, name })}
-            />
-            <Door {...step} />
-            <Where {...step} />
-          </div>
-          <Part title={t.steps.who}>
-            <Who {...step} trial={trial} isSound={preview.isCurrent && preview.answer !== null} />
-          </Part>
-          <Folded
-            title={t.steps.how}
-            summary={`${draft.scheduler}, ${texts.persistence.short(draft.persistence)}`}
-            isFaulty={isFaulty('scheduler') || isFaulty('persistence')}
-          >
-            <PolicyCards
-              value={draft.scheduler}
-              onChange={(scheduler) => keep({ ...draft, scheduler, isSchedulerChosen: true })}
-            />
-            <PersistenceChoice value={draft.persistence} onChange={(persistence) => keep({ ...draft, persistence })} />
-          </Folded>
-          <Folded
-            title={t.steps.health}
-            summary={draft.template === 'dns' ? texts.checks.kinds.dns : texts.checks.kinds[draft.check.kind]}
-            isFaulty={isFaulty('health')}
-          >
-            <Health {...step} />
-          </Folded>
-          <Folded title={t.exact} summary={plan === null ? t.unknownYet : t.commands(commands)}>
-            <Review {...{ draft, plan: plan ?? [], within, onWithin: setWithin }} />
-          </Folded>
-          {!hasCheck(draft) && <Alert isInline component="h3" variant="warning" title={t.unchecked} />}
-          {serversOf(draft).length === 0 ? (
-            <Alert isInline component="h3" variant="warning" title={t.noServers} />
-          ) : (
-            hasCheck(draft) && trial.trial !== null && <TrialOutlook trial={trial} servers={draft.servers} />
-          )}
-          {refusal !== null && faults.length === 0 && <ProblemCard error={refusal} />}
-          {isTakenElsewhere(refusal) && (
-            <div>
-              <Button variant="danger" onClick={() => keep({ ...draft, insistsOn: addressesKey(draft) })}>
-                {t.useAnyway}
-              </Button>
-            </div>
-          )}
-          <Foot {...{ draft, preview, isPending, isCollecting, onCreate: mutate, onCancel: leave }} />
-        </Form>
-      </FaultsContext>
+      {may ? (
+        <Loaded query={templates}>{() => <ServiceForm />}</Loaded>
+      ) : (
+        <Closed scope="services:write" about={texts.services.about} />
+      )}
     </Page>
   );
 }

@@ -128,21 +128,21 @@ function useServerActions(service: Service | undefined, open: (dialog: Dialog) =
       item(t.server.remove, write, () => open({ kind: 'remove-server', server })),
     ];
   };
-  return { actionsOf, error: state.error };
+  return { actionsOf, may: drain.may, error: state.error };
 }
 
 function Body({ service, open }: { service: Service; open: (dialog: Dialog) => void }): ReactElement {
   const [tab, setTab] = useState<string | number>('servers');
   const nodes = useNodes();
   const nodeNames = useMemo(() => namesOf(nodes.data?.items ?? []), [nodes.data]);
-  const { actionsOf, error } = useServerActions(service, open);
+  const { actionsOf, may, error } = useServerActions(service, open);
   const { id, status, realServers } = service;
   const tabs = {
     servers:
       realServers.length === 0 ? (
         <Nothing title={t.noServers}>{t.noServersWhy}</Nothing>
       ) : (
-        <ServersTable servers={realServers} nodeNames={nodeNames} actionsOf={actionsOf} />
+        <ServersTable servers={realServers} nodeNames={nodeNames} {...(may ? { actionsOf } : {})} />
       ),
     why: <Why service={service} />,
     comparison: <Comparison id={id} servers={realServers.length} />,
@@ -174,11 +174,11 @@ function Body({ service, open }: { service: Service; open: (dialog: Dialog) => v
 }
 
 /** What is left of the page of a service that was deleted while it was open, or before. */
-function Gone({ name }: { name: string }): ReactElement {
+function Gone({ name }: { name: string | undefined }): ReactElement {
   return (
-    <Nothing title={t.gone(name)}>
-      <p>{t.goneWhy}</p>
-      <p className="row">
+    <Nothing title={name === undefined ? t.unknown : t.gone(name)}>
+      <p>{name === undefined ? t.unknownWhy : t.goneWhy}</p>
+      <p className="links centred">
         <Link to="/services">{t.toServices}</Link>
         <Link to="/revisions">{t.toRevisions}</Link>
       </p>
@@ -234,7 +234,7 @@ export function ServicePage(): ReactElement {
       </Breadcrumb>
       {zero.error !== null && <ProblemCard error={zero.error} />}
       {isGone ? (
-        <Gone name={service.data?.name ?? t.title} />
+        <Gone name={service.data?.name} />
       ) : (
         <Loaded query={service}>
           {(data) => (

@@ -7,6 +7,7 @@ import { answerOf, api } from '../api/client.js';
 import { clusterQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { FaultsContext, faultsOf } from '../ui/dialogs/faults.js';
 import { TextField } from '../ui/dialogs/field.js';
 import { Loaded, Page } from '../ui/page.js';
@@ -87,48 +88,60 @@ function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: re
       return queries.invalidateQueries({ queryKey: ['cluster'] });
     },
   });
+  const [isAsking, setAsking] = useState(false);
+  const isSame = name === cluster.name && topology === spec.topology && quorumIp === spec.quorumIp;
+  const blocked = quorumIp === '' ? t.quorumHelp : isSame ? texts.settings.noChange : null;
   const known =
     quorumIp === '' || candidates.some(({ address }) => address === quorumIp)
       ? candidates
       : [{ ...KEPT, address: quorumIp }, ...candidates];
   return (
-    <Form
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (quorumIp !== '') save.mutate();
-      }}
-    >
-      <FaultsContext value={faultsOf(save.error)}>
-        <TextField label={t.name} value={name} onChange={setName} pointer="/name" isRequired />
-        <FormGroup role="radiogroup" label={t.topology} fieldId="topology" isRequired>
-          {TOPOLOGIES.map((one) => (
-            <Radio
-              key={one}
-              id={`topology-${one}`}
-              name="topology"
-              label={t.topologies[one]}
-              description={t.topologyHelp[one]}
-              isChecked={topology === one}
-              onChange={() => setTopology(one)}
-            />
-          ))}
-        </FormGroup>
-        <QuorumChoice candidates={known} topology={topology} value={quorumIp} onChange={setQuorumIp} />
-        {status.storage !== null && <Storage storage={status.storage} />}
-        {save.error !== null && <ProblemCard error={save.error} />}
-        <div>
-          <ActionButton
-            type="submit"
-            scope="cluster:write"
-            blocked={quorumIp === '' ? t.quorumHelp : null}
-            isLoading={save.isPending}
-          >
-            {status.isSetUp ? t.save : t.complete}
-          </ActionButton>
-        </div>
-      </FaultsContext>
-    </Form>
+    <>
+      <Form
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (blocked !== null) return;
+          if (status.isSetUp && quorumIp !== spec.quorumIp) setAsking(true);
+          else save.mutate();
+        }}
+      >
+        <FaultsContext value={faultsOf(save.error)}>
+          <TextField label={t.name} value={name} onChange={setName} pointer="/name" isRequired />
+          <FormGroup role="radiogroup" label={t.topology} fieldId="topology" isRequired>
+            {TOPOLOGIES.map((one) => (
+              <Radio
+                key={one}
+                id={`topology-${one}`}
+                name="topology"
+                label={t.topologies[one]}
+                description={t.topologyHelp[one]}
+                isChecked={topology === one}
+                onChange={() => setTopology(one)}
+              />
+            ))}
+          </FormGroup>
+          <QuorumChoice candidates={known} topology={topology} value={quorumIp} onChange={setQuorumIp} />
+          {status.storage !== null && <Storage storage={status.storage} />}
+          {save.error !== null && <ProblemCard error={save.error} />}
+          <div>
+            <ActionButton type="submit" scope="cluster:write" blocked={blocked} isLoading={save.isPending}>
+              {status.isSetUp ? t.save : t.complete}
+            </ActionButton>
+          </div>
+        </FaultsContext>
+      </Form>
+      {isAsking && (
+        <ConfirmDialog
+          isDanger
+          title={t.moveTitle(quorumIp)}
+          about={t.moveWhy}
+          submit={t.move}
+          send={() => save.mutateAsync()}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
   );
 }
 
@@ -138,7 +151,7 @@ const KEPT: Omit<Candidate, 'address'> = {
   topologies: ['one-nic', 'two-nic'],
 };
 
-/** Clustering → Set-up: two cards, as hosting admins know them. */
+/** Two cards, as hosting admins know them. */
 export function SetUpPage(): ReactElement {
   const cluster = useQuery(clusterQuery);
   const candidates = useQuery({

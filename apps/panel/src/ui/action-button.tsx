@@ -7,18 +7,18 @@ interface ActionButtonProps extends Omit<ButtonProps, 'isDisabled' | 'isAriaDisa
   /** One of these is needed. */
   readonly scope: Scope | readonly Scope[];
   readonly object?: GrantedObject;
-  /** Why it cannot be pressed now, whoever asks; shown like a missing right. */
+  /** Why it cannot be pressed now, whoever asks. */
   readonly blocked?: string | null;
 }
 
-/** A button that is grey, and says what it needs, for somebody who may not press it. It stays reachable by keyboard. */
-export function ActionButton({ scope, object, blocked = null, ...button }: ActionButtonProps): ReactElement {
-  const { needs } = useRight(scope, object);
-  const reason = needs ?? blocked;
-  if (reason === null) return <Button {...button} />;
+/** A button for those who may press it. While it is blocked it is grey, says why, and stays reachable by keyboard. */
+export function ActionButton({ scope, object, blocked = null, ...button }: ActionButtonProps): ReactElement | null {
+  const { may } = useRight(scope, object);
+  if (!may) return null;
+  if (blocked === null) return <Button {...button} />;
   return (
-    <Tooltip content={reason}>
-      <Button {...button} isAriaDisabled aria-description={reason} />
+    <Tooltip content={blocked}>
+      <Button {...button} isAriaDisabled aria-description={blocked} />
     </Tooltip>
   );
 }

@@ -3,24 +3,30 @@ import type { ReactElement } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { fieldWords, inFieldWords, inPanelWords } from './advice.js';
+import { inLocalTimes } from './time.js';
 
 /** What went wrong, where, and how to mend it; with the id by which the manager's log knows it, unless somebody mistyped. */
 export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => void }): ReactElement {
   const problem = error instanceof ApiProblem ? error : null;
+  // The title has said the only one already.
+  const faults = (problem?.faults ?? []).filter(
+    ({ message, hint }, _at, all) =>
+      all.length > 1 || !error.message.includes(message) || (hint !== undefined && hint !== problem?.hint),
+  );
   return (
     <Alert
       variant="danger"
       isInline
-      title={problem === null ? texts.problem.unreachable : inFieldWords(error.message)}
+      title={problem === null ? texts.problem.unreachable : inLocalTimes(inFieldWords(error.message))}
       actionLinks={
         onRetry === undefined ? undefined : <AlertActionLink onClick={onRetry}>{texts.common.retry}</AlertActionLink>
       }
     >
       {problem === null && <p>{error.message}</p>}
       {problem?.hint !== undefined && <p>{inPanelWords(problem.hint)}</p>}
-      {problem !== null && problem.faults.length > 0 && (
+      {faults.length > 0 && (
         <ul>
-          {problem.faults.map(({ pointer, message, hint }) => (
+          {faults.map(({ pointer, message, hint }) => (
             <li key={`${pointer} ${message}`}>
               <strong>{fieldWords(pointer)}</strong> {message} {inPanelWords(hint)}
             </li>

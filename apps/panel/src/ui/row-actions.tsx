@@ -2,12 +2,15 @@ import { MenuToggle } from '@patternfly/react-core';
 import { EllipsisVIcon } from '@patternfly/react-icons';
 import { ActionsColumn, type IAction } from '@patternfly/react-table';
 import type { ReactElement } from 'react';
+import { useOffered } from './offered.js';
 
 /** The menu at the end of a row; its name says of what. */
-export function RowActions({ label, items }: { label: string; items: IAction[] }): ReactElement {
+export function RowActions({ label, items }: { label: string; items: IAction[] }): ReactElement | null {
+  const offered = useOffered(items);
+  if (offered.length === 0) return null;
   return (
     <ActionsColumn
-      items={items}
+      items={offered}
       actionsToggle={({ onToggle, isOpen, isDisabled, toggleRef }) => (
         <MenuToggle
           ref={toggleRef}

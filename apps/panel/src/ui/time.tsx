@@ -28,6 +28,15 @@ export const exactly = inHours24({ dateStyle: 'medium', timeStyle: 'medium' });
 /** The same without its day. */
 export const clock = inHours24({ timeStyle: 'medium' });
 
+/** The viewer's zone, in which all times are shown. */
+export const zone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+const INSTANT = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g;
+
+/** A sentence of the manager, with its instants in the form of all other times. */
+export const inLocalTimes = (text: string): string =>
+  text.replace(INSTANT, (at) => (Number.isNaN(Date.parse(at)) ? at : exactly(at)));
+
 /** The present time; looked at again every so many milliseconds. */
 export function useNow(everyMs: number): number {
   const [now, setNow] = useState(() => Date.now());

@@ -1,5 +1,6 @@
 import { Progress } from '@patternfly/react-core';
 import type { ReactElement } from 'react';
+import { texts } from '../texts/index.js';
 
 interface UsageProps {
   readonly label: string;
@@ -17,6 +18,8 @@ export function Usage({ label, text, usedBytes, totalBytes }: UsageProps): React
       aria-label={label}
       title={text}
       value={percent}
+      label={texts.common.used(percent)}
+      valueText={texts.common.used(percent)}
       size="sm"
       {...(variant === undefined ? {} : { variant })}
     />

@@ -1,10 +1,25 @@
 import type { ReactElement } from 'react';
+import { DrainDialog } from '../../load-balancing/drains/drain-dialog.js';
 import { RemoveDialog } from '../../pages/nodes/remove-dialog.js';
+import { endpointOf } from '../../ui/endpoint.js';
 import { MaintenanceDialog } from '../../ui/maintenance/maintenance-dialog.js';
 import type { Asked } from './entries.js';
 
 /** What was chosen in the palette asks in the same dialog as everywhere. */
-export function AskedDialog({ asked: { what, node }, onClose }: { asked: Asked; onClose: () => void }): ReactElement {
+export function AskedDialog({ asked, onClose }: { asked: Asked; onClose: () => void }): ReactElement {
+  if (asked.what === 'drain') {
+    const { service, server } = asked;
+    return (
+      <DrainDialog
+        subject={{ virtualServiceId: service.id, realServerId: server.id }}
+        name={endpointOf(server)}
+        pinned={server.status.persistentConnections}
+        persistenceSeconds={service.spec.persistence?.timeoutSeconds ?? 0}
+        onClose={onClose}
+      />
+    );
+  }
+  const { what, node } = asked;
   return what === 'maintenance' ? (
     <MaintenanceDialog nodes={[node]} onClose={onClose} />
   ) : (

@@ -5,14 +5,21 @@ import { addressesQuery, nodesQuery, servicesQuery } from '../../api/machines.js
 import { useRights } from '../../api/rights.js';
 import { useLogOut } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
-import { NAVIGATION } from '../navigation.js';
+import { endpointOf } from '../../ui/endpoint.js';
+import { useNavigation } from '../navigation.js';
 import { useHostedEntries } from './hosted-entries.js';
 import type { Findable } from './rank.js';
 
 const t = texts.palette;
 type Node = Schemas['NodeView'];
 
-export type Asked = { readonly what: 'maintenance' | 'remove'; readonly node: Node };
+export type Asked =
+  | { readonly what: 'maintenance' | 'remove'; readonly node: Node }
+  | {
+      readonly what: 'drain';
+      readonly service: Schemas['VirtualServiceView'];
+      readonly server: Schemas['RealServerView'];
+    };
 
 export interface PaletteEntry extends Findable {
   readonly id: string;
@@ -31,18 +38,20 @@ export function usePaletteEntries(ask: (asked: Asked) => void): PaletteEntry[] {
   const nodes = useQuery(nodesQuery).data?.items ?? [];
   const services = useQuery(servicesQuery).data?.items ?? [];
   const addresses = useQuery(addressesQuery).data?.items ?? [];
-  const hosted = useHostedEntries();
-  const pages = NAVIGATION.flatMap(({ text, entries }) =>
-    entries.map((entry): PaletteEntry => ({
-      ...{
-        id: `page ${entry.to}`,
-        kind: 'page',
-        title: entry.text,
-        words: `${t.kinds.page} ${text ?? ''}`,
-        detail: text ?? '',
-      },
-      run: () => void navigate({ to: entry.to }),
-    })),
+  const hosted: PaletteEntry[] = useHostedEntries();
+  const pages = useNavigation().flatMap(({ text, entries }) =>
+    entries
+      .flatMap((entry) => entry.views ?? [entry])
+      .map((entry): PaletteEntry => ({
+        ...{
+          id: `page ${entry.to}`,
+          kind: 'page',
+          title: entry.text,
+          words: `${t.kinds.page} ${text ?? ''}`,
+          detail: text ?? '',
+        },
+        run: () => void navigate({ to: entry.to }),
+      })),
   );
   const machines = nodes.map((node): PaletteEntry => {
     const { id, name, spec, status } = node;
@@ -84,6 +93,24 @@ export function usePaletteEntries(ask: (asked: Asked) => void): PaletteEntry[] {
       },
     ];
   });
+  const names = new Map(nodes.map(({ id, name }) => [id, name]));
+  const drains = services.flatMap((service) => {
+    const { needs } = rightTo(['services:write', 'services:drain'], { resource: 'virtual-service', id: service.id });
+    return service.realServers
+      .filter(({ spec }) => spec.adminState === 'enabled')
+      .map((server): PaletteEntry => {
+        const node = names.get(server.spec.nodeId ?? '') ?? '';
+        return {
+          id: `drain ${server.id}`,
+          kind: 'action',
+          title: t.drain(service.name, endpointOf(server)),
+          words: node,
+          detail: node,
+          needs,
+          run: () => ask({ what: 'drain', service, server }),
+        };
+      });
+  });
   const addNode: PaletteEntry = {
     ...{ id: 'add node', kind: 'action', title: t.addNode, words: 'join key paste', detail: '' },
     ...{ needs: rightTo('nodes:write').needs, run: () => void navigate({ to: '/nodes/add' }) },
@@ -96,5 +123,16 @@ export function usePaletteEntries(ask: (asked: Asked) => void): PaletteEntry[] {
     ...{ id: 'log out', kind: 'action', title: texts.shell.logOut, words: 'leave exit sign off', detail: '' },
     run: () => void logOut(),
   };
-  return [...pages, ...machines, ...balanced, ...ips, ...hosted, addNode, addService, ...actions, leave];
+  return [
+    ...pages,
+    ...machines,
+    ...balanced,
+    ...ips,
+    ...hosted,
+    addNode,
+    addService,
+    ...actions,
+    ...drains,
+    leave,
+  ].filter(({ needs = null }) => needs === null);
 }

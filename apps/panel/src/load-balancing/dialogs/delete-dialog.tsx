@@ -53,12 +53,14 @@ interface DeleteDialogProps {
   readonly onDeleted?: () => void;
   /** What can be chosen beside it when it is deleted at once. */
   readonly atOnce?: ReactNode;
+  /** What stands in its place otherwise. */
+  readonly later?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** Deletes what takes connections: its impact first; what is offered first is to drain it before. */
 export function DeleteDialog(props: DeleteDialogProps): ReactElement {
-  const { title, words, edit, subject, isServing, typeName, onClose, onDeleted, atOnce, children } = props;
+  const { title, words, edit, subject, isServing, typeName, onClose, onDeleted, atOnce, later, children } = props;
   const { make, isCollecting } = useChanges();
   const follow = useFollow();
   const { needs } = useRight('services:write', { resource: 'virtual-service', id: subject.virtualServiceId });
@@ -114,7 +116,7 @@ export function DeleteDialog(props: DeleteDialogProps): ReactElement {
           />
         </div>
       )}
-      {!isDrain && !isCollecting && atOnce}
+      {isDrain || isCollecting ? later : atOnce}
       {isDrain && <DeadlineField seconds={deadline} onChange={setDeadline} />}
     </ConfirmDialog>
   );

@@ -22,6 +22,7 @@ export function DeleteService({ service, onClose, onDeleted }: DeleteServiceProp
   const left = (useVirtualIps().data?.items ?? []).filter(
     ({ status }) => status.virtualServices.every((service) => service.id === id) && status.virtualServices.length > 0,
   );
+  const addresses = left.map(({ spec }) => spec.address).join(', ');
   const [isWithAddress, setWithAddress] = useState(false);
   const follow = useFollow();
   const { say } = useToasts();
@@ -52,11 +53,12 @@ export function DeleteService({ service, onClose, onDeleted }: DeleteServiceProp
         if (isWithAddress) void removeAddresses();
         onDeleted();
       }}
+      later={left.length > 0 && <p className="soft">{t.addressLeft(addresses)}</p>}
       atOnce={
         left.length > 0 && (
           <Checkbox
             id="delete-address"
-            label={t.alsoAddress(left.map(({ spec }) => spec.address).join(', '))}
+            label={t.alsoAddress(addresses)}
             isChecked={isWithAddress}
             onChange={(_event, isChosen) => setWithAddress(isChosen)}
           />

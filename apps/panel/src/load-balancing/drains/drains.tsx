@@ -15,9 +15,11 @@ const LOOK_MS = 1_000;
 const ENDED = ['finished', 'stopped', 'cancelled'];
 /** Servers of a drain that are shown; those that are not empty come first. */
 const AT_ONCE = 20;
+const RETURNING = ['returning', 'stopping', 'cancelling'];
 const MAY_RELEASE = ['drained', 'given-up'];
 
 export const isOver = ({ state }: Drain): boolean => ENDED.includes(state);
+const isBack = ({ state }: Drain['servers'][number]): boolean => state === 'back';
 const isEmpty = ({ state }: Drain['servers'][number]): boolean => ['drained', 'back', 'gone'].includes(state);
 
 export function useDrains() {
@@ -56,7 +58,8 @@ export function DrainCard({ drain }: { drain: Drain }): ReactElement {
     onSuccess: () => follow(null),
   });
   const { title, mode, state, servers, actor, createdAt, thenDelete, subject } = drain;
-  const empty = servers.filter(isEmpty).length;
+  const isReturning = RETURNING.includes(state);
+  const done = servers.filter(isReturning ? isBack : isEmpty).length;
   const shown = [...servers].sort((a, b) => Number(isEmpty(a)) - Number(isEmpty(b))).slice(0, AT_ONCE);
   const button = (action: Action, blocked: string | null) => (
     <ActionButton
@@ -99,8 +102,8 @@ export function DrainCard({ drain }: { drain: Drain }): ReactElement {
         <Progress
           aria-label={title}
           size="sm"
-          value={servers.length === 0 ? 0 : (100 * empty) / servers.length}
-          title={t.emptyOf(empty, servers.length)}
+          value={servers.length === 0 ? 0 : (100 * done) / servers.length}
+          title={(isReturning ? t.backOf : t.emptyOf)(done, servers.length)}
         />
         <ul className="lines">
           {shown.map((server) => (
@@ -109,8 +112,8 @@ export function DrainCard({ drain }: { drain: Drain }): ReactElement {
               <Label isCompact variant="outline">
                 {t.serverStates[server.state]}
               </Label>
-              <span>{t.lives(server.activeConnections + server.inactiveConnections, server.pinnedClients)}</span>
-              {server.state === 'draining' && (
+              <span>{t.lives(server.activeConnections, server.inactiveConnections, server.pinnedClients)}</span>
+              {server.state === 'draining' && server.emptyInSeconds !== 0 && (
                 <span className="soft">
                   {server.emptyInSeconds === null ? t.noForecast : t.forecast(span(server.emptyInSeconds * 1000))}
                 </span>

@@ -1,6 +1,7 @@
 import { FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { changedOf } from '../../changes/both.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { DeleteDialog } from '../dialogs/delete-dialog.js';
@@ -49,12 +50,12 @@ export function EditServer({ service, server, onClose }: ServerDialogProps): Rea
     ...{ resource: 'real-server', action: 'update', id: server.id, revision: server.revision },
     virtualServiceId: service.id,
     body: {
-      spec: {
+      spec: changedOf(spec, {
         weight: Number(weight),
         upperThreshold: Number(upper),
         lowerThreshold: Number(lower),
-        ...(method === spec.forwardingMethod ? {} : { forwardingMethod: method }),
-      },
+        forwardingMethod: method,
+      }),
     },
   });
   return (

@@ -5,12 +5,10 @@ import { useIdle, useSeen } from '../../ui/later.js';
 
 const t = texts.topology;
 const Topology = lazy(async () => ({ default: (await import('./topology.js')).Topology }));
-/** On a narrow screen the table comes first. */
-const NARROW = '(max-width: 48rem)';
 
 /** The cluster as it is now, drawn or as a table; loaded when it comes near to what is seen. */
 export function TopologyCard(): ReactElement {
-  const [isTable, setTable] = useState(() => window.matchMedia(NARROW).matches);
+  const [isTable, setTable] = useState(false);
   const place = useRef<HTMLDivElement>(null);
   const isSeen = useSeen(place);
   const isIdle = useIdle();

@@ -2,7 +2,7 @@ import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import type { ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { StateLabel } from '../../ui/state-label.js';
-import type { Graph } from './graph.js';
+import type { Graph } from '../../ui/topology/graph.js';
 
 const t = texts.topology;
 

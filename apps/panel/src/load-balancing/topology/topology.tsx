@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useMemo, type ReactElement } from 'react';
 import { addressesQuery, clusterQuery, nodesQuery, servicesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
-import { graphOf } from './graph.js';
+import { graphOf } from '../../ui/topology/graph.js';
 
-const TopologyDrawing = lazy(async () => ({ default: (await import('./drawing.js')).TopologyDrawing }));
+const TopologyDrawing = lazy(async () => ({ default: (await import('../../ui/topology/drawing.js')).TopologyDrawing }));
 const TopologyTable = lazy(async () => ({ default: (await import('./topology-table.js')).TopologyTable }));
 
 /** What the cluster is made of, from real state, in one of its two looks. */
@@ -25,12 +25,7 @@ export function Topology({ isTable }: { isTable: boolean }): ReactElement {
   );
   return (
     <Suspense fallback={<p className="soft">{texts.common.loading}</p>}>
-      {isTable ? (
-        <TopologyTable graph={graph} />
-      ) : (
-        // What came or went changes the shape: it is fitted into its frame again.
-        <TopologyDrawing key={graph.vertices.map(({ id }) => id).join()} graph={graph} />
-      )}
+      {isTable ? <TopologyTable graph={graph} /> : <TopologyDrawing graph={graph} />}
     </Suspense>
   );
 }

@@ -68,6 +68,8 @@ const byAddress = ({ servers }: Trial, name: string): TriedServer | null =>
 interface Outlook {
   readonly passing: number;
   readonly chosen: number;
+  /** Those that have not answered yet, or were never asked. */
+  readonly unknown: number;
   /** Those that would not pass, with the reason. */
   readonly others: readonly { readonly name: string; readonly tried: TriedServer | null }[];
 }
@@ -77,5 +79,6 @@ export function outlookOf(trial: Trial | null, servers: readonly ServerDraft[]):
     .filter(({ isEnabled }) => isEnabled)
     .map((server) => ({ name: server.name, tried: triedOf(trial, server) }));
   const others = chosen.filter(({ tried }) => tried?.state !== 'would-pass');
-  return { passing: chosen.length - others.length, chosen: chosen.length, others };
+  const unknown = others.filter(({ tried }) => tried?.state !== 'would-fail').length;
+  return { unknown, passing: chosen.length - others.length, chosen: chosen.length, others };
 }

@@ -129,11 +129,15 @@ function progressOf({ trial }: DraftTrial): string | null {
 
 /** Before anything is created: how many of the chosen servers would get traffic at once. */
 export function TrialOutlook({ trial, servers }: { trial: DraftTrial; servers: readonly ServerDraft[] }): ReactElement {
-  const { passing, chosen, others } = outlookOf(trial.trial, servers);
-  if (trial.trial === null) return <Alert isInline variant="info" title={t.notRun} />;
+  const { passing, chosen, unknown, others } = outlookOf(trial.trial, servers);
+  if (trial.isRunning && unknown > 0) return <Alert isInline variant="info" title={t.waiting(unknown)} />;
   if (others.length === 0) return <Alert isInline variant="success" title={t.allPass(chosen)} />;
   return (
-    <Alert isInline variant="warning" title={t.somePass(passing, chosen)}>
+    <Alert
+      isInline
+      variant={unknown === others.length ? 'info' : 'warning'}
+      title={unknown === others.length ? t.unknown(unknown) : t.somePass(passing, chosen - unknown)}
+    >
       <ul>
         {others.map(({ name, tried }) => (
           <li key={name}>

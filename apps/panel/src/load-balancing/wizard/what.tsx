@@ -1,15 +1,34 @@
 import { FormSelect, FormSelectOption, Radio } from '@patternfly/react-core';
-import type { ReactElement } from 'react';
+import { CommentIcon, CubesIcon, DatabaseIcon, EnvelopeIcon, GlobeIcon } from '@patternfly/react-icons';
+import { type ComponentType, Fragment, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
 import { useServices, useTemplates } from '../queries.js';
-import { isByMark, isOfPorts, isWrongPort, withProtocol, withTemplate, type ServiceDraft } from './draft.js';
+import {
+  isByMark,
+  isOfPorts,
+  isWrongPort,
+  type ServiceDraft,
+  type TemplateName,
+  withProtocol,
+  withTemplate,
+} from './draft.js';
 import { portsIn } from '../ports.js';
 
 const t = texts.wizard;
 const PROTOCOLS = ['tcp', 'udp', 'sctp'] as const;
 const FAMILIES = ['ipv4', 'ipv6'] as const;
+
+const OTHER = { title: t.groups.other, Icon: CubesIcon, names: [] };
+const GROUPS: readonly { title: string; Icon: ComponentType; names: readonly TemplateName[] }[] = [
+  { title: t.groups.web, Icon: GlobeIcon, names: ['http', 'https', 'web'] },
+  { title: t.groups.mail, Icon: EnvelopeIcon, names: ['smtp', 'submission', 'imap', 'imaps', 'pop3', 'pop3s'] },
+  { title: t.groups.data, Icon: DatabaseIcon, names: ['dns', 'mysql', 'ftp', 'ftp-passive', 'ssh'] },
+  { title: t.groups.sms, Icon: CommentIcon, names: ['sms-http', 'sms-smpp', 'smpp'] },
+  OTHER,
+];
+const groupOf = (name: TemplateName) => GROUPS.find(({ names }) => names.includes(name)) ?? OTHER;
 
 export interface StepProps {
   readonly draft: ServiceDraft;
@@ -109,16 +128,27 @@ export function What({ draft, onChange }: StepProps): ReactElement {
       {({ items }) => (
         <fieldset className="plain">
           <legend className="pf-v6-c-form__label-text">{t.template}</legend>
-          <div className="types">
-            {items.map((template) => (
-              <Radio
-                key={template.name}
-                id={`template-${template.name}`}
-                name="template"
-                label={template.title}
-                isChecked={template.name === draft.template}
-                onChange={() => onChange(withTemplate(draft, template, taken))}
-              />
+          <div className="type-groups">
+            {GROUPS.map((group) => (
+              <Fragment key={group.title}>
+                <span className="soft">
+                  <group.Icon /> {group.title}
+                </span>
+                <div className="types">
+                  {items
+                    .filter(({ name }) => groupOf(name) === group)
+                    .map((template) => (
+                      <Radio
+                        key={template.name}
+                        id={`template-${template.name}`}
+                        name="template"
+                        label={template.title}
+                        isChecked={template.name === draft.template}
+                        onChange={() => onChange(withTemplate(draft, template, taken))}
+                      />
+                    ))}
+                </div>
+              </Fragment>
             ))}
           </div>
           <p className="soft">{items.find(({ name }) => name === draft.template)?.description}</p>

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
+import { inOrder } from '../../ui/sorting.js';
 import { type Service, useServices, useVirtualIps } from '../queries.js';
 import { listed, meet, portsIn } from '../ports.js';
 import type { StepProps } from './what.js';
@@ -37,26 +38,32 @@ export function WhereMany({ draft, onChange }: StepProps): ReactElement {
     <Loaded query={addresses}>
       {({ items }) => (
         <div role="group" aria-label={t.addresses} className="stack">
-          {items.map(({ id, spec: { address, description }, status }) => (
-            <Checkbox
-              key={id}
-              id={`vip-${id}`}
-              isDisabled={holderOf(address) !== undefined && !chosen.includes(address)}
-              isChecked={chosen.includes(address)}
-              label={
-                <>
-                  {address} <Use holder={holderOf(address)} others={status.virtualServices.map(({ name }) => name)} />
-                </>
-              }
-              description={description}
-              onChange={(_event, isChosen) =>
-                onChange({
-                  ...draft,
-                  chosenAddresses: isChosen ? [...chosen, address] : chosen.filter((other) => other !== address),
-                })
-              }
-            />
-          ))}
+          {[...items]
+            .sort(
+              (one, other) =>
+                one.status.virtualServices.length - other.status.virtualServices.length ||
+                inOrder(one.spec.address, other.spec.address),
+            )
+            .map(({ id, spec: { address, description }, status }) => (
+              <Checkbox
+                key={id}
+                id={`vip-${id}`}
+                isDisabled={holderOf(address) !== undefined && !chosen.includes(address)}
+                isChecked={chosen.includes(address)}
+                label={
+                  <>
+                    {address} <Use holder={holderOf(address)} others={status.virtualServices.map(({ name }) => name)} />
+                  </>
+                }
+                description={description}
+                onChange={(_event, isChosen) =>
+                  onChange({
+                    ...draft,
+                    chosenAddresses: isChosen ? [...chosen, address] : chosen.filter((other) => other !== address),
+                  })
+                }
+              />
+            ))}
           <TextField
             label={t.newAddresses}
             help={t.newAddressesHelp}

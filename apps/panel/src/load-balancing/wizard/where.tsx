@@ -1,11 +1,12 @@
-import { FormSelect, FormSelectOption, FormSelectOptionGroup } from '@patternfly/react-core';
+import { Alert, FormSelect, FormSelectOption, FormSelectOptionGroup } from '@patternfly/react-core';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { inOrder } from '../../ui/sorting.js';
-import { useServices, useVirtualIps, type Service } from '../queries.js';
-import { isByMark, isOfPorts, type ServiceDraft } from './draft.js';
+import { type Service, useNodes, useServices, useVirtualIps } from '../queries.js';
+import { addressesKey, hasNewAddress, isByMark, isOfPorts, type ServiceDraft } from './draft.js';
+import { isOutside } from './networks.js';
 import type { StepProps } from './what.js';
 import { WhereMany } from './where-many.js';
 
@@ -92,4 +93,16 @@ function WhereOne({ draft, onChange }: StepProps): ReactElement {
 export function Where(step: StepProps): ReactElement {
   if (isByMark(step.draft)) return <p>{t.byMark}</p>;
   return isOfPorts(step.draft) ? <WhereMany {...step} /> : <WhereOne {...step} />;
+}
+
+/** A virtual IP in a network that no director has is right where it is routed, and a typing error elsewhere. */
+export function OutsideRemark({ draft }: Pick<StepProps, 'draft'>): ReactElement | null {
+  const networks = (useNodes().data?.items ?? []).flatMap(({ spec }) =>
+    spec.roles.includes('director') ? spec.addresses : [],
+  );
+  const outside = addressesKey(draft)
+    .split(',')
+    .filter((address) => isOutside(address, networks));
+  if (!hasNewAddress(draft) || outside.length === 0) return null;
+  return <Alert isInline isPlain component="div" variant="warning" title={t.outsideNetworks(outside.join(', '))} />;
 }

@@ -1,14 +1,24 @@
-import { Button, FormSelect, FormSelectOption, Switch, TextInput } from '@patternfly/react-core';
+import {
+  Button,
+  FormSelect,
+  FormSelectOption,
+  HelperText,
+  HelperTextItem,
+  Switch,
+  TextInput,
+} from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { Fragment, useEffect, useState, type ReactElement } from 'react';
 import { useRight } from '../../api/rights.js';
 import { texts } from '../../texts/index.js';
+import { useFault } from '../../ui/dialogs/faults.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { useNodes } from '../queries.js';
 import { isByMark, isOfPorts, isWrongPort, type ServerDraft } from './draft.js';
 import { isSame, linesOf, type Line } from './lines.js';
+import { isAddress } from './networks.js';
 import { TriedLabel, TryNow } from './tried.js';
 import { hasCheck, triedOf } from './trial.js';
 import type { DraftTrial } from './use-trial.js';
@@ -21,6 +31,8 @@ const COLUMNS = 6;
 
 interface RowProps {
   readonly line: Line;
+  /** Its place among the chosen servers; -1 when it is not chosen. */
+  readonly index: number;
   /** Its verdict stands in the next row. */
   readonly isFollowed: boolean;
   /** The port of the service, which a server has unless it gets one of its own. */
@@ -47,8 +59,9 @@ function PortInput({ server, port, onChange }: Pick<RowProps, 'port' | 'onChange
   );
 }
 
-function ServerRow({ line, isFollowed, port, onChange, onRemove }: RowProps): ReactElement {
+function ServerRow({ line, index, isFollowed, port, onChange, onRemove }: RowProps): ReactElement {
   const { server, node } = line;
+  const fault = useFault(`/realServers/${index}`);
   return (
     <Tr className={isFollowed ? 'followed' : ''}>
       <Td dataLabel={t.works}>
@@ -69,9 +82,16 @@ function ServerRow({ line, isFollowed, port, onChange, onRemove }: RowProps): Re
             {t.remove}
           </Button>
         )}
+        {fault !== null && (
+          <HelperText>
+            <HelperTextItem variant="error">{fault}</HelperTextItem>
+          </HelperText>
+        )}
       </Td>
       <Td dataLabel={texts.common.state}>
-        {node !== null && <StateLabel state={node.status.state} fresh={node.status.fresh} />}
+        {node !== null && (
+          <StateLabel state={node.status.state} fresh={node.status.fresh} isResting={node.spec.maintenance} />
+        )}
       </Td>
       <Td dataLabel={texts.servers.weight}>
         <TextInput
@@ -121,6 +141,7 @@ export function Who({ draft, onChange, trial, isSound }: WhoProps): ReactElement
     if (isDue) run();
   }, [isDue, run]);
   const [outside, setOutside] = useState('');
+  const [isMistyped, setMistyped] = useState(false);
   const isRefused = trial.error !== null && !trial.isRunning;
   const isTold = (server: ServerDraft): boolean => isChecked && (isRefused || triedOf(trial.trial, server) !== null);
   const without = (server: ServerDraft): ServerDraft[] => draft.servers.filter((other) => !isSame(other, server));
@@ -147,6 +168,7 @@ export function Who({ draft, onChange, trial, isSound }: WhoProps): ReactElement
                 <Fragment key={line.server.nodeId ?? line.server.name}>
                   <ServerRow
                     {...{ line, port, isFollowed: isTold(line.server), onChange: put }}
+                    index={draft.servers.filter(({ isEnabled }) => isEnabled).indexOf(line.server)}
                     onRemove={line.node === null ? () => onChange({ ...draft, servers: without(line.server) }) : null}
                   />
                   {isTold(line.server) && (
@@ -161,12 +183,23 @@ export function Who({ draft, onChange, trial, isSound }: WhoProps): ReactElement
             </Tbody>
           </Table>
           <div className="toolbar">
-            <TextField label={t.addOutside} help={t.addOutsideHelp} value={outside} onChange={setOutside} />
+            <TextField
+              label={t.addOutside}
+              help={t.addOutsideHelp}
+              fault={isMistyped ? t.noAddress : null}
+              value={outside}
+              onChange={(text) => {
+                setOutside(text);
+                setMistyped(false);
+              }}
+            />
             <Button
               variant="secondary"
               isDisabled={outside.trim() === ''}
               onClick={() => {
                 const name = outside.trim();
+                setMistyped(!isAddress(name));
+                if (!isAddress(name)) return;
                 put({ ...{ nodeId: null, name, isEnabled: true, weight: '1', method: 'direct-routing', port: '' } });
                 setOutside('');
               }}

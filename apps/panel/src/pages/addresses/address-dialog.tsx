@@ -1,14 +1,15 @@
 import { FormSelect, FormSelectOption } from '@patternfly/react-core';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
+import { changedOf, keepingBoth } from '../../changes/both.js';
+import { useFollow } from '../../changes/changes.js';
 import { isTakenElsewhere } from '../../changes/insistence.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { useToasts } from '../../ui/toasts/toasts.js';
 
 const t = texts.addresses;
 
@@ -25,8 +26,7 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
   const [description, setDescription] = useState(present?.spec.description ?? '');
   const [directorId, setDirectorId] = useState(present?.spec.preferredDirectorId ?? '');
   const { data } = useQuery(nodesQuery);
-  const queries = useQueryClient();
-  const { follow } = useToasts();
+  const follow = useFollow();
   const directors = (data?.items ?? []).filter(({ spec }) => spec.roles.includes('director'));
   // As lists write it: 192.0.2.80/24.
   const [ip = '', length = prefix] = address.trim().split('/');
@@ -45,8 +45,8 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
         )
       : answerOf(
           api.PATCH('/api/v1/addresses/{id}', {
-            params: { path: { id: present.id }, header: { 'If-Match': `"${present.revision}"` } },
-            body: { spec: settings },
+            params: { path: { id: present.id }, header: { 'If-Match': isMeant ? '*' : `"${present.revision}"` } },
+            body: { spec: changedOf(present.spec, settings) },
           }),
         );
   return (
@@ -57,10 +57,8 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
       isFit={address.trim() !== ''}
       send={send}
       insist={{ codes: ['address-in-use'], text: texts.wizard.useAnyway, only: isTakenElsewhere }}
-      onDone={({ operation }) => {
-        follow(operation);
-        void queries.invalidateQueries({ queryKey: ['addresses'] });
-      }}
+      {...(present === null ? {} : keepingBoth(present.id))}
+      onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >
       {present === null && (

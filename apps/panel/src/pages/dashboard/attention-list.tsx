@@ -7,7 +7,7 @@ import { alarmsQuery, nodesQuery, servicesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { Loaded } from '../../ui/page.js';
 import { StateLabel } from '../../ui/state-label.js';
-import { Ago } from '../../ui/time.js';
+import { Ago, inLocalTimes } from '../../ui/time.js';
 import { attentionOf, type Affected, type Ailing } from './attention.js';
 
 const t = texts.dashboard;
@@ -92,7 +92,7 @@ export function LatestEvents(): ReactElement {
   const [held, setHeld] = useState<string | null>(null);
   const events = useQuery({
     queryKey: ['events', 'latest'],
-    queryFn: () => answerOf(api.GET('/api/v1/events', { params: { query: { limit: 40 } } })),
+    queryFn: () => answerOf(api.GET('/api/v1/events', { params: { query: { limit: 40, brief: true } } })),
   });
   return (
     <Card isCompact>
@@ -121,7 +121,7 @@ export function LatestEvents(): ReactElement {
                     <li key={id}>
                       <span className="grow">
                         {!message.includes(subject.name) && <strong>{subject.name} </strong>}
-                        {message}
+                        {inLocalTimes(message)}
                       </span>
                       <Ago at={at} />
                     </li>

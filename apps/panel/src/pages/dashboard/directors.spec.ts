@@ -11,7 +11,7 @@ const server: WatchedDirector = { ...up, spec: { roles: ['app-server'], maintena
 
 describe(directorsNow.name, () => {
   it.each([
-    ['a change on its way stops nobody', [busy, server], [1, 1, 'degraded', 'one']],
+    ['a change on its way stops nobody', [busy, server], [1, 1, 'up', 'one']],
     ['two are safe', [up, busy], [2, 2, 'up', 'all']],
     ['one of two is silent', [up, silent], [1, 2, 'degraded', 'some']],
     ['one of two rests', [up, resting], [1, 2, 'degraded', 'resting']],

@@ -34,7 +34,7 @@ export function directorsNow(nodes: readonly WatchedDirector[]): DirectorsNow {
     const goesOn = wanted.length === 0 && directors.some(isWorking);
     return goesOn ? now('degraded', 'onlyResting') : now('unknown', 'silent');
   }
-  if (directors.length === 1) return now('degraded', 'one');
+  if (directors.length === 1) return now('up', 'one');
   if (ready === directors.length) return now('up', 'all');
   return now('degraded', ready < wanted.length ? 'some' : 'resting');
 }

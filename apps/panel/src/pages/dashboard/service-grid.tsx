@@ -7,6 +7,7 @@ import { answerOf, api } from '../../api/client.js';
 import { servicesQuery } from '../../api/machines.js';
 import { useLive } from '../../api/live.js';
 import { texts } from '../../texts/index.js';
+import { Folded } from '../../ui/folded.js';
 import { Loaded, Nothing } from '../../ui/page.js';
 import { shownState, troubleOf } from '../../ui/shown-state.js';
 import { StateLabel } from '../../ui/state-label.js';
@@ -16,10 +17,12 @@ import { beatsOf, turnOf, type Turn } from './beats.js';
 
 type Service = Schemas['VirtualServiceView'];
 const t = texts.dashboard;
-const BEATS = 50;
+const BEATS = 60;
 const SLOT_MS = 60_000;
 /** As many as a screen shows; the rest is on its own page. */
 const SHOWN = 48;
+/** Beyond so many, those that are well are folded. */
+const OPEN = 12;
 const SIZE = { width: 5, gap: 2, height: 22 } as const;
 
 /** Changes of one service that are read; of one that changes more often than ten times a minute the oldest are left out. */
@@ -103,6 +106,29 @@ function ServiceTile({ service }: { service: Service }): ReactElement {
 const rank = ({ status }: Service): number => troubleOf({ state: shownState(status), fresh: status.fresh });
 const byTrouble = (one: Service, other: Service): number => rank(one) - rank(other) || inOrder(one.name, other.name);
 
+function Tiles({ services }: { services: readonly Service[] }): ReactElement {
+  const shown = [...services].sort(byTrouble).slice(0, SHOWN);
+  const open = Math.max(OPEN, shown.filter(({ status }) => !status.fresh || status.state !== 'up').length);
+  const list = (some: readonly Service[]): ReactElement => (
+    <ul className="service-grid">
+      {some.map((service) => (
+        <ServiceTile key={service.id} service={service} />
+      ))}
+    </ul>
+  );
+  return (
+    <>
+      {list(shown.slice(0, open))}
+      {shown.length > open && (
+        <Folded title={texts.states.up} summary={t.more(shown.length - open)}>
+          {list(shown.slice(open))}
+        </Folded>
+      )}
+      {services.length > SHOWN && <Link to="/services">{t.more(services.length - SHOWN)}</Link>}
+    </>
+  );
+}
+
 /** All virtual services at a glance, the broken ones first, with what they were in the last minutes. */
 export function ServiceGrid(): ReactElement {
   const services = useQuery(servicesQuery);
@@ -114,21 +140,7 @@ export function ServiceGrid(): ReactElement {
       <CardBody>
         <Loaded query={services}>
           {({ items }) =>
-            items.length === 0 ? (
-              <Nothing title={t.gridEmpty}>{t.gridEmptyWhy}</Nothing>
-            ) : (
-              <>
-                <ul className="service-grid">
-                  {[...items]
-                    .sort(byTrouble)
-                    .slice(0, SHOWN)
-                    .map((service) => (
-                      <ServiceTile key={service.id} service={service} />
-                    ))}
-                </ul>
-                {items.length > SHOWN && <Link to="/services">{t.more(items.length - SHOWN)}</Link>}
-              </>
-            )
+            items.length === 0 ? <Nothing title={t.gridEmpty}>{t.gridEmptyWhy}</Nothing> : <Tiles services={items} />
           }
         </Loaded>
       </CardBody>

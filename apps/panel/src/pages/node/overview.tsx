@@ -1,14 +1,45 @@
 import { Card, CardBody, CardTitle, DescriptionList } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { servicesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { space } from '../../ui/space.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { Ago, ExactTime } from '../../ui/time.js';
 import { Fact } from '../../ui/fact.js';
+import { Usage } from '../../ui/usage.js';
 
 type Node = Schemas['NodeView'];
 const t = texts.node;
+
+function Room({ term, free, all }: { term: string; free: number; all: number }): ReactElement {
+  return (
+    <Fact term={term}>
+      <Usage label={term} text={t.free(space(free), space(all))} usedBytes={all - free} totalBytes={all} />
+    </Fact>
+  );
+}
+
+/** The services that it answers for, or balances. */
+function Serves({ nodeId }: { nodeId: string }): ReactElement {
+  const own = useQuery(servicesQuery).data?.items.filter(
+    ({ status, realServers }) => status.directorId === nodeId || realServers.some(({ spec }) => spec.nodeId === nodeId),
+  );
+  return (
+    <Fact term={t.serves}>
+      <div className="links">
+        {own?.length === 0 && t.servesNone}
+        {own?.map(({ id, name }) => (
+          <Link key={id} to="/services/$id" params={{ id }}>
+            {name}
+          </Link>
+        ))}
+      </div>
+    </Fact>
+  );
+}
 
 function Facts({ node: { spec, tags, status } }: { node: Node }): ReactElement {
   const { resources } = status;
@@ -22,10 +53,10 @@ function Facts({ node: { spec, tags, status } }: { node: Node }): ReactElement {
         <>
           <Fact term={t.processors}>
             {resources.processors}
-            {resources.loadPerProcessor !== null && ` ${t.load(resources.loadPerProcessor)}`}
+            {resources.loadPerProcessor !== null && t.load(resources.loadPerProcessor)}
           </Fact>
-          <Fact term={t.memory}>{t.free(space(resources.memoryFreeBytes), space(resources.memoryBytes))}</Fact>
-          <Fact term={t.disk}>{t.free(space(resources.diskFreeBytes), space(resources.diskBytes))}</Fact>
+          <Room term={t.memory} free={resources.memoryFreeBytes} all={resources.memoryBytes} />
+          <Room term={t.disk} free={resources.diskFreeBytes} all={resources.diskBytes} />
           {resources.links.length > 0 && (
             <Fact term={t.traffic}>
               {resources.links
@@ -61,19 +92,20 @@ function Facts({ node: { spec, tags, status } }: { node: Node }): ReactElement {
   );
 }
 
-function Condition({ node: { spec, status } }: { node: Node }): ReactElement {
+function Condition({ node: { id, spec, status } }: { node: Node }): ReactElement {
   return (
     <DescriptionList isCompact isHorizontal>
       <Fact term={t.desired}>{spec.maintenance ? t.inMaintenance : t.inService}</Fact>
       <Fact term={t.observed}>
-        <StateLabel state={status.state} fresh={status.fresh} /> {status.reason}
+        <StateLabel state={status.state} fresh={status.fresh} isResting={spec.maintenance} /> {status.reason}
       </Fact>
       {status.since !== null && (
         <Fact term={texts.nodes.seen}>
           <Ago at={status.at} />
         </Fact>
       )}
-      <Fact term={texts.nodes.connections}>{status.connections}</Fact>
+      <Serves nodeId={id} />
+      <Fact term={texts.nodes.connections}>{t.connections(status.connections)}</Fact>
       <Fact term={t.configuration}>{t.revision(status.observedRevision, status.desiredRevision)}</Fact>
       {status.failures.length > 0 && (
         <Fact term={t.failures}>

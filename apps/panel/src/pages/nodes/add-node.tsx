@@ -4,8 +4,10 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useMay } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
+import { Closed } from '../../ui/closed.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { Loaded, Page } from '../../ui/page.js';
@@ -189,6 +191,14 @@ function Requested({ id }: { id: string }): ReactElement {
 /** F1 to F3: paste the key or let the machine ask, look at the test, add the node, watch it join. */
 export function AddNodePage(): ReactElement {
   const { request } = useSearch({ from: '/nodes/add' });
+  const may = useMay('nodes:write');
+  if (!may) {
+    return (
+      <Page title={t.title}>
+        <Closed scope="nodes:write" about={t.about} />
+      </Page>
+    );
+  }
   return (
     <Page title={t.title} about={t.about}>
       <Card isCompact className="narrow-card">

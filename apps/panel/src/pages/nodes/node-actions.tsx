@@ -18,12 +18,13 @@ interface NodeActionsProps {
 }
 
 /** What can be done with the ticked nodes. */
-export function NodeActions({ nodes, onDone }: NodeActionsProps): ReactElement {
+export function NodeActions({ nodes, onDone }: NodeActionsProps): ReactElement | null {
   const [isOpen, setOpen] = useState(false);
   const [asked, setAsked] = useState<Asked | null>(null);
   const end = useEndMaintenance();
   const only = nodes.length === 1 ? nodes[0] : undefined;
-  const { may, needs } = useRight('nodes:write', only === undefined ? undefined : { resource: 'node', id: only.id });
+  const { may } = useRight('nodes:write', only === undefined ? undefined : { resource: 'node', id: only.id });
+  if (!may) return null;
   const resting = nodes.filter(({ spec }) => spec.maintenance);
   const working = nodes.filter(({ spec }) => !spec.maintenance);
   const close = (): void => {
@@ -33,9 +34,9 @@ export function NodeActions({ nodes, onDone }: NodeActionsProps): ReactElement {
   const item = (label: string, isFit: boolean, onClick: () => void, isDanger = false): ReactElement => (
     <DropdownItem
       key={label}
-      isAriaDisabled={!may || !isFit}
+      isAriaDisabled={!isFit}
       isDanger={isDanger}
-      {...(needs === null ? {} : { description: needs })}
+
       onClick={onClick}
     >
       {label}

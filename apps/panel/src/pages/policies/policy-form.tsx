@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { changedOf, keepingBoth } from '../../changes/both.js';
 import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { checkOf, draftOf, isFitCheck, NO_CHECK } from '../../load-balancing/checks/checks.js';
 import { PoolForm } from '../../load-balancing/checks/pool-form.js';
@@ -191,10 +192,13 @@ export function PolicyForm({ policy, onClose, onDone }: PolicyFormProps): ReactE
     health: hasChecks ? { ...health, checks } : null,
     pool: hasPool ? poolOf(pool, policy?.spec.pool ?? NO_RULES) : null,
   };
-  const send = async (): Promise<PolicyChange> => {
+  const [begun] = useState(spec);
+  const send = async (isMeant: boolean): Promise<PolicyChange> => {
     if (policy === null) return answerOf(api.POST('/api/v1/policies', { body: { name, spec } }));
-    const params = { path: { id: policy.id }, header: { 'If-Match': `"${policy.revision}"` } };
-    return answerOf(api.PATCH('/api/v1/policies/{id}', { params, body: { spec } }));
+    const params = { path: { id: policy.id }, header: { 'If-Match': isMeant ? '*' : `"${policy.revision}"` } };
+    return answerOf(
+      api.PATCH('/api/v1/policies/{id}', { params, body: { spec: isMeant ? changedOf(begun, spec) : spec } }),
+    );
   };
   return (
     <FormDialog
@@ -204,7 +208,9 @@ export function PolicyForm({ policy, onClose, onDone }: PolicyFormProps): ReactE
       send={send}
       onClose={onClose}
       onDone={onDone}
-      {...(policy === null ? {} : { about: t.touches(policy.status.virtualServices.length) })}
+      {...(policy === null
+        ? {}
+        : { about: t.touches(policy.status.virtualServices.length), ...keepingBoth(policy.id) })}
     >
       {policy === null && (
         <TextField label={t.name} pointer="/name" value={name} onChange={setName} isRequired autoFocus />

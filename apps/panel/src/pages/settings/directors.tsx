@@ -11,6 +11,7 @@ import { Loaded } from '../../ui/page.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { Failover } from './failover.js';
 import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
+import { inKernels, useKernels } from './use-kernels.js';
 
 type View = Schemas['DirectorSettingsView'];
 type Daemon = Schemas['SyncDaemonsSpec'][number];
@@ -19,7 +20,12 @@ const TIMEOUTS = ['tcpSeconds', 'tcpFinSeconds', 'udpSeconds'] as const;
 
 function Timeouts({ view }: { view: View }): ReactElement {
   const own = view.spec.timeouts ?? {};
+  const kernels = useKernels(view.nodeId);
   const inForce = view.status.effective.timeouts;
+  const valueOf = (name: (typeof TIMEOUTS)[number]): string => {
+    const found = typeof own[name] === 'number' ? null : inKernels(kernels, ({ timeouts }) => timeouts[name], ' s');
+    return found ?? (inForce[name] === null ? t.kernelDefault : t.seconds(inForce[name]));
+  };
   const [draft, setDraft] = useState<Readonly<Record<string, string>>>({});
   const shown = (name: (typeof TIMEOUTS)[number]): string => draft[name] ?? own[name]?.toString() ?? '';
   const changed = TIMEOUTS.filter((name) => shown(name) !== (own[name]?.toString() ?? ''));
@@ -41,7 +47,7 @@ function Timeouts({ view }: { view: View }): ReactElement {
               <TextField
                 key={name}
                 label={t[name]}
-                help={t.inForce(inForce[name] === null ? t.kernelDefault : t.seconds(inForce[name]))}
+                help={t.inForce(valueOf(name))}
                 pointer={`/spec/timeouts/${name}`}
                 type="number"
                 min={1}

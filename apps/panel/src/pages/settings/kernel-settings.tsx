@@ -12,16 +12,16 @@ import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { patchDirectorSettings, useDirectorSettings } from './use-director-settings.js';
+import { inKernels, useKernels } from './use-kernels.js';
 
 type Setting = Schemas['KernelSettingView'];
 type Settings = Schemas['DirectorSettingsView'];
 const t = texts.kernel;
 
 /** Directors whose kernels lack a setting, by its name. */
-function useLacking(): ReadonlyMap<string, string[]> {
-  const abilities = useQuery({ queryKey: ['capabilities'], queryFn: () => answerOf(api.GET('/api/v1/capabilities')) });
+function lackingIn(kernels: readonly Schemas['DirectorCapabilitiesView'][]): ReadonlyMap<string, string[]> {
   const lacking = new Map<string, string[]>();
-  for (const director of abilities.data?.directors ?? []) {
+  for (const director of kernels) {
     for (const { name, available } of director.kernelSettings) {
       if (available === false) lacking.set(name, [...(lacking.get(name) ?? []), director.name]);
     }
@@ -85,10 +85,12 @@ interface RowProps {
   readonly setting: Setting;
   readonly settings: Settings;
   readonly lacking: readonly string[];
+  /** What the kernels have. */
+  readonly found: string | null;
   readonly onEdit: () => void;
 }
 
-function Row({ setting, settings, lacking, onEdit }: RowProps): ReactElement {
+function Row({ setting, settings, lacking, found, onEdit }: RowProps): ReactElement {
   const { name, hosting, kernelDefault, reason } = setting;
   const own = settings.spec.kernel?.[name];
   const inForce = settings.status.effective.kernel[name];
@@ -101,7 +103,8 @@ function Row({ setting, settings, lacking, onEdit }: RowProps): ReactElement {
         {blocked !== null && <strong>{blocked}</strong>}
       </Td>
       <Td dataLabel={t.value}>
-        <strong>{inForce ?? hosting ?? t.asFound}</strong> {own !== undefined && <Label isCompact>{t.set}</Label>}
+        <strong>{inForce ?? found ?? hosting ?? t.asFound}</strong>{' '}
+        {own !== undefined && <Label isCompact>{t.set}</Label>}
       </Td>
       <Td dataLabel={t.hosting}>{hosting ?? t.asFound}</Td>
       <Td dataLabel={t.fresh}>{kernelDefault ?? t.worksOut}</Td>
@@ -129,7 +132,8 @@ export function KernelSettings({ nodeId = null }: { nodeId?: string | null }): R
     staleTime: Infinity,
   });
   const settings = useDirectorSettings(nodeId);
-  const lacking = useLacking();
+  const kernels = useKernels(nodeId);
+  const lacking = lackingIn(kernels);
   const [search, setSearch] = useState('');
   const [edited, setEdited] = useState<Setting | null>(null);
   const isWanted = ({ name, reason }: Setting): boolean =>
@@ -166,6 +170,7 @@ export function KernelSettings({ nodeId = null }: { nodeId?: string | null }): R
                       setting={setting}
                       settings={view}
                       lacking={lacking.get(setting.name) ?? []}
+                      found={inKernels(kernels, ({ kernelValues }) => kernelValues[setting.name])}
                       onEdit={() => setEdited(setting)}
                     />
                   ))}

@@ -8,6 +8,7 @@ import { useSession } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { day } from '../../ui/time.js';
 import { byNoun, PRESETS, type Preset, presetScopes } from './scope-presets.js';
 
 const t = texts.tokens;
@@ -104,7 +105,7 @@ export function AddToken({ onClose, onMade }: AddTokenProps): ReactElement {
       ) : (
         <Content component="small">{chosen.join(', ')}</Content>
       )}
-      <Field label={t.life} help={t.ends(ends.toLocaleDateString())} pointer="/spec/expiresAt" isRequired>
+      <Field label={t.life} help={t.ends(day(ends.toISOString()))} pointer="/spec/expiresAt" isRequired>
         {({ id, describedBy }) => (
           <FormSelect
             id={id}

@@ -103,7 +103,7 @@ export const activity = {
     },
     help: 'Arrow keys choose, Enter opens, Escape closes.',
     maintain: (name: string) => `Maintenance of ${name}`,
-    drain: (name: string) => `Drain ${name}`,
+    drain: (service: string, server: string) => `${service}: drain ${server}`,
     remove: (name: string) => `Delete the node ${name}`,
     why: (name: string) => `Why is ${name} as it is?`,
     addNode: 'Add node',
@@ -111,7 +111,6 @@ export const activity = {
   },
   live: {
     lost: 'The connection to the manager is lost',
-    lostWhy: (span: string) => `Nothing was heard for ${span}. What you see may be old; states are shown as unknown.`,
+    lostWhy: (time: string) => `No news since ${time}. What you see may be old; states are shown as unknown.`,
   },
-  happenings: { label: 'Events and alarms', events: 'Events', alarms: 'Alarms' },
 } as const;

@@ -1,7 +1,7 @@
 /** Where the panel has what a route of the API does. */
 const PLACES: readonly (readonly [RegExp, string])[] = [
   [/addresses/, 'Clustering › Addresses'],
-  [/cluster/, 'Clustering › Set-up'],
+  [/cluster/, 'Administration › Set-up'],
   [/redundancy-groups/, 'Redundancy › Groups'],
   [/(?:writer-roles|redundancy)/, 'Redundancy › Takeover'],
   [/nodes/, 'Nodes'],
@@ -9,7 +9,7 @@ const PLACES: readonly (readonly [RegExp, string])[] = [
   [/policies(?:\/default)?/, 'Policies'],
   [/kernel-settings/, 'Settings'],
   [/(?:director-settings|failover)/, 'Settings › Directors'],
-  [/revisions/, 'Load balancing › Revisions'],
+  [/revisions/, 'Activity › Revisions'],
   [/virtual-services/, 'Load balancing'],
 ];
 
@@ -21,10 +21,7 @@ export const advice = {
     [/ with POST \/api\/v1\/users\/me\/password.*/, ' under My account.'],
     [/ with POST \/api\/v1\/change-sets/, ''],
     [/, send it again with confirmBlastRadius=true\. PATCH \S+ sets/, ', confirm it. Settings has'],
-    [
-      /POST \S+\/confirm keeps it; \/undo takes it back at once/,
-      'Load balancing › Revisions keeps it or takes it back',
-    ],
+    [/POST \S+\/confirm keeps it; \/undo takes it back at once/, 'Activity › Revisions keeps it or takes it back'],
     [/: POST \/api\/v1\/sites\/\S+\/move\/cancel/, ' on the page of the site'],
     [/: POST \/api\/v1\/sites\/\S+\/move\/release/, ' on the pages of these sites'],
     [/: POST \/api\/v1\/sites\/\S+\/move/, ' under Hosting › Sites'],

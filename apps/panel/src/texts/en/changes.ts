@@ -24,7 +24,9 @@ export const changes = {
     nothing: 'No machine has to do anything.',
     impact: 'Impact',
     connections: (count: number) =>
-      count === 0 ? 'No connection lives there now.' : `${count} connections live there now.`,
+      count === 0
+        ? 'No connection lives there now.'
+        : `${count} ${count === 1 ? 'connection lives' : 'connections live'} there now.`,
     gone: (names: readonly string[]) => `Nobody answers any more for ${list(names)}.`,
     losing: (names: readonly string[]) => `No new connections for ${list(names)}.`,
     harmless: 'No server loses traffic.',
@@ -74,10 +76,12 @@ export const changes = {
     },
     pinned: (count: number, time: string) =>
       `${count} persistent clients are there; graceful, they may come back for ${time} after their last connection.`,
-    lives: (connections: number, pinned: number) => `${connections} connections, ${pinned} persistent clients`,
+    lives: (active: number, inactive: number, pinned: number) =>
+      `${active} active, ${inactive} inactive, ${pinned} persistent clients`,
     forecast: (time: string) => `empty in about ${time}`,
     noForecast: 'how long cannot be told yet',
     by: (user: string, mode: string) => `${mode}, begun by ${user}`,
+    backOf: (back: number, all: number) => `${back} of ${all} back`,
     emptyOf: (empty: number, all: number) => `${empty} of ${all} empty`,
     actions: { release: 'Back into service', cancel: 'Cancel the drain', firm: 'Make it firm' },
     keep: 'Cancel, do not delete',
@@ -118,8 +122,8 @@ export const changes = {
     rollBack: 'Roll back now',
   },
   pending: {
-    setTitle: 'from the panel',
-    collect: 'Collect changes',
+    setTitle: 'collected in the panel',
+    collect: 'Change several things at once',
     pending: (count: number) => (count === 1 ? '1 pending change' : `${count} pending changes`),
     why: 'Changes of load balancing are collected here; nothing is applied before you say so.',
     reviewAndApply: 'Review and apply',

@@ -54,7 +54,7 @@ export const happenings = {
     which: 'Which alarms',
     raised: 'Open',
     all: 'Past ones too',
-    cleared: 'Over',
+    cleared: 'Cleared',
     code: 'Alarm',
     times: (count: number) => (count === 1 ? 'once' : `${count} times`),
     last: 'Last seen',

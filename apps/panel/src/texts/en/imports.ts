@@ -31,6 +31,7 @@ export const imports = {
     adopt: 'Adopt',
     adoptTitle: (name: string) => `Adopt ${name}?`,
     adoptAbout: 'The kernel’s service becomes ours as it is, with its connections and counters.',
+    createAbout: 'No director has it yet: it is created as it was read.',
     acceptRemovals: 'Adopt, and let other servers leave',
     skip: 'Skip',
     resume: 'Watch again',

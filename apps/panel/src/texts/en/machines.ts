@@ -49,6 +49,9 @@ export const machines = {
     traffic: 'Network',
     link: (device: string, received: string, sent: string) => `${device} ${received}/s in, ${sent}/s out`,
     started: 'Started',
+    serves: 'Serves',
+    servesNone: 'no virtual service',
+    connections: (count: number) => `${count} open or closing`,
     hostname: 'Host name',
     joined: 'Joined',
     certificate: 'Certificate ends',
@@ -87,8 +90,8 @@ export const machines = {
     about: 'It gets no new connections, empties, gives back what the cluster changed on it, and is forgotten.',
     submit: 'Remove',
     phrase: (count: number) => `delete ${count} nodes`,
-    impact: 'What this does',
-    connections: (count: number) => `${times(count, 'connection lives', 'connections live')} there now.`,
+    impact: 'Impact',
+    connections: (count: number) => `${times(count, 'connection is', 'connections are')} open or closing there.`,
     leaves: (service: string, left: number) =>
       left === 0 ? `${service} has no healthy server left.` : `${service} has only one healthy server left.`,
     harmless: 'No virtual service is short of healthy servers without it.',
@@ -126,10 +129,10 @@ export const machines = {
     extendSubmit: 'Set the time',
     extendAbout: 'The new time counts from now.',
     end: 'End now',
-    utc: 'UTC',
+
     steps: {
       stopping: 'No new connections are sent to it',
-      emptying: 'Connections end and bound clients expire',
+      emptying: 'Connections end and persistent clients expire',
       safe: 'Safe to reboot now',
     },
     never: 'Not safe to reboot',
@@ -143,7 +146,7 @@ export const machines = {
   join: {
     title: 'Add node',
     about: 'Paste the key of the machine or let it ask, look at its test, and add it.',
-    why: 'On the machine: Clustering → Setup, or “directorate-agent setup”. It shows one line; copy all of it.',
+    why: 'On the machine, run “directorate-agent setup”. It shows one line; copy all of it.',
     key: 'Node API key',
     keyHelp: 'It is read as soon as it is pasted. Line breaks in it do not matter.',
     decoded: 'This key is of',

@@ -79,6 +79,7 @@ export const services = {
     deleteTitle: (name: string) => `Delete ${name}?`,
     deletionOf: 'Confirm deletion of',
     alsoAddress: (addresses: string) => `Also delete ${addresses}: nothing else uses it`,
+    addressLeft: (addresses: string) => `${addresses} stays as a free virtual IP; it can be deleted under Addresses.`,
     addressStays: (address: string) => `${address} was not deleted`,
     pinned: (count: number) => `${count} clients stay with its servers by persistence.`,
     deletion: {
@@ -92,6 +93,8 @@ export const services = {
     },
     gone: (name: string) => `${name} was deleted`,
     goneWhy: 'Its virtual service is in no director’s table any more. A revision before it brings it back.',
+    unknown: 'There is no such service',
+    unknownWhy: 'The address is wrong, or the service was deleted.',
     toServices: 'All services',
     toRevisions: 'Revisions',
   },
@@ -260,6 +263,7 @@ export const services = {
   },
   why: {
     service: 'The service',
+    stepByStep: 'step by step',
     directors: 'As its directors see it',
     carrier: 'its packets come here',
     well: 'Servers that are well',
@@ -297,13 +301,12 @@ export const services = {
     shares: 'Who got the connections',
     share: (connections: number, percent: number) => `${connections} (${percent} %)`,
     span: 'Time shown',
-    spans: ['15 min', '1 h', '24 h', '7 d'],
+
     active: 'Active connections',
     rate: 'New connections',
     bytes: 'Bytes',
     packets: 'Packets',
-    in: 'In',
-    out: 'Out',
+
     perSecond: (text: string) => `${text}/s`,
     bytesPerSecond: (text: string) => `${text}B/s`,
   },

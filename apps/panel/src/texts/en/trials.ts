@@ -30,7 +30,8 @@ export const trials = {
     milliseconds: (milliseconds: number) => `${milliseconds.toFixed(1)} ms`,
     expected: 'Expected',
     nothingSaid: 'Nothing was said that could be shown.',
-    notRun: 'The check was not run against these servers yet.',
+    waiting: (count: number) => `Waiting for the answer of ${servers(count)}.`,
+    unknown: (count: number) => `Nothing is known of ${servers(count)} yet.`,
     notTried: 'was not asked',
     allPass: (count: number) => (count === 1 ? 'Its server would pass now.' : `All ${count} servers would pass now.`),
     somePass: (passing: number, count: number) =>

@@ -24,6 +24,7 @@ export const wizard = {
     doorOf: (address: string, port: string) => `${address} port ${port}`,
     byMarkOf: (mark: string) => `firewall mark ${mark}`,
     template: 'Type',
+    groups: { web: 'Web', mail: 'Mail', data: 'Names and data', sms: 'SMS', other: 'Other' },
     nameHelp: 'How you will find it again.',
     protocol: 'Protocol',
     port: 'Port',
@@ -64,6 +65,9 @@ export const wizard = {
     methodOf: (name: string) => `Method of ${name}`,
     addOutside: 'A server outside of the cluster',
     addOutsideHelp: 'Its address, such as 10.0.0.21.',
+    noAddress: 'This is not an IP address.',
+    outsideNetworks: (addresses: string) =>
+      `No director is in the network of ${addresses}. Clients reach it only if a router sends it to a director.`,
     addServer: 'Add this server',
     remove: 'Remove',
     takeOff: (name: string) => `Remove ${name}`,

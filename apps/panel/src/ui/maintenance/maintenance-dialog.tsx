@@ -7,6 +7,7 @@ import { texts } from '../../texts/index.js';
 import { FormDialog } from '../dialogs/form-dialog.js';
 import { TextField } from '../dialogs/field.js';
 import { useToasts } from '../toasts/toasts.js';
+import { CutWays } from '../topology/cut-ways.js';
 import { PRESETS, secondsOf, USUAL, type Duration, type Terms } from './terms.js';
 
 const t = texts.maintenance;
@@ -82,14 +83,19 @@ function Impact({ node }: { node: Node }): ReactElement | null {
   const { data, error } = rehearsal;
   if (error !== null) return <Alert isInline isPlain variant="warning" title={`${node.name}: ${error.message}`} />;
   if (data === undefined) return null;
-  const names = (data.impact?.services ?? []).map(({ name }) => name).join(', ');
+  const { impact } = data;
+  const names = (impact?.services ?? []).map(({ name }) => name).join(', ');
+  const open = impact === null ? 0 : impact.connections - impact.closingConnections;
   return (
-    <Alert
-      isInline
-      isPlain
-      variant="info"
-      title={`${node.name}: ${names === '' ? t.harmless : t.loses(names, data.impact?.connections ?? 0)}`}
-    />
+    <>
+      <Alert
+        isInline
+        isPlain
+        variant="info"
+        title={`${node.name}: ${names === '' ? t.harmless : t.loses(names, open)}`}
+      />
+      {impact !== null && <CutWays impact={impact} />}
+    </>
   );
 }
 

@@ -3,8 +3,8 @@ import { useState, type ReactElement } from 'react';
 import { useRight } from '../../api/rights.js';
 import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../problem-card.js';
-import { span } from '../time.js';
-import { BothTimes, Countdown, type Maintenance } from './countdown.js';
+import { ExactTime, span } from '../time.js';
+import { Countdown, type Maintenance } from './countdown.js';
 import { ExtendDialog } from './extend-dialog.js';
 import { useEndMaintenance } from './use-end.js';
 
@@ -81,7 +81,7 @@ export function MaintenancePanel({ maintenance }: { maintenance: Maintenance }):
           {startedBy !== null && <span className="soft">{t.by(startedBy.userName)} </span>}
           {endsAt !== null && (
             <>
-              {t.until} <BothTimes at={endsAt} />
+              {t.until} <ExactTime at={endsAt} />
             </>
           )}
         </p>

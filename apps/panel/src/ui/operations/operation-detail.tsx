@@ -3,7 +3,7 @@ import { useEffect, useRef, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { inPanelWords } from '../advice.js';
-import { clock, span, useNow } from '../time.js';
+import { clock, inLocalTimes, span, useNow } from '../time.js';
 import { StepIcon } from './operation-state.js';
 
 type Operation = Schemas['OperationView'];
@@ -14,7 +14,9 @@ function Elapsed({ step: { startedAt, finishedAt } }: { step: Step }): ReactElem
   const now = useNow(1_000);
   if (startedAt === null) return null;
   const end = finishedAt === null ? now : new Date(finishedAt).getTime();
-  return <span className="soft">{span(end - new Date(startedAt).getTime())}</span>;
+  const took = end - new Date(startedAt).getTime();
+  // A step that a machine did is first heard of at its end; its detail says how long it took.
+  return took < 1_000 ? null : <span className="soft">{span(took)}</span>;
 }
 
 /** What is done one after the other, each with its time. */
@@ -53,7 +55,7 @@ export function LogView({ log }: { log: Operation['log'] }): ReactElement {
         isAtEnd.current = scrollTop + clientHeight >= scrollHeight - 8;
       }}
     >
-      {log.length === 0 ? t.noLog : log.map(({ at, line }) => `${clock(at)} ${line}`).join('\n')}
+      {log.length === 0 ? t.noLog : log.map(({ at, line }) => `${clock(at)} ${inLocalTimes(line)}`).join('\n')}
     </pre>
   );
 }

@@ -12,7 +12,9 @@ type Operation = Schemas['OperationView'];
 
 const LOOK_MS = 500;
 /** What went well leaves by itself; what failed stays until it is closed. */
-const LINGER_MS = 5_000;
+const LINGER_MS = 4_000;
+/** What runs for longer, such as a drain, steps aside until it ends; the head counts it meanwhile. */
+const WATCHED_MS = 10_000;
 const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', cancelled: 'warning' } as const;
 
 /** The operation as it is now; looked at until it has ended. */
@@ -33,7 +35,7 @@ interface OperationToastProps {
 }
 
 /** One operation, live: its present step and how far it is; then how it ended. */
-export function OperationToast({ operation, Offer, onClose }: OperationToastProps): ReactElement {
+export function OperationToast({ operation, Offer, onClose }: OperationToastProps): ReactElement | null {
   const { id, title, state, percent, steps, error } = useOperation(operation);
   // What somebody took back did not fail.
   const how = error?.code === 'cancelled' ? 'cancelled' : state;
@@ -44,6 +46,12 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
     const timer = window.setTimeout(onClose, LINGER_MS);
     return () => window.clearTimeout(timer);
   }, [state, isHeld, onClose]);
+  const [isLong, setLong] = useState(false);
+  useEffect(() => {
+    const timer = window.setTimeout(() => setLong(true), WATCHED_MS);
+    return () => window.clearTimeout(timer);
+  }, []);
+  if (isLong && state === 'running') return null;
   return (
     <Alert
       variant={VARIANTS[how]}

@@ -25,7 +25,7 @@ export function ToastList({ shown, onClose }: ToastListProps): ReactElement {
             key={keyOf(toast)}
             variant="success"
             title={toast.note.title}
-            timeout={6_000}
+            timeout={4_000}
             onTimeout={() => onClose(keyOf(toast))}
             actionClose={<AlertActionCloseButton onClose={() => onClose(keyOf(toast))} />}
           >

@@ -1,15 +1,19 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
-import { shownState, troubleOf } from '../../ui/shown-state.js';
-import { endpointOf, type Service } from '../queries.js';
+import { endpointOf } from '../endpoint.js';
+import { shownState, troubleOf } from '../shown-state.js';
 import { Drawing, labelOf, placesOf, shown, trafficOf, type Graph } from './graph.js';
 
 type Node = Pick<Schemas['NodeView'], 'id' | 'name' | 'spec' | 'status'>;
 const t = texts.topology;
 const SERVERS = 3;
 
-/** The way of the packets of one service, from its clients to each server. */
-export function pathOf(service: Service, nodes: readonly Node[]): Graph {
+/** The way of the packets of one service, from its clients to each server; `cut`: servers that a change would take it from. */
+export function pathOf(
+  service: Schemas['VirtualServiceView'],
+  nodes: readonly Node[],
+  cut: ReadonlySet<string> = new Set(),
+): Graph {
   const drawing = new Drawing();
   const { spec, status, realServers } = service;
   const load = status.activeConnections;
@@ -17,8 +21,8 @@ export function pathOf(service: Service, nodes: readonly Node[]): Graph {
   const addresses = placesOf(spec).map((address) => ({ id: `address ${address}`, title: address }));
   const carrier = nodes.find(({ id }) => id === status.directorId);
   const director = `director ${status.directorId ?? ''}`;
-  const link = (from: string, to: string, kind: string): void =>
-    drawing.link({ from, to, kind, load, label: trafficOf(service), isControl: false, isBroken: false });
+  const link = (from: string, to: string, kind: string, isBroken = false): void =>
+    drawing.link({ from, to, kind, load, label: trafficOf(service), isControl: false, isBroken });
   drawing.add({ id: 'clients', kind: 'clients', title: t.clients, detail: '', state: null });
   drawing.addAll(
     'address',
@@ -34,7 +38,10 @@ export function pathOf(service: Service, nodes: readonly Node[]): Graph {
     },
     state: carrier === undefined ? shownState(status) : shown(carrier.status.state, carrier.status.fresh),
   });
-  const servers = [...realServers].sort((one, other) => troubleOf(one.status) - troubleOf(other.status));
+  const servers = [...realServers].sort(
+    (one, other) =>
+      Number(cut.has(other.id)) - Number(cut.has(one.id)) || troubleOf(one.status) - troubleOf(other.status),
+  );
   drawing.addAll(
     'node',
     servers.map((server) => {
@@ -47,20 +54,23 @@ export function pathOf(service: Service, nodes: readonly Node[]): Graph {
           title: node?.name ?? endpointOf(server),
           nodeId: node?.id ?? null,
         },
-        ...{ detail: reason, state: shown(state, fresh) },
+        serviceId: service.id,
+        detail: cut.has(server.id) ? t.cut : reason,
+        state: shown(state, fresh),
+        isResting: node?.spec.maintenance === true,
       };
     }),
     SERVERS,
   );
   for (const { id } of addresses) {
     link('clients', id, t.asks);
-    link(id, director, t.carries);
+    link(id, director, t.carries, isDown && realServers.every((server) => server.status.kernel === null));
   }
   if (addresses.length === 0) link('clients', director, t.asks);
   for (const { id, status: seen } of servers) {
     drawing.link({
       ...{ from: director, to: `server ${id}`, kind: t.sends, isControl: false, load: seen.activeConnections },
-      ...{ label: labelOf(seen.activeConnections), isBroken: seen.fresh && seen.state === 'down' },
+      ...{ label: labelOf(seen.activeConnections), isBroken: cut.has(id) || (seen.fresh && seen.state === 'down') },
     });
   }
   return drawing;

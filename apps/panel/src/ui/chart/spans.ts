@@ -1,13 +1,14 @@
 import type { Schemas } from '#libs/api-client/browser';
-import type { Series } from '../../ui/chart/series.js';
+import type { Series } from './series.js';
 
 type Statistics = Schemas['StatisticsView'];
 
-export const SPANS = ['1h', '6h', '1d', '7d', '30d'] as const;
+export const SPANS = ['15m', '1h', '6h', '1d', '7d', '30d'] as const;
 export type Span = (typeof SPANS)[number];
 
 const HOUR_MS = 3_600_000;
 const MILLISECONDS: Readonly<Record<Span, number>> = {
+  '15m': HOUR_MS / 4,
   '1h': HOUR_MS,
   '6h': 6 * HOUR_MS,
   '1d': 24 * HOUR_MS,
@@ -18,7 +19,7 @@ const MILLISECONDS: Readonly<Record<Span, number>> = {
 export const startOf = (span: Span, nowMs: number): string => new Date(nowMs - MILLISECONDS[span]).toISOString();
 
 /** How often a span is worth another look: its last value changes that often. */
-export const lookMs = (span: Span): number => (span === '1h' ? 5_000 : 60_000);
+export const lookMs = (span: Span): number => (MILLISECONDS[span] <= HOUR_MS ? 5_000 : 60_000);
 
 /** The begin of each step, in milliseconds. */
 export function timesOf({ from, stepSeconds, values }: Statistics): number[] {

@@ -73,6 +73,11 @@ describe(graphOf.name, () => {
     expect(vertices.find(({ kind }) => kind === 'more')?.title).toBe('25 more');
   });
 
+  it('does not fold away what is broken', () => {
+    const nodes = Array.from({ length: 40 }, (_one, index) => node(`n${index}`, ['app-server'], index !== 39));
+    expect(graphOf(seen({ nodes })).vertices.map(({ title }) => title)).toContain('n39');
+  });
+
   it('shows nothing that is stale as up', () => {
     const { vertices } = graphOf(seen({ nodes: [node('d1', ['director'], false)] }));
     expect(vertices.find(({ kind }) => kind === 'director')?.state).toBe('unknown');

@@ -1,6 +1,6 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
-import { type ObservedState, shownState, type ShownState } from '../../ui/shown-state.js';
+import { type ObservedState, shownState, type ShownState, WORST_FIRST } from '../shown-state.js';
 
 const t = texts.topology;
 
@@ -11,8 +11,8 @@ export interface Vertex {
   readonly detail: string;
   /** Null: nothing is observed of it. */
   readonly state: ShownState | null;
+  readonly isResting?: boolean;
   readonly column: number;
-  readonly row: number;
   /** The node or the service whose page it opens; null for all others. */
   readonly nodeId: string | null;
   readonly serviceId: string | null;
@@ -51,14 +51,16 @@ export interface Seen {
 const MOST = 16;
 const COLUMNS = { clients: 0, manager: 0, address: 1, director: 2, service: 3, node: 4, more: 0 } as const;
 
-type NewVertex = Omit<Vertex, 'column' | 'row' | 'nodeId' | 'serviceId'> &
-  Partial<Pick<Vertex, 'nodeId' | 'serviceId'>>;
+type NewVertex = Omit<Vertex, 'column' | 'nodeId' | 'serviceId'> & Partial<Pick<Vertex, 'nodeId' | 'serviceId'>>;
+
+const worstFirst = (one: NewVertex, other: NewVertex): number =>
+  WORST_FIRST.indexOf(one.state ?? 'up') - WORST_FIRST.indexOf(other.state ?? 'up');
 
 /** Puts what is shown into columns, and folds what is too much. */
 export class Drawing {
   readonly vertices: Vertex[] = [];
   readonly edges: Edge[] = [];
-  private readonly rows = new Map<number, number>();
+
   private readonly folded = new Map<string, string>();
 
   addAll(
@@ -66,9 +68,9 @@ export class Drawing {
     all: readonly NewVertex[],
     column: number = COLUMNS[kind],
   ): void {
-    const shown = all.length > MOST ? all.slice(0, MOST - 1) : all;
+    const shown = all.length > MOST ? [...all].sort(worstFirst).slice(0, MOST - 1) : all;
     for (const vertex of shown) this.add(vertex, column);
-    const rest = all.slice(shown.length);
+    const rest = all.filter((vertex) => !shown.includes(vertex));
     if (rest.length === 0) return;
     const id = `more ${kind}`;
     this.add({ id, kind: 'more', title: t.more(rest.length), detail: t[kind], state: null }, column);
@@ -76,9 +78,7 @@ export class Drawing {
   }
 
   add(vertex: NewVertex, column: number = COLUMNS[vertex.kind]): void {
-    const row = this.rows.get(column) ?? 0;
-    this.rows.set(column, row + 1);
-    this.vertices.push({ nodeId: null, serviceId: null, ...vertex, column, row });
+    this.vertices.push({ nodeId: null, serviceId: null, ...vertex, column });
   }
 
   /** Links of folded boxes become one. */
@@ -119,6 +119,7 @@ function addMachines(drawing: Drawing, nodes: Seen['nodes']): void {
       ...{ id: `${kind} ${id}`, kind, title: name, nodeId: id },
       detail: spec.addresses[0]?.address ?? status.hostname,
       state: shown(status.state, status.fresh),
+      isResting: spec.maintenance,
     });
   };
   const isDirector = ({ spec }: Seen['nodes'][number]): boolean => spec.roles.includes('director');
