@@ -254,7 +254,7 @@ describe('a webhook', () => {
     expect(ids).toHaveLength(33);
     expect(new Set(ids).size).toBe(33);
     await admin.delete(`/webhooks/${hook.id}`);
-  }, 60_000);
+  });
 
   it('is tested by a button that tells at once', async () => {
     const hook = await create('/test');

@@ -115,9 +115,15 @@ describe('a new virtual IP', () => {
   const stranger = '02:00:00:00:00:66';
   const add = (address: string, query = ''): ReturnType<ApiClient['post']> =>
     admin.post(`/addresses${query}`, { spec: { address } });
+  let reporting: NodeJS.Timeout | undefined;
+  afterAll(() => clearInterval(reporting));
+  /** Again and again: a director whose report is old is not asked. */
   const directorReports = async (agentVersion: string): Promise<void> => {
     const addresses = addressesOf('eth0 10.77.0.11/24').map((one) => ({ ...one, mac: '02:00:00:00:00:11' }));
-    await director.report(directorRedis, director.machineReport({ addresses, agentVersion }));
+    const report = () => director.report(directorRedis, director.machineReport({ addresses, agentVersion }));
+    clearInterval(reporting);
+    reporting = setInterval(() => void report(), 2000);
+    await report();
   };
   const reasons = (body: unknown): string[] =>
     (body as { plan: { steps: { reason: string }[] }[] }).plan.flatMap(({ steps }) =>
