@@ -258,6 +258,7 @@ describe('a site', () => {
     await page.locator('.attention-down li', { hasText: 'The site shop.example is down' }).getByRole('link').click();
     await page.getByRole('heading', { name: /^Danger.*nginx does not run/ }).waitFor();
     await page.getByTitle('The site shop.example is down').getByLabel('The cluster is down').waitFor();
+    await expect.poll(() => page.title()).toMatch(/^● \d+ down – Sites/);
     webFault = '';
     await tell();
     await expect.poll(firstSite).toMatchObject({ status: { state: 'up' } });
@@ -398,6 +399,10 @@ describe('ten thousand sites', () => {
     await button('Site').dblclick();
     await rows.first().getByText('s7779.example').waitFor();
     expect(new URL(page.url()).search).toBe('?find=s777&sort=-site');
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.getByLabel('Sort by').selectOption('Site ↑');
+    await rows.first().getByText('s777.example').waitFor();
+    await page.setViewportSize({ width: 1280, height: 800 });
   });
 });
 

@@ -63,7 +63,13 @@ describe('redundancy in the panel', () => {
     await dialog().getByRole('slider').fill('120');
     const foreseen = await dialog().locator('output').innerText();
     await expectFit(page, 'redundancy-tolerance');
-    await submit('Save');
+    await (await manager.logIn()).patch('/redundancy', { spec: { outageToleranceSeconds: 47 } });
+    await page.getByText('47 s', { exact: true }).waitFor();
+    await press('Save');
+    await dialog()
+      .getByText(/admin changed it/)
+      .waitFor();
+    await submit('Keep both changes');
     await page.getByText('120 s', { exact: true }).waitFor();
     await page.getByText(foreseen).waitFor();
   });

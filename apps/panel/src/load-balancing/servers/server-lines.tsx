@@ -31,7 +31,7 @@ const Head = memo(function Head({
             {heading}
           </Th>
         ))}
-        {hasActions && <Th className="action-column" screenReaderText={texts.common.actions} />}
+        {hasActions && <Th screenReaderText={texts.common.actions} />}
       </Tr>
     </Thead>
   );

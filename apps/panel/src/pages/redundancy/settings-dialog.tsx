@@ -3,6 +3,7 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { useFollow } from '../../changes/changes.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { Field } from '../../ui/dialogs/field.js';
@@ -22,7 +23,7 @@ export function SettingsDialog({
   present: Schemas['RedundancyView'];
   onClose: () => void;
 }): ReactElement {
-  const [{ spec, status, revision }] = useState(present);
+  const [{ spec, status }] = useState(present);
   const [seconds, setSeconds] = useState(spec.outageToleranceSeconds);
   const [weekday, setWeekday] = useState<Weekday | 'none'>(spec.drill?.weekday ?? 'none');
   const [hour, setHour] = useState(String(spec.drill?.hourUtc ?? 3));
@@ -30,17 +31,17 @@ export function SettingsDialog({
   // Each second of tolerance is a second of the lease.
   const longer = seconds - spec.outageToleranceSeconds;
   const drill = weekday === 'none' ? null : { weekday, hourUtc: Number(hour) };
-  const params = { header: { 'If-Match': `"${revision}"` } };
+  const { dialog, patchOf } = useTwoEditors(present, { spec: { outageToleranceSeconds: seconds, drill } });
   return (
     <FormDialog
       size="small"
       title={t.settings}
       submit={t.save}
-      send={() =>
-        answerOf(
-          api.PATCH('/api/v1/redundancy', { params, body: { spec: { outageToleranceSeconds: seconds, drill } } }),
-        )
-      }
+      {...dialog}
+      send={(_isMeant, over) => {
+        const { params, body } = patchOf(over);
+        return answerOf(api.PATCH('/api/v1/redundancy', { params: { header: params.header }, body }));
+      }}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

@@ -12,6 +12,8 @@ export const shared = {
     find: 'Find in this list',
     only: 'Show only',
     anyState: 'All states',
+    order: 'Sort by',
+    usualOrder: 'Usual order',
     off: 'Not in service',
     noMatch: 'Nothing matches the filter.',
     count: (shown: number, all: number, hasOlder: boolean) =>

@@ -12,7 +12,7 @@ interface TableFiltersProps {
 }
 
 export function TableFilters({ label, view, count }: TableFiltersProps): ReactElement {
-  const { find, setFind, states, state, setState } = view;
+  const { find, setFind, states, state, setState, orders, order, setOrder } = view;
   return (
     <div className="toolbar table-filters">
       <SearchField label={label} value={find} onChange={setFind} />
@@ -26,6 +26,16 @@ export function TableFilters({ label, view, count }: TableFiltersProps): ReactEl
           onChange={setState}
         />
       )}
+      <div className="choice table-order">
+        <FilterChoice
+          label={texts.table.order}
+          any={texts.table.usualOrder}
+          all={[...orders.keys()]}
+          nameOf={(one) => orders.get(one) ?? one}
+          value={order}
+          onChange={(one) => setOrder(one ?? '')}
+        />
+      </div>
       <span className="soft" role="status">
         {count}
       </span>

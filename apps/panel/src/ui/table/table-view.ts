@@ -17,6 +17,10 @@ export interface TableSource<Row> {
 export interface TableView<Row> {
   readonly shown: readonly Row[];
   readonly heads: readonly { readonly heading: string; readonly sorting: Pick<ThProps, 'sort'> }[];
+  /** Every order by its name, for windows in which rows are stacked and have no heads. */
+  readonly orders: ReadonlyMap<string, string>;
+  readonly order: string;
+  readonly setOrder: (order: string) => void;
   readonly find: string;
   readonly setFind: (text: string) => void;
   /** The states that occur, each with its name and the number of its rows. */
@@ -55,8 +59,29 @@ export function useTableView<Row>({
     const count = lines.filter((line) => line.state === one).length;
     if (count > 0 || one === state) states.set(one, `${name} (${count})`);
   }
-  return { shown, heads, find, setFind, states, state, setState };
+  return {
+    shown,
+    heads,
+    orders: ordersOf(columns),
+    order: chosen,
+    setOrder: setSort,
+    find,
+    setFind,
+    states,
+    state,
+    setState,
+  };
 }
+
+const ordersOf = <Row>(columns: readonly Column<Row>[]): Map<string, string> =>
+  new Map(
+    columns
+      .filter(({ value }) => value !== undefined)
+      .flatMap((column) => [
+        [keyOfColumn(column), `${column.heading} ↑`],
+        [`-${keyOfColumn(column)}`, `${column.heading} ↓`],
+      ]),
+  );
 
 function sortingOf<Row>(
   column: Column<Row>,
