@@ -200,6 +200,8 @@ describe('load balancing in the panel', () => {
     await dialog().getByText('weight 1 → 7').waitFor();
     await inDialog('Undo').click();
     await eventually('the weight to be back', 10_000, async () => (await weights()).join() === '1,1');
+    await dialog().waitFor({ state: 'hidden' });
+    expect(await button('Undo').count()).toBe(0);
     faults.splice(0, faults.length, ...faults.filter((fault) => !fault.includes('400')));
     expect(faults).toEqual([]);
   });

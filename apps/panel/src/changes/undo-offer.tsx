@@ -33,6 +33,7 @@ export function UndoOffer({ operationId, hold }: OfferProps): ReactElement | nul
   }, []);
   useEffect(() => {
     hold(isOffered);
+    return () => hold(false);
   }, [hold, isOffered]);
   if (!isOffered) return null;
   return (

@@ -12,12 +12,13 @@ interface ToastListProps {
 export function ToastList({ shown, onClose }: ToastListProps): ReactElement {
   return (
     <AlertGroup isToast isLiveRegion>
-      {shown.map((toast) =>
+      {shown.map((toast, place) =>
         'operation' in toast ? (
           <OperationToast
             key={keyOf(toast)}
             operation={toast.operation}
-            Offer={toast.Offer}
+            // Only for the newest, or they would pile up over the page.
+            Offer={place === 0 ? toast.Offer : undefined}
             onClose={() => onClose(keyOf(toast))}
           />
         ) : (
