@@ -532,4 +532,18 @@ describe('load balancing in the panel', () => {
     await page.goto('/panel/services/new');
     await page.getByText('Still missing: a name.').waitFor();
   });
+
+  it('finds a virtual IP among many by its description', async () => {
+    for (let host = 111; host <= 119; host += 1) {
+      await admin.post('/addresses', { spec: { address: `192.0.2.${host}`, description: `Customer ${host}` } });
+    }
+    await page.goto('/panel/services/new');
+    const choice = page.getByRole('combobox', { name: /^Virtual IP/ });
+    await page.getByLabel('Narrow the list of virtual IPs').fill('customer 117');
+    await choice.selectOption('192.0.2.117');
+    await expect
+      .poll(() => choice.locator('option').allInnerTexts())
+      .toEqual(['192.0.2.117 (Customer 117)', 'A new virtual IP']);
+    await takePicture(page, 'wizard-addresses');
+  });
 });

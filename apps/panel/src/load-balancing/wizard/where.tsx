@@ -1,5 +1,5 @@
 import { Alert, FormSelect, FormSelectOption, FormSelectOptionGroup } from '@patternfly/react-core';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
@@ -13,8 +13,15 @@ import { WhereMany } from './where-many.js';
 type Address = Pick<Schemas['AddressView'], 'spec' | 'status'>;
 const t = texts.wizard;
 const NEW = 'new';
+/** More virtual IPs get a search field. */
+const FEW = 8;
 
 const usersOf = ({ status }: Address): string[] => status.virtualServices.map(({ name }) => name);
+const has = (address: Address, text: string): boolean =>
+  [address.spec.address, address.spec.description, ...usersOf(address)]
+    .join(' ')
+    .toLowerCase()
+    .includes(text.trim().toLowerCase());
 const isFree = (address: Address): boolean => usersOf(address).length === 0;
 const sorted = <T extends Address>(addresses: readonly T[]): T[] =>
   [...addresses].sort((one, other) => inOrder(one.spec.address, other.spec.address));
@@ -36,7 +43,9 @@ function holderOf(services: readonly Service[], address: string, { protocol, por
 
 /** The virtual IP: a free one, one that is used on other ports, or a new one. IPv4 and IPv6 alike. */
 function WhereOne({ draft, onChange }: StepProps): ReactElement {
-  const addresses = sorted(useVirtualIps().data?.items ?? []);
+  const all = sorted(useVirtualIps().data?.items ?? []);
+  const [find, setFind] = useState('');
+  const addresses = all.filter((address) => has(address, find) || address.spec.address === draft.address);
   const services = useServices().data?.items ?? [];
   const holder = draft.isNewAddress ? null : holderOf(services, draft.address, draft);
   const optionOf = (address: Address): ReactElement => {
@@ -57,6 +66,7 @@ function WhereOne({ draft, onChange }: StepProps): ReactElement {
   const used = addresses.filter((address) => !isFree(address));
   return (
     <>
+      {all.length > FEW && <TextField label={t.findAddress} value={find} onChange={setFind} />}
       <Field
         label={t.address}
         fault={holder === null ? null : t.portTaken(holder)}

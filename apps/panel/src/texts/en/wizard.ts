@@ -45,6 +45,7 @@ export const wizard = {
     used: 'In use',
     taken: (service: string) => `this port is taken by ${service}`,
     usedBy: (services: readonly string[]) => `also used by ${services.join(', ')}`,
+    findAddress: 'Narrow the list of virtual IPs',
     newAddress: 'A new virtual IP',
     newAddressField: 'New virtual IP',
     newAddressHelp: 'IPv4 or IPv6; a director announces it from then on.',
