@@ -315,6 +315,9 @@ describe('settings', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
     await row(page, 'expire_nodest_conn').getByText('set here').waitFor();
     expect(await saved('/director-settings')).toMatchObject({ spec: { kernel: { expire_nodest_conn: '0' } } });
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo' }).click();
+    await row(page, 'expire_nodest_conn').getByText('set here').waitFor({ state: 'detached' });
   });
 
   it('of webhooks show the secret once, send a test and what was answered', async () => {

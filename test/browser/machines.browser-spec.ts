@@ -231,7 +231,14 @@ describe('the settings of one director', () => {
   it('differ from those of all where it says so', async () => {
     await page.goto(`/panel/nodes/${directors[0]?.id ?? ''}/settings`);
     await page.getByLabel('TCP, seconds').fill('777');
+    await cluster.admin.patch(`/nodes/${directors[0]?.id ?? ''}/director-settings`, {
+      spec: { timeouts: { udpSeconds: 55 } },
+    });
     await page.getByRole('button', { name: 'Save' }).first().click();
+    await page.getByText(/admin changed it/).waitFor();
+    await takePicture(page, 'director-settings-conflict');
+    await page.getByRole('button', { name: 'Keep both changes' }).click();
+    await page.getByText('In force: 55 s.').waitFor();
     await page.getByText('In force: 777 s.').waitFor();
     await takePicture(page, 'director-settings');
     expect(await seriousFaults(page)).toEqual([]);

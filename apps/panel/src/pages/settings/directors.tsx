@@ -4,12 +4,11 @@ import { useState, type ReactElement, type SyntheticEvent } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
-import { useAsBegun } from '../../ui/as-begun.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
-import { ProblemCard } from '../../ui/problem-card.js';
 import { Failover } from './failover.js';
+import { SettingsRefusal } from './settings-refusal.js';
 import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
 import { inKernels, useKernels } from './use-kernels.js';
 
@@ -29,11 +28,12 @@ function Timeouts({ view }: { view: View }): ReactElement {
   const [draft, setDraft] = useState<Readonly<Record<string, string>>>({});
   const shown = (name: (typeof TIMEOUTS)[number]): string => draft[name] ?? own[name]?.toString() ?? '';
   const changed = TIMEOUTS.filter((name) => shown(name) !== (own[name]?.toString() ?? ''));
-  const begun = useAsBegun(view, Object.keys(draft).length > 0);
-  const { mutate, error, isPending } = useChangeDirectorSettings(begun, () => setDraft({}));
+  const { mutate, error, isPending } = useChangeDirectorSettings(view, Object.keys(draft).length > 0, () =>
+    setDraft({}),
+  );
+  const timeouts = Object.fromEntries(changed.map((name) => [name, shown(name) === '' ? null : Number(shown(name))]));
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
-    const timeouts = Object.fromEntries(changed.map((name) => [name, shown(name) === '' ? null : Number(shown(name))]));
     if (changed.length > 0) mutate({ timeouts });
   };
   return (
@@ -56,7 +56,9 @@ function Timeouts({ view }: { view: View }): ReactElement {
               />
             ))}
           </FaultsContext>
-          {error !== null && <ProblemCard error={error} />}
+          {error !== null && (
+            <SettingsRefusal id={view.id} error={error} onKeepBoth={() => mutate({ timeouts }, true)} />
+          )}
           <div>
             <ActionButton
               scope="services:write"
@@ -119,8 +121,7 @@ function DaemonFields({ daemon, index, onChange, onDrop }: DaemonFieldsProps): R
 function SyncDaemons({ view }: { view: View }): ReactElement {
   const own = view.spec.sync ?? [];
   const [draft, setDraft] = useState<readonly Daemon[] | null>(null);
-  const begun = useAsBegun(view, draft !== null);
-  const { mutate, error, isPending } = useChangeDirectorSettings(begun, () => setDraft(null));
+  const { mutate, error, isPending } = useChangeDirectorSettings(view, draft !== null, () => setDraft(null));
   const shown: readonly Daemon[] = draft ?? own;
   const add = (): void =>
     setDraft([...shown, { state: shown[0]?.state === 'master' ? 'backup' : 'master', interface: '' }]);
@@ -148,7 +149,9 @@ function SyncDaemons({ view }: { view: View }): ReactElement {
               />
             ))}
           </FaultsContext>
-          {error !== null && <ProblemCard error={error} />}
+          {error !== null && (
+            <SettingsRefusal id={view.id} error={error} onKeepBoth={() => mutate({ sync: [...shown] }, true)} />
+          )}
           <div className="toolbar">
             {shown.length < 2 && (
               <ActionButton scope="services:write" variant="secondary" onClick={add}>

@@ -142,7 +142,7 @@ export function Failover({ settings }: { settings: Schemas['DirectorSettingsView
   const failover = useQuery(failoverQuery);
   const queries = useQueryClient();
   const { needs } = useRight('services:write');
-  const change = useChangeDirectorSettings(settings, () => void queries.invalidateQueries({ queryKey: KEY }));
+  const change = useChangeDirectorSettings(settings, false, () => void queries.invalidateQueries({ queryKey: KEY }));
   const isOn = settings.spec.failover?.isEnabled ?? false;
   return (
     <Card className="above">

@@ -1,17 +1,17 @@
 import { Button, Label, SearchInput } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { keepingBoth } from '../../changes/both.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
-import { useAsBegun } from '../../ui/as-begun.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
-import { useToasts } from '../../ui/toasts/toasts.js';
-import { patchDirectorSettings, useDirectorSettings } from './use-director-settings.js';
+import { SettingsRefusal } from './settings-refusal.js';
+import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
 import { inKernels, useKernels } from './use-kernels.js';
 
 type Setting = Schemas['KernelSettingView'];
@@ -42,15 +42,10 @@ interface SetProps {
 
 function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElement {
   const { name, reason, hosting, kernelDefault } = setting;
-  const queries = useQueryClient();
-  const { follow } = useToasts();
-  const begun = useAsBegun(settings, true);
+  const { save, mutate, error } = useChangeDirectorSettings(settings, true, onClose);
   const own = settings.spec.kernel?.[name];
   const [value, setValue] = useState(settings.status.effective.kernel[name] ?? hosting ?? kernelDefault ?? '');
-  const change = async (next: string | null): Promise<void> => {
-    follow(await patchDirectorSettings(begun, { kernel: { [name]: next } }));
-    await queries.invalidateQueries({ queryKey: ['director-settings'] });
-  };
+  const reset = (isOverOthers: boolean): void => mutate({ kernel: { [name]: null } }, isOverOthers);
   return (
     <FormDialog
       title={t.edit(name)}
@@ -58,11 +53,12 @@ function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElemen
       submit={texts.settings.save}
       size="small"
       isFit={value !== '' && value !== own}
-      send={() => change(value)}
+      {...keepingBoth(settings.id)}
+      send={(isMeant) => save({ kernel: { [name]: value } }, isMeant)}
       onClose={onClose}
       extra={
         own !== undefined && (
-          <Button variant="secondary" onClick={() => void change(null).then(onClose)}>
+          <Button variant="secondary" onClick={() => reset(false)}>
             {t.reset}
           </Button>
         )
@@ -77,6 +73,7 @@ function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElemen
         isRequired
         autoFocus
       />
+      {error !== null && <SettingsRefusal id={settings.id} error={error} onKeepBoth={() => reset(true)} />}
     </FormDialog>
   );
 }

@@ -1,6 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { UndoOffer } from '../../changes/undo-offer.js';
+import { useAsBegun } from '../../ui/as-begun.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 type View = Schemas['DirectorSettingsView'];
@@ -18,7 +20,7 @@ export function useDirectorSettings(nodeId: string | null): ReturnType<typeof us
 }
 
 /** Changes them; the machines follow, and their operation is shown. */
-export async function patchDirectorSettings(
+async function patchDirectorSettings(
   { nodeId, revision }: Pick<View, 'nodeId' | 'revision'>,
   spec: Schemas['DirectorSettingsChange'],
 ): Promise<Schemas['OperationView'] | null> {
@@ -32,18 +34,26 @@ export async function patchDirectorSettings(
   return (await answerOf(answer)).operation;
 }
 
-export function useChangeDirectorSettings(
-  view: View,
-  onDone: () => void,
-): ReturnType<typeof useMutation<Schemas['OperationView'] | null, Error, Schemas['DirectorSettingsChange']>> {
+interface SettingsChange {
+  /** `isOverOthers`: on top of what somebody else has changed since the form was begun. */
+  readonly save: (spec: Schemas['DirectorSettingsChange'], isOverOthers?: boolean) => Promise<void>;
+  readonly mutate: (spec: Schemas['DirectorSettingsChange'], isOverOthers?: boolean) => void;
+  readonly error: Error | null;
+  readonly isPending: boolean;
+}
+
+export function useChangeDirectorSettings(view: View, isEditing: boolean, onDone?: () => void): SettingsChange {
   const queries = useQueryClient();
   const { follow } = useToasts();
-  return useMutation<Schemas['OperationView'] | null, Error, Schemas['DirectorSettingsChange']>({
-    mutationFn: (spec) => patchDirectorSettings(view, spec),
-    onSuccess: async (operation) => {
-      follow(operation);
+  const begun = useAsBegun(view, isEditing);
+  const save: SettingsChange['save'] = async (spec, isOverOthers = false) => {
+    try {
+      follow(await patchDirectorSettings(isOverOthers ? view : begun, spec), UndoOffer);
+    } finally {
       await queries.invalidateQueries({ queryKey: KEY });
-      onDone();
-    },
-  });
+    }
+    onDone?.();
+  };
+  const { mutate, error, isPending } = useMutation({ mutationFn: (wish: Parameters<typeof save>) => save(...wish) });
+  return { save, mutate: (...wish) => mutate(wish), error, isPending };
 }
