@@ -10,7 +10,7 @@ import {
   type ScenarioMember,
 } from '../../../test/scenarios/support/machines.js';
 import { untilUp } from '../../../test/scenarios/support/service.js';
-import { median, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import { againstBar, median, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 
 const SERVICES = 20;
 const SERVERS = [NODE_A, NODE_B, NODE_C] as const;
@@ -118,8 +118,8 @@ async function measure({ projectDir, stateDir, say }: BenchPlace): Promise<numbe
 
 async function run(place: BenchPlace): Promise<readonly Comparison[]> {
   const ours = await measure(place);
-  const peerName = `the bar: an idle director with ${SERVICES} services of ${SERVERS.length} servers`;
-  return [{ name: 'idle-agent', unit: 'cores', ours, peer: ours.map(() => TARGET_CORES), peerName, maxRatio: 1 }];
+  const what = `an idle director with ${SERVICES} services of ${SERVERS.length} servers`;
+  return [againstBar({ name: 'idle-agent', unit: 'cores', ours }, TARGET_CORES, what)];
 }
 
 export const idleAgent: Bench = {

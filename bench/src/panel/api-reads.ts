@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { loadavg } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { median, ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import { againstBar, median, ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
 import type { ReadOrder, ReadTimes } from './read-sender.js';
@@ -86,9 +86,8 @@ async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison
         rounds.push(percentile99(found.latencies));
         say(`round ${round + 1}: ${told(found)}`);
       }
-      const peer = rounds.map(() => TARGET_MS);
-      const peerName = `the bar: p99 of ${PER_SECOND} reads a second, ${SERVICES * SERVERS_EACH} servers`;
-      return [{ name: 'api-reads', unit: 'ms', ours: rounds, peer, peerName, maxRatio: 1 }];
+      const what = `p99 of ${PER_SECOND} reads a second, ${SERVICES * SERVERS_EACH} servers`;
+      return [againstBar({ name: 'api-reads', unit: 'ms', ours: rounds }, TARGET_MS, what)];
     } finally {
       cluster.end();
     }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import { againstBar, ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
 import { inBrowser } from './panel-browser.js';
@@ -49,9 +49,8 @@ async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison
         }
         return took;
       });
-      const peer = rounds.map(() => TARGET_MS);
-      const peerName = 'the bar: a changed state on an open page';
-      return [{ name: 'panel-status', unit: 'ms', ours: rounds, peer, peerName, maxRatio: 1 }];
+      const what = 'a changed state on an open page';
+      return [againstBar({ name: 'panel-status', unit: 'ms', ours: rounds }, TARGET_MS, what)];
     } finally {
       cluster.end();
     }
