@@ -6,15 +6,7 @@ import { type ApiClient, problemOf } from '../e2e/harness/api-client.js';
 import { TestManager } from '../e2e/harness/manager.js';
 import { queueTls } from '../e2e/harness/queue-tls.js';
 import { Stores } from '../e2e/harness/stores.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  seriousFaults,
-  takePicture,
-  tellPageOnFailure,
-} from './browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, axeFaults, takePicture, tellPageOnFailure } from './browser.js';
 import { LackingDirector } from './lacking-director.js';
 
 const OWN = 'a password of their own';
@@ -98,12 +90,12 @@ describe('a token', () => {
     await page.getByRole('button', { name: 'Create a token' }).first().click();
     await page.getByLabel('Name').fill('ci-deploy');
     await page.getByLabel('Only from these networks').fill('127.0.0.0/8');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'token-form');
     await page.getByRole('button', { name: 'Create the token' }).click();
     await page.getByRole('heading', { name: 'Token ci-deploy' }).waitFor();
     const secret = await copied(page, 'Token');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'token-secret');
     await page.getByRole('button', { name: 'I have it' }).click();
     expect(await page.content()).not.toContain(secret);
@@ -148,7 +140,7 @@ describe('a user', () => {
     await row(page, 'ada').getByText('Active').waitFor();
     await act(page, 'ada', 'Grants');
     await page.getByLabel('Add a service, a node or a site').selectOption({ label: 'shop' });
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'user-grants');
     await page.getByRole('button', { name: 'Save', exact: true }).click();
     await page.getByText('The user is saved').first().waitFor();
@@ -210,7 +202,7 @@ describe('a user', () => {
       await own.getByText('Nothing matches').waitFor();
       await own.getByRole('combobox').fill('log out');
       await own.getByRole('option', { name: 'Log out' }).waitFor();
-      expect(await seriousFaults(own)).toEqual([]);
+      expect(await axeFaults(own)).toEqual([]);
     });
   });
 });
@@ -226,7 +218,7 @@ describe('a second factor', () => {
       await own.getByLabel('Present password').fill(OWN);
       await own.getByRole('button', { name: 'Go on' }).click();
       await own.getByRole('img', { name: 'QR code for the authenticator app' }).waitFor();
-      expect(await seriousFaults(own)).toEqual([]);
+      expect(await axeFaults(own)).toEqual([]);
       await takePicture(own, 'second-factor');
       const link = (await own.getByRole('link', { name: 'Open the app on this device' }).getAttribute('href')) ?? '';
       const secret = new URL(link).searchParams.get('secret') ?? '';
@@ -330,7 +322,7 @@ describe('settings', () => {
     await page.getByRole('button', { name: 'I have it' }).click();
     await act(page, 'chat', 'Send a test');
     await page.getByText('HTTP 204').waitFor();
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'webhook-deliveries');
   });
 });
@@ -342,7 +334,7 @@ describe('a policy', () => {
     await page.getByLabel('Name').fill('sticky');
     await page.getByRole('combobox', { name: 'Scheduler' }).selectOption('rr');
     await page.getByLabel('Persistence').selectOption({ label: '30 minutes' });
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'policy-form');
     await page.getByRole('dialog').getByRole('button', { name: 'Create the policy' }).click();
     await page.getByText('same server for 30 min').waitFor();
@@ -376,7 +368,7 @@ describe('metrics', () => {
     await chart.getByRole('button', { name: 'Table' }).focus();
     await page.keyboard.press('Enter');
     await chart.getByRole('columnheader', { name: 'from clients' }).waitFor();
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await page.getByLabel('Of', { exact: true }).selectOption({ label: 'shop' });
     await page.getByRole('button', { name: '7 days' }).click();
     await page.getByText('One value per 1').waitFor();

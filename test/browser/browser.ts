@@ -37,7 +37,7 @@ export const printed = async (command: string): Promise<string> =>
   (await promisify(execFile)('bash', ['-c', command])).stdout.trim();
 
 /** What axe finds on the page as it is, however small: WCAG 2.2 A and AA, and the rules with `moreTags`. */
-export async function seriousFaults(page: Page, moreTags: readonly string[] = []): Promise<string[]> {
+export async function axeFaults(page: Page, moreTags: readonly string[] = []): Promise<string[]> {
   if (await page.evaluate<boolean>(`typeof axe === 'undefined'`)) {
     await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   }

@@ -1,7 +1,7 @@
 import type { Page, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import { eventually } from '../e2e/harness/hand-machine.js';
-import { overflow, seriousFaults, takePicture } from './browser.js';
+import { overflow, axeFaults, takePicture } from './browser.js';
 
 /** axe at every width doubles the time of the browser's specs. */
 const IS_THOROUGH = process.env['DIRECTORATE_AXE_WIDTHS'] === 'all';
@@ -25,7 +25,7 @@ export async function manyServers(route: Route): Promise<void> {
 export async function settledFaults(page: Page, moreTags?: readonly string[]): Promise<string[]> {
   for (const waitMs of [400, 800, 1600]) {
     await page.waitForTimeout(waitMs);
-    const found = await seriousFaults(page, moreTags);
+    const found = await axeFaults(page, moreTags);
     if (found.length === 0 || waitMs === 1600) return found;
   }
   return [];

@@ -12,7 +12,7 @@ import {
   PATIENCE_MS,
   overflow,
   printed,
-  seriousFaults,
+  axeFaults,
   takePicture,
   tellPageOnFailure,
 } from './browser.js';
@@ -153,7 +153,7 @@ describe('joining a node', () => {
     await page.getByRole('heading', { name: /passed all pre-cluster tests|can be added, with warnings/ }).waitFor();
     await page.getByRole('row', { name: /clocks agree/i }).waitFor();
     await takePicture(page, 'node-test');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     const warnings = page.getByLabel('Add it with these warnings');
     if ((await warnings.count()) > 0) await warnings.check();
     await page.getByLabel('Name in the cluster').fill('node-2');
@@ -193,7 +193,7 @@ describe('a machine that asks', () => {
     await asked('node-8');
     await page.getByRole('heading', { name: '1 machine waits for approval' }).waitFor();
     await takePicture(page, 'join-command');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await page.setViewportSize({ width: 360, height: 800 });
     await expect.poll(() => overflow(page)).toBeLessThanOrEqual(0);
     await takePicture(page, 'join-command-360');
@@ -216,7 +216,7 @@ describe('a machine that asks', () => {
     await page.getByRole('button', { name: 'Copy the command' }).first().waitFor();
     await page.getByLabel('The fingerprints are the same').check();
     await takePicture(page, 'join-review');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await page.emulateMedia({ colorScheme: 'dark' });
     await takePicture(page, 'join-review-dark');
     await page.emulateMedia({ colorScheme: 'light' });
@@ -241,7 +241,7 @@ describe('the settings of one director', () => {
     await page.getByText('In force: 55 s.').waitFor();
     await page.getByText('In force: 777 s.').waitFor();
     await takePicture(page, 'director-settings');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     const all = (await cluster.admin.get('/director-settings')).body as { status: { effective: object } };
     expect(JSON.stringify(all.status.effective)).not.toContain('777');
   });
@@ -257,7 +257,7 @@ describe('maintenance', () => {
     await dialog().getByLabel('4 hours', { exact: true }).check();
     await dialog().getByLabel('Reason').fill('new memory');
     await takePicture(page, 'maintenance-dialog');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await dialog().getByRole('button', { name: 'Start maintenance' }).click();
     await page.getByText(/6 connections are established/).waitFor();
     await page.getByText('node-1 is in maintenance').first().waitFor();
@@ -298,7 +298,7 @@ describe('by keyboard alone', () => {
       .first()
       .waitFor();
     await takePicture(page, 'palette');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await page.keyboard.press('Enter');
     await heading('node-1');
     await page.keyboard.press('Control+k');
@@ -321,7 +321,7 @@ describe('by keyboard alone', () => {
     await page.keyboard.press('Enter');
     await drawer.getByRole('log').first().waitFor();
     await takePicture(page, 'operations-drawer');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await drawer.getByRole('link', { name: 'Show the operation' }).first().press('Enter');
     await heading('Bring node-1 back from maintenance');
     const { pathname } = new URL(page.url());
@@ -375,7 +375,7 @@ describe('addresses', () => {
 });
 
 describe('looks', () => {
-  it.each(PAGES)('page "%s" has no serious fault of accessibility, and fits 360 pixels', async (path) => {
+  it.each(PAGES)('page "%s" has no fault of accessibility, and fits 360 pixels', async (path) => {
     errors.length = 0;
     const name = path === '' ? 'dashboard' : path.replace('/', '-');
     for (const scheme of ['light', 'dark'] as const) {
@@ -383,7 +383,7 @@ describe('looks', () => {
       await page.goto(`/panel/${path}`);
       await page.locator('#page-title').waitFor();
       await page.waitForTimeout(300);
-      expect(await seriousFaults(page)).toEqual([]);
+      expect(await axeFaults(page)).toEqual([]);
       await takePicture(page, `${name}-${scheme}`);
     }
     await page.setViewportSize({ width: 360, height: 740 });

@@ -7,15 +7,7 @@ import { TestManager } from '../e2e/harness/manager.js';
 import { queueTls } from '../e2e/harness/queue-tls.js';
 import { Stores } from '../e2e/harness/stores.js';
 import { SETTINGS_TABS } from '../../apps/panel/src/pages/settings-tabs.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  seriousFaults,
-  takePicture,
-  tellPageOnFailure,
-} from './browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, axeFaults, takePicture, tellPageOnFailure } from './browser.js';
 import { FrozenLine } from './frozen-line.js';
 import { Keys } from './keys.js';
 import { expectFit, settledFaults } from './looks.js';
@@ -112,7 +104,7 @@ describe('the panel', () => {
     await logInAs(page, 'admin', 'wrong');
     await page.getByText('The user name or the password is wrong.').waitFor();
     await takePicture(page, 'login');
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await logInAs(page, 'admin', 'a password for tests only');
     await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
     const cookies = await context.cookies();
@@ -317,7 +309,7 @@ describe('the panel', () => {
     await own.clearCookies();
     await typing.getByRole('heading', { name: 'Your session ended' }).waitFor();
     await takePicture(typing, 'session-ended');
-    expect(await seriousFaults(typing)).toEqual([]);
+    expect(await axeFaults(typing)).toEqual([]);
     await typing.getByLabel(/^Password/).fill('a password for tests only');
     await typing.keyboard.press('Enter');
     await typing.getByRole('heading', { name: 'Your session ended' }).waitFor({ state: 'detached' });

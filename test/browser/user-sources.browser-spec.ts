@@ -9,7 +9,7 @@ import {
   originOf,
   PATIENCE_MS,
   overflow,
-  seriousFaults,
+  axeFaults,
   takePicture,
   tellPageOnFailure,
 } from './browser.js';
@@ -65,7 +65,7 @@ describe('users from elsewhere', () => {
     await oidc.getByLabel('On', { exact: true }).check();
     await oidc.getByRole('button', { name: 'Test' }).click();
     await oidc.getByText('It works.').waitFor();
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     expect(await overflow(page)).toBe(0);
     await takePicture(page, 'user-sources');
     await oidc.getByRole('button', { name: 'Save' }).click();
@@ -74,7 +74,7 @@ describe('users from elsewhere', () => {
     await page.context().clearCookies();
     await page.goto('/panel/?refused=no-role');
     await page.getByText('none of your groups has a role here').waitFor();
-    expect(await seriousFaults(page)).toEqual([]);
+    expect(await axeFaults(page)).toEqual([]);
     await takePicture(page, 'log-in-refused');
     await page.getByRole('link', { name: 'Log in with Test SSO' }).click();
     await page.getByRole('heading', { name: 'Dashboard' }).waitFor();

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { logInAs, openBrowser, overflow, PATIENCE_MS, seriousFaults, takePicture } from '../../browser/browser.js';
+import { logInAs, openBrowser, overflow, PATIENCE_MS, axeFaults, takePicture } from '../../browser/browser.js';
 import { eventually, expectEqual, ScenarioFailure } from '../support/scenario.js';
 import { type Demonstration, ORIGIN } from './demonstration.js';
 
@@ -76,7 +76,7 @@ export class Tour {
         await page.emulateMedia({ colorScheme });
         await takePicture(page, `${name} ${title} ${colorScheme}`);
       }
-      expectEqual([await overflow(this.guide), await seriousFaults(this.guide)], [0, []], `the guide at ${width} px`);
+      expectEqual([await overflow(this.guide), await axeFaults(this.guide)], [0, []], `the guide at ${width} px`);
     }
   }
 }
