@@ -1,5 +1,5 @@
-import type { Page } from 'playwright-core';
-import { againstBar, inRounds, type Bench, type BenchPlace, type Comparison } from '../bench.js';
+import type { CDPSession, Page } from 'playwright-core';
+import { againstBar, inRounds, median, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
 import { inBrowser, SLOW_DOWN, slowDown } from './panel-browser.js';
@@ -7,7 +7,11 @@ import { inBrowser, SLOW_DOWN, slowDown } from './panel-browser.js';
 const SERVERS = 10_000;
 const FILTER_MS = 100;
 const FRAME_MS = 17;
+/** What is drawn is shown with the screen's next picture. */
+const SCREEN_MS = 1000 / 60;
 const SCROLLED_PX = 60_000;
+/** A brisk turn of the wheel, at which rows can still be made out. */
+const WHEEL = { speed: 1500, yDistance: -7500, gestureSourceType: 'mouse' } as const;
 const OPEN_LIMIT_MS = 60_000;
 
 /** Milliseconds from the letter that is typed to the frame in which the list shows what it finds. */
@@ -46,7 +50,46 @@ const scrollScript = `new Promise((resolve) => {
   requestAnimationFrame(step);
 })`;
 
-async function measure(page: Page): Promise<Comparison[]> {
+/** Counts the moves of the list after which a row in sight is not drawn. */
+const WATCH_GAPS = `{
+  const place = document.querySelector('.long-table');
+  const body = place.querySelector('tbody');
+  const [rowPx, seenPx] = [body.rows[0].offsetHeight, place.clientHeight - place.querySelector('thead').offsetHeight];
+  place.addEventListener('scroll', () => {
+    const drawn = [...body.rows].map((row) => row.ariaRowIndex - 2);
+    const top = place.scrollTop;
+    if (Math.min(...drawn) * rowPx > top || (Math.max(...drawn) + 1) * rowPx < top + seenPx) window.gaps += 1;
+    window.moves += 1;
+  });
+}`;
+
+interface TraceEvent {
+  readonly name: string;
+  readonly ts: number;
+}
+
+/** Turns the wheel over the list. The browser moves it without the page, so its frames are read from the browser's trace. */
+async function wheel(page: Page, devTools: CDPSession): Promise<{ frameMs: number; gapPercent: number }> {
+  const place = page.locator('.long-table');
+  await page.evaluate(`document.querySelector('.long-table').scrollTop = 0`);
+  await place.locator('[aria-rowindex="2"]').waitFor();
+  await page.evaluate('window.gaps = window.moves = 0');
+  const { x = 0, y = 0 } = (await place.boundingBox()) ?? {};
+  const browser = page.context().browser();
+  await browser?.startTracing(page, { categories: ['disabled-by-default-devtools.timeline.frame'] });
+  await devTools.send('Input.synthesizeScrollGesture', { x: x + 100, y: y + 100, ...WHEEL });
+  const { traceEvents } = JSON.parse(String(await browser?.stopTracing())) as { traceEvents: TraceEvent[] };
+  const drawn = traceEvents.filter(({ name }) => name === 'DrawFrame').map(({ ts }) => ts / 1000);
+  const frames = drawn
+    .sort((one, other) => one - other)
+    .slice(1)
+    .map((at, before) => Math.round((at - (drawn[before] ?? at)) / SCREEN_MS) * SCREEN_MS)
+    .sort((one, other) => one - other);
+  const frameMs = frames[Math.floor(frames.length * 0.95)] ?? NaN;
+  return { frameMs, gapPercent: await page.evaluate<number>('(100 * window.gaps) / window.moves') };
+}
+
+async function measure(page: Page, say: BenchPlace['say']): Promise<Comparison[]> {
   const filtered = await inRounds(async () => {
     // 10.99.7.1 to 10.99.7.250.
     const ms = await page.evaluate<number>(filterScript('10.99.7.', 250));
@@ -54,8 +97,13 @@ async function measure(page: Page): Promise<Comparison[]> {
     return ms;
   });
   const frames = await inRounds(() => page.evaluate<number>(scrollScript));
-  await slowDown(page);
+  const devTools = await slowDown(page);
   const slowFrames = await inRounds(() => page.evaluate<number>(scrollScript));
+  await page.evaluate(WATCH_GAPS);
+  const wheeled = await inRounds(() => wheel(page, devTools));
+  say(
+    `By the wheel, slow: a row in sight is missing in ${median(wheeled.map(({ gapPercent }) => gapPercent)).toFixed(1)} % of the moves`,
+  );
   return [
     againstBar({ name: 'panel-list-filter', unit: 'ms', ours: filtered }, FILTER_MS, `${SERVERS} real servers`),
     againstBar({ name: 'panel-list-frames', unit: 'ms', ours: frames }, FRAME_MS, 'p95 of frames while it scrolls'),
@@ -64,10 +112,15 @@ async function measure(page: Page): Promise<Comparison[]> {
       FRAME_MS,
       `the same, ${SLOW_DOWN} times slower`,
     ),
+    againstBar(
+      { name: 'panel-list-wheel-slow', unit: 'ms', ours: wheeled.map(({ frameMs }) => frameMs) },
+      FRAME_MS,
+      'p95 of frames by the wheel, as slow',
+    ),
   ];
 }
 
-async function run({ projectDir }: BenchPlace): Promise<readonly Comparison[]> {
+async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison[]> {
   const manager = await BenchManager.start(projectDir);
   try {
     const cluster = await BenchCluster.build(manager, 1, 1);
@@ -77,7 +130,7 @@ async function run({ projectDir }: BenchPlace): Promise<readonly Comparison[]> {
       return await inBrowser(manager, async (_context, page) => {
         await page.goto(`/panel/services/${id}`);
         await page.waitForSelector('.long-table tbody tr', { timeout: OPEN_LIMIT_MS });
-        return measure(page);
+        return measure(page, say);
       });
     } finally {
       cluster.end();

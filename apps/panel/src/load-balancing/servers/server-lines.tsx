@@ -83,7 +83,9 @@ export const ServerLines = memo(function ServerLines(props: ServerLinesProps): R
     <div
       ref={place}
       className={isLong ? 'long-table' : undefined}
-      {...(isLong ? { tabIndex: 0, role: 'region', 'aria-label': t.title, onScroll: close } : {})}
+      {...(isLong
+        ? { tabIndex: 0, role: 'region', 'aria-label': t.title, onScroll: menu === null ? undefined : close }
+        : {})}
     >
       <Table
         aria-label={t.title}
