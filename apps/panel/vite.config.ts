@@ -11,12 +11,15 @@ const patternfly = (names: string): RegExp => new RegExp(`@patternfly/react-[a-z
  * needs is the frame, with the dashboard; tables and forms come with the first page that has one; all else comes with its page.
  */
 const FILES = [
+  // React makes an error while it loads. With developer tools attached, V8 parses each file of its stack trace a second time.
+  { name: 'react', test: /panel\/src\/app\/react-root\.tsx$/ },
   {
     name: 'frame',
     test: /panel\/src\/(main|app\/(shell|gate|router)|ui\/(page|action-button|state-label|time))\.tsx$/,
   },
-  // Toasts need it, and would load all of the tables for it.
-  { name: 'animations', test: /helpers\/AnimationsProvider\// },
+  // Toasts and the user's menu need these, and would load all of the tables for them.
+  { name: 'trifles', test: /helpers\/AnimationsProvider\/|rh-microns-close-icon/ },
+  { name: 'menus', test: patternfly('Dropdown|Menu|Divider') },
   { name: 'tables', test: patternfly('Table') },
   {
     name: 'forms',
@@ -53,7 +56,8 @@ const compileHint: Plugin = {
     order: 'post',
     handler: (_options, bundle) => {
       for (const file of Object.values(bundle)) {
-        if (file.type === 'chunk' && file.name === 'frame') file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        if (file.type !== 'chunk' || !['react', 'frame'].includes(file.name)) continue;
+        file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
       }
     },
   },

@@ -3,11 +3,10 @@ import './app/panel.css';
 import './app/arrange.css';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
-import { StrictMode } from 'react';
-import { createRoot } from 'react-dom/client';
 import { ApiProblem } from '#libs/api-client/browser';
 import { sessionQuery } from './api/session.js';
 import { Gate } from './app/gate.js';
+import { draw } from './app/react-root.js';
 import { router } from './app/router.js';
 import { applyStyleSheet } from './app/style-sheet.js';
 import { followTheme } from './app/theme.js';
@@ -24,20 +23,15 @@ const queries = new QueryClient({
   },
 });
 
-const root = document.getElementById('root');
-
 function mount(): void {
-  if (root === null) return;
-  createRoot(root).render(
-    <StrictMode>
-      <QueryClientProvider client={queries}>
-        <Gate>
-          <RouterProvider router={router} />
-        </Gate>
-      </QueryClientProvider>
-    </StrictMode>,
+  draw(
+    <QueryClientProvider client={queries}>
+      <Gate>
+        <RouterProvider router={router} />
+      </Gate>
+    </QueryClientProvider>,
   );
 }
 
 // Who is logged in and the files of the page are asked for together, so that all is drawn once; until then the words of `index.html` stand.
-void Promise.allSettled([applyStyleSheet(), queries.query(sessionQuery), router.load()]).then(mount);
+void Promise.allSettled([queries.query(sessionQuery), applyStyleSheet(), router.load()]).then(mount);

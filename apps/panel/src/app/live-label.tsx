@@ -1,4 +1,3 @@
-import { Label } from '@patternfly/react-core';
 import { DisconnectedIcon, ConnectedIcon } from '@patternfly/react-icons';
 import type { ReactElement } from 'react';
 import { useLive } from '../api/live.js';
@@ -8,16 +7,9 @@ import { texts } from '../texts/index.js';
 export function LiveLabel(): ReactElement {
   const isLost = useLive().state === 'lost';
   return (
-    <span role="status">
-      {isLost ? (
-        <Label isCompact status="warning" icon={<DisconnectedIcon />}>
-          {texts.shell.lost}
-        </Label>
-      ) : (
-        <Label isCompact variant="outline" icon={<ConnectedIcon />}>
-          {texts.shell.live}
-        </Label>
-      )}
+    <span role="status" className={isLost ? 'mark mark-degraded' : 'mark'}>
+      <span className="mark-icon">{isLost ? <DisconnectedIcon /> : <ConnectedIcon />}</span>
+      {isLost ? texts.shell.lost : texts.shell.live}
     </span>
   );
 }

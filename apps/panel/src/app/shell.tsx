@@ -8,9 +8,8 @@ import {
   MastheadToggle,
   Nav,
   NavGroup,
-  NavItem,
-  NavList,
   Page as Frame,
+  PageContext,
   PageSidebar,
   PageSidebarBody,
   PageToggleButton,
@@ -18,7 +17,7 @@ import {
 } from '@patternfly/react-core';
 import { BarsIcon } from '@patternfly/react-icons';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
-import { lazy, Suspense, useState, type ReactElement } from 'react';
+import { lazy, Suspense, useContext, useState, type ReactElement } from 'react';
 import { LiveProvider, useLive } from '../api/live.js';
 import { useReadOnly } from '../api/rights.js';
 import { texts } from '../texts/index.js';
@@ -36,7 +35,7 @@ import { type Entry, useNavigation } from './navigation.js';
 import { OperationsButton } from './operations-button.js';
 import { PaletteHost } from './palette/palette-host.js';
 import { SessionWarning } from './session-warning.js';
-import { UserMenu } from './user-menu.js';
+import { UserButton } from './user-button.js';
 
 const CONTENT = 'content';
 const ChangeBar = lazy(async () => ({ default: (await import('../changes/change-bar.js')).ChangeBar }));
@@ -46,25 +45,31 @@ const OperationsDrawer = lazy(async () => ({ default: (await import('./operation
 const isAt = (path: string, { to, views = [] }: Entry): boolean =>
   path === to || views.some((view) => isAt(path, view)) || (to !== '/' && path.startsWith(`${to}/`));
 
+/** Its links are plain elements: an item of PatternFly measures itself and prepares a flyout, thirty times before the first page stands. */
 function Navigation(): ReactElement {
   const path = useRouterState({ select: ({ location }) => location.pathname });
+  const { isSidebarOpen, isMobile, onSidebarToggle } = useContext(PageContext);
   const groups = useNavigation();
   return (
     <Nav aria-label={texts.shell.navigation}>
-      {groups.map(({ text, entries }) => {
-        const items = entries.map((entry) => (
-          <NavItem key={entry.to} isActive={isAt(path, entry)}>
-            <Link to={entry.to}>{entry.text}</Link>
-          </NavItem>
-        ));
-        return text === null ? (
-          <NavList key="top">{items}</NavList>
-        ) : (
-          <NavGroup key={text} title={text}>
-            {items}
-          </NavGroup>
-        );
-      })}
+      {groups.map(({ text, entries }) => (
+        <NavGroup key={text} {...(text === null ? { 'aria-label': texts.shell.start } : { title: text })}>
+          {entries.map((entry) => (
+            <li key={entry.to} className="pf-v6-c-nav__item">
+              <Link
+                to={entry.to}
+                className={isAt(path, entry) ? 'pf-v6-c-nav__link pf-m-current' : 'pf-v6-c-nav__link'}
+                aria-current={isAt(path, entry) ? 'page' : undefined}
+                tabIndex={isSidebarOpen === true ? undefined : -1}
+                // On a phone the navigation lies over the page that was asked for.
+                onClick={isMobile === true ? onSidebarToggle : undefined}
+              >
+                {entry.text}
+              </Link>
+            </li>
+          ))}
+        </NavGroup>
+      ))}
     </Nav>
   );
 }
@@ -121,7 +126,9 @@ function PageFrame(): ReactElement {
           <span className="wide-only">
             <LiveLabel />
           </span>
-          <UserMenu />
+          <Contained>
+            <UserButton />
+          </Contained>
         </div>
       </MastheadContent>
     </Masthead>

@@ -1,41 +1,26 @@
-import { Divider, Dropdown, DropdownGroup, DropdownItem, DropdownList, MenuToggle } from '@patternfly/react-core';
-import { UserIcon } from '@patternfly/react-icons';
+import { Divider, DropdownGroup, DropdownItem, DropdownList } from '@patternfly/react-core';
 import { useNavigate } from '@tanstack/react-router';
-import { useState, type ReactElement } from 'react';
-import { useLogOut, useSession } from '../api/session.js';
+import { type ReactElement } from 'react';
+import { useLogOut } from '../api/session.js';
 import { texts } from '../texts/index.js';
+import { AnchoredDropdown, type Anchored } from '../ui/anchored-menu.js';
 import { chooseTheme, readTheme, THEMES } from './theme.js';
 
-/** Who is logged in, how the panel looks, and the way out. */
-export function UserMenu(): ReactElement {
-  const { user } = useSession();
+/** How the panel looks, the user's own pages, and the way out. */
+export function UserMenu({ anchor, onClose }: Anchored): ReactElement {
   const logOut = useLogOut();
   const navigate = useNavigate();
-  const [isOpen, setOpen] = useState(false);
-  const [theme, setTheme] = useState(readTheme);
+  const closing = (act: () => unknown) => (): void => {
+    onClose();
+    anchor.focus();
+    act();
+  };
   return (
-    <Dropdown
-      isOpen={isOpen}
-      onOpenChange={setOpen}
-      onSelect={() => setOpen(false)}
-      popperProps={{ position: 'right' }}
-      toggle={(ref) => (
-        <MenuToggle ref={ref} icon={<UserIcon />} isExpanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          <span className="user-name">{user.name}</span>
-        </MenuToggle>
-      )}
-    >
+    <AnchoredDropdown anchor={anchor} onClose={onClose}>
       <DropdownGroup label={texts.shell.theme.label}>
         <DropdownList>
           {THEMES.map((one) => (
-            <DropdownItem
-              key={one}
-              isSelected={one === theme}
-              onClick={() => {
-                chooseTheme(one);
-                setTheme(one);
-              }}
-            >
+            <DropdownItem key={one} isSelected={one === readTheme()} onClick={closing(() => chooseTheme(one))}>
               {texts.shell.theme[one]}
             </DropdownItem>
           ))}
@@ -43,10 +28,10 @@ export function UserMenu(): ReactElement {
       </DropdownGroup>
       <Divider />
       <DropdownList>
-        <DropdownItem onClick={() => void navigate({ to: '/account' })}>{texts.shell.account}</DropdownItem>
+        <DropdownItem onClick={closing(() => navigate({ to: '/account' }))}>{texts.shell.account}</DropdownItem>
         <DropdownItem to="/api/docs">{texts.shell.apiDocs}</DropdownItem>
-        <DropdownItem onClick={() => void logOut()}>{texts.shell.logOut}</DropdownItem>
+        <DropdownItem onClick={closing(logOut)}>{texts.shell.logOut}</DropdownItem>
       </DropdownList>
-    </Dropdown>
+    </AnchoredDropdown>
   );
 }

@@ -11,14 +11,15 @@ import {
   alarmsQuery,
 } from '../api/machines.js';
 import { texts } from '../texts/index.js';
-import { useGathering } from '../ui/later.js';
+import { useGathering, usePainted } from '../ui/later.js';
 import { Loaded, Page } from '../ui/page.js';
 import type { ObservedState, ShownState } from '../ui/shown-state.js';
 import { StateLabel } from '../ui/state-label.js';
 import { span, useNow } from '../ui/time.js';
-import { AttentionList, LatestEvents } from './dashboard/attention-list.js';
+import { AttentionList } from './dashboard/attention-list.js';
 import { directorsNow } from './dashboard/directors.js';
 import { FirstRun } from './dashboard/first-run.js';
+import { LatestEvents } from './dashboard/latest-events.js';
 import { ServiceGrid } from './dashboard/service-grid.js';
 import { TopologyCard } from '../load-balancing/topology/topology-card.js';
 import './dashboard/dashboard.css';
@@ -124,6 +125,7 @@ export function DashboardPage(): ReactElement {
   ] as const;
   const [{ data: cluster }, { data: nodes }, { data: services }] = sources;
   const isWaiting = useGathering(sources.some(({ isFetched }) => !isFetched));
+  const isTopPainted = usePainted(!isWaiting);
   const isKnown = cluster !== undefined && nodes !== undefined && services !== undefined;
   const isSetUp = cluster?.status.isSetUp === true;
   const hasNodes = (nodes?.items.length ?? 0) > 0;
@@ -138,9 +140,13 @@ export function DashboardPage(): ReactElement {
           <>
             <AttentionList />
             <Numbers />
-            <ServiceGrid />
-            <LatestEvents />
-            <TopologyCard />
+            {isTopPainted && (
+              <>
+                <ServiceGrid />
+                <LatestEvents />
+                <TopologyCard />
+              </>
+            )}
           </>
         )}
       </div>

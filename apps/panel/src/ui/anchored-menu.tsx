@@ -1,16 +1,15 @@
 import { Divider, Dropdown, DropdownItem, DropdownList, Tooltip } from '@patternfly/react-core';
 import type { IAction } from '@patternfly/react-table';
-import { useEffect, useMemo, useState, type MouseEvent, type ReactElement } from 'react';
+import { useEffect, useMemo, useState, type MouseEvent, type ReactElement, type ReactNode } from 'react';
 
-interface AnchoredMenuProps {
+export interface Anchored {
   /** The button that was pressed; the menu opens at it and gives the focus back to it. */
   readonly anchor: HTMLButtonElement;
-  readonly items: readonly IAction[];
   readonly onClose: () => void;
 }
 
-/** One menu for the buttons of many rows: only the one that is open is there. */
-export function AnchoredMenu({ anchor, items, onClose }: AnchoredMenuProps): ReactElement {
+/** A menu that is there only while it is open. */
+export function AnchoredDropdown({ anchor, onClose, children }: Anchored & { children: ReactNode }): ReactElement {
   // It opens after it stands: a dropdown that is born open is never placed at its button, nor given the focus.
   const [isOpen, setOpen] = useState(false);
   const toggleRef = useMemo(() => ({ current: anchor }), [anchor]);
@@ -25,6 +24,15 @@ export function AnchoredMenu({ anchor, items, onClose }: AnchoredMenuProps): Rea
       onOpenChange={onClose}
       popperProps={{ position: 'end' }}
     >
+      {children}
+    </Dropdown>
+  );
+}
+
+/** One menu for the buttons of many rows. */
+export function AnchoredMenu({ anchor, items, onClose }: Anchored & { items: readonly IAction[] }): ReactElement {
+  return (
+    <AnchoredDropdown anchor={anchor} onClose={onClose}>
       <DropdownList>
         {items.map(({ title, onClick, isSeparator, isAriaDisabled, tooltipProps }, index) => {
           if (isSeparator === true) return <Divider key={index} component="li" />;
@@ -49,6 +57,6 @@ export function AnchoredMenu({ anchor, items, onClose }: AnchoredMenuProps): Rea
           );
         })}
       </DropdownList>
-    </Dropdown>
+    </AnchoredDropdown>
   );
 }

@@ -19,12 +19,16 @@ function whenIdle(): void {
   else ask.call(window, beIdle, { timeout: PATIENCE_MS });
 }
 
+function afterPaint(then: () => void): void {
+  requestAnimationFrame(() => setTimeout(then, 0));
+}
+
 /** Begins to wait once the first picture is painted: what comes later must not stand in its way. */
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   if (!isAsked) {
     isAsked = true;
-    requestAnimationFrame(() => setTimeout(whenIdle, 0));
+    afterPaint(whenIdle);
   }
   return () => {
     listeners.delete(listener);
@@ -33,6 +37,15 @@ function subscribe(listener: () => void): () => void {
 
 /** False until the first page stands and answers; what nobody needs before that is loaded then. */
 export const useIdle = (): boolean => useSyncExternalStore(subscribe, () => isIdle);
+
+/** True once the page was painted with `isThere` true: what stands further down need not hold the first screen up. */
+export function usePainted(isThere: boolean): boolean {
+  const [isPainted, setPainted] = useState(false);
+  useEffect(() => {
+    if (isThere) afterPaint(() => setPainted(true));
+  }, [isThere]);
+  return isPainted;
+}
 
 /** True while answers are missing, but not for long: parts that come one by one push each other down the page. */
 export function useGathering(isMissing: boolean): boolean {

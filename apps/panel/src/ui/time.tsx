@@ -1,5 +1,6 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import { texts } from '../texts/index.js';
+import { useIdle } from './later.js';
 
 const UNITS: readonly [number, string][] = [
   [86_400, 'd'],
@@ -50,10 +51,11 @@ export function useNow(everyMs: number): number {
 /** How long ago; the exact time in the viewer's zone is in the title and for screen readers. */
 export function Ago({ at }: { at: string | null | undefined }): ReactElement {
   const now = useNow(5_000);
+  const isIdle = useIdle();
   if (at === null || at === undefined) return <span className="soft">{texts.common.never}</span>;
   const age = now - Date.parse(at);
   return (
-    <time dateTime={at} title={exactly(at)}>
+    <time dateTime={at} title={isIdle ? exactly(at) : undefined}>
       {age < 1_000 ? texts.common.now : texts.common.ago(span(age))}
     </time>
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attentionOf, type Watched } from './attention.js';
+import { attentionOf, reasonOf, type Watched } from './attention.js';
 
 const status = (state: 'up' | 'degraded' | 'down' | 'unknown', load = 0, fresh = true) => ({
   ...{ state, fresh, reason: `it is ${state}`, since: null, activeConnections: load, connections: load },
@@ -80,6 +80,17 @@ describe(attentionOf.name, () => {
       ['n1', 'down', 'alone,half'],
       ['director', 'unknown', 'unseen'],
       ['other', 'degraded', ''],
+    ]);
+  });
+
+  it('gives one line to many with the same trouble, in the order of their names', () => {
+    const silent = (name: string, seconds: number) =>
+      node(name, { ...status('unknown'), reason: `${name} has been silent for ${seconds} s.` });
+    const nodes = [silent('node-10', 12), silent('node-9', 11), node('full', status('degraded')), silent('node-2', 14)];
+    const found = attentionOf({ services: [], nodes, alarms: [] });
+    expect(found.map((one) => [one.name, reasonOf(one), one.alike.map(({ name }) => name)])).toEqual([
+      ['node-2', 'has been silent for 14 s.', ['node-9', 'node-10']],
+      ['full', 'it is degraded', []],
     ]);
   });
 

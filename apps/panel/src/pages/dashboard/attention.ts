@@ -1,6 +1,7 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { isOutage, pageOfAlarm, type AlarmPage } from '../../ui/alarm-pages.js';
 import { type ObservedState, shownState } from '../../ui/shown-state.js';
+import { inOrder } from '../../ui/sorting.js';
 
 export interface Ailing {
   readonly id: string;
@@ -12,6 +13,8 @@ export interface Ailing {
   readonly since: string | null;
   /** Services that are as they are because of it. */
   readonly affected: readonly Affected[];
+  /** Others of its kind with the same trouble. */
+  readonly alike: readonly Ailing[];
 }
 
 export interface Affected {
@@ -55,6 +58,7 @@ const LOAD_CAP = 99;
 interface Rated {
   readonly ailing: Ailing;
   readonly impact: number;
+  readonly weight: number;
 }
 
 const shown = ({ state, fresh }: Pick<Status, 'state' | 'fresh'>): ObservedState => (fresh ? state : 'unknown');
@@ -79,18 +83,43 @@ function gathered(rated: readonly Rated[], culprits: ReadonlyMap<string, string>
       const [worst = one] = [one, ...suffering].sort((a, b) => SEVERITY[b.ailing.state] - SEVERITY[a.ailing.state]);
       const affected = suffering.map(({ ailing: { id, name } }) => ({ id, name }));
       const impact = Math.max(one.impact, ...suffering.map((other) => other.impact));
-      return { impact, ailing: { ...one.ailing, affected, state: worst.ailing.state } };
+      return { ...one, impact, ailing: { ...one.ailing, affected, state: worst.ailing.state } };
     });
+}
+
+/** The reason beside the name, which it need not say again. */
+export const reasonOf = ({ name, reason }: Pick<Ailing, 'name' | 'reason'>): string =>
+  reason.startsWith(`${name} `) ? reason.slice(name.length + 1) : reason;
+
+/** So many with one trouble, such as the nodes of a rack without power, take one line. */
+const CROWD = 3;
+
+function crowded(rated: readonly Rated[]): Ailing[] {
+  const crowds = new Map<string, Ailing[]>();
+  for (const { ailing, weight } of rated) {
+    const trouble = reasonOf(ailing).replaceAll(/\d+ (?:s|min|h|d)\b/g, '');
+    const key = ailing.affected.length > 0 ? ailing.id : [ailing.kind, weight, ailing.state, trouble].join();
+    const crowd = crowds.get(key) ?? [];
+    crowds.set(key, crowd);
+    crowd.push(ailing);
+  }
+  const leaders = new Map(
+    [...crowds.values()].filter(({ length }) => length >= CROWD).map(([first, ...alike]) => [first, alike]),
+  );
+  const led = new Set([...leaders.values()].flat());
+  return rated
+    .filter(({ ailing }) => !led.has(ailing))
+    .map(({ ailing }) => ({ ...ailing, alike: leaders.get(ailing) ?? [] }));
 }
 
 /** What needs somebody, what hurts most first, one line for each cause. What is meant to rest is left out. */
 export function attentionOf({ services, nodes, alarms }: Watched): Ailing[] {
   const rated: Rated[] = [];
   const culprits = new Map<string, string>();
-  const rate = (ailing: Omit<Ailing, 'affected'>, weight: number, load: number): void => {
+  const rate = (ailing: Omit<Ailing, 'affected' | 'alike'>, weight: number, load: number): void => {
     if (ailing.state === 'up') return;
     const impact = SEVERITY[ailing.state] * weight + Math.min(LOAD_CAP, load);
-    rated.push({ ailing: { ...ailing, affected: [] }, impact });
+    rated.push({ ailing: { ...ailing, affected: [], alike: [] }, impact, weight });
   };
   for (const service of services) {
     const { id, name, spec, status } = service;
@@ -118,7 +147,7 @@ export function attentionOf({ services, nodes, alarms }: Watched): Ailing[] {
       0,
     );
   }
-  return gathered(rated, culprits)
-    .sort((a, b) => b.impact - a.impact)
-    .map(({ ailing }) => ailing);
+  return crowded(
+    gathered(rated, culprits).sort((a, b) => b.impact - a.impact || inOrder(a.ailing.name, b.ailing.name)),
+  );
 }

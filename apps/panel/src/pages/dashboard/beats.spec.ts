@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { beatsOf, turnOf } from './beats.js';
+import { beatsOf, runsOf, turnOf } from './beats.js';
 
 const terms = { now: 1000, count: 5, slotMs: 100 };
 
@@ -30,5 +30,15 @@ describe(turnOf.name, () => {
     ['shop was changed', undefined],
   ])('reads %j', (message, state) => {
     expect(turnOf({ at: '2026-11-21T10:00:00Z', message })?.state).toBe(state);
+  });
+});
+
+describe(runsOf.name, () => {
+  it('joins neighbours of one state', () => {
+    expect(runsOf(['up', 'up', 'down', 'up'])).toEqual([
+      { state: 'up', first: 0, count: 2 },
+      { state: 'down', first: 2, count: 1 },
+      { state: 'up', first: 3, count: 1 },
+    ]);
   });
 });

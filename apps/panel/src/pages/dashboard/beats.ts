@@ -41,3 +41,9 @@ export function beatsOf(
     return WORST.find((state) => told.includes(state)) ?? 'unknown';
   });
 }
+
+/** Neighbours of one state: the place of the first, and how many. */
+export function runsOf(beats: readonly ObservedState[]): { state: ObservedState; first: number; count: number }[] {
+  const firsts = beats.flatMap((state, first) => (state === beats[first - 1] ? [] : [{ state, first }]));
+  return firsts.map((run, index) => ({ ...run, count: (firsts[index + 1]?.first ?? beats.length) - run.first }));
+}

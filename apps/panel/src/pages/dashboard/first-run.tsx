@@ -1,4 +1,4 @@
-import { Card, CardBody, CardTitle, Label } from '@patternfly/react-core';
+import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { CheckCircleIcon } from '@patternfly/react-icons';
 import { useNavigate } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
@@ -29,9 +29,12 @@ function Step({ number, title, why, label, scope, isDone, isNext, onDo }: StepPr
         <p>{why}</p>
         {isDone ? (
           <div>
-            <Label variant="outline" status="success" icon={<CheckCircleIcon />}>
+            <span className="mark mark-up">
+              <span className="mark-icon">
+                <CheckCircleIcon />
+              </span>
               {t.done}
-            </Label>
+            </span>
           </div>
         ) : (
           <div>

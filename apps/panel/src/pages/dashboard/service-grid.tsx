@@ -13,7 +13,7 @@ import { shownState, troubleOf } from '../../ui/shown-state.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { inOrder } from '../../ui/sorting.js';
 import { clock, useNow } from '../../ui/time.js';
-import { beatsOf, turnOf, type Turn } from './beats.js';
+import { beatsOf, runsOf, turnOf, type Turn } from './beats.js';
 
 type Service = Schemas['VirtualServiceView'];
 const t = texts.dashboard;
@@ -68,17 +68,20 @@ function Beats({ service }: { service: Service }): ReactElement {
       viewBox={`0 0 ${BEATS * step - SIZE.gap} ${SIZE.height}`}
       preserveAspectRatio="none"
     >
-      {beats.map((beat, index) => {
+      {runsOf(beats).map(({ state: beat, first, count }) => {
         const height = SIZE.height * tall[beat];
-        const at = clock(now - (BEATS - 1 - index) * SLOT_MS);
+        const timeOf = (place: number): string => clock(now - (BEATS - place) * SLOT_MS);
+        // A dashed line draws the bars of a run as one element.
         return (
-          <rect
-            key={index}
+          <path
+            key={first}
             className={`beat-${beat}`}
-            {...{ x: index * step, y: SIZE.height - height, width: SIZE.width, height, rx: 1 }}
+            d={`M${first * step} ${SIZE.height - height / 2}h${count * step - SIZE.gap}`}
+            strokeWidth={height}
+            strokeDasharray={`${SIZE.width} ${SIZE.gap}`}
           >
-            <title>{t.beat(at, texts.states[beat])}</title>
-          </rect>
+            <title>{t.beat(timeOf(first), timeOf(first + count), texts.states[beat])}</title>
+          </path>
         );
       })}
     </svg>

@@ -42,6 +42,7 @@ export const frame = {
   shell: {
     skip: 'Skip to content',
     navigation: 'Main navigation',
+    start: 'Start',
     live: 'Live',
     readOnly: 'Read only',
     zone: (zone: string) => `Times: ${zone}`,

@@ -1,0 +1,26 @@
+import { Button } from '@patternfly/react-core';
+import { UserIcon } from '@patternfly/react-icons';
+import { lazy, Suspense, useState, type ReactElement } from 'react';
+import { useSession } from '../api/session.js';
+
+const UserMenu = lazy(async () => ({ default: (await import('./user-menu.js')).UserMenu }));
+
+/** Who is logged in; their menu is loaded when it is first opened. */
+export function UserButton(): ReactElement {
+  const { user } = useSession();
+  const [anchor, setAnchor] = useState<HTMLButtonElement | null>(null);
+  return (
+    <>
+      <Button
+        variant="control"
+        icon={<UserIcon />}
+        aria-haspopup="menu"
+        aria-expanded={anchor !== null}
+        onClick={({ currentTarget }) => setAnchor(anchor === null ? currentTarget : null)}
+      >
+        <span className="user-name">{user.name}</span>
+      </Button>
+      <Suspense>{anchor !== null && <UserMenu anchor={anchor} onClose={() => setAnchor(null)} />}</Suspense>
+    </>
+  );
+}
