@@ -3,6 +3,7 @@ import { openBrowser } from '../../../test/browser/browser.js';
 import type { BenchManager } from './bench-manager.js';
 
 export const SLOW_DOWN = 4;
+export const WINDOW = { width: 1440, height: 900 };
 
 /** Makes the tab's processor slower, as that of a cheap laptop. */
 export async function slowDown(page: Page): Promise<CDPSession> {
@@ -18,7 +19,7 @@ export async function inBrowser<T>(
 ): Promise<T> {
   const browser = await openBrowser();
   try {
-    const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, baseURL: manager.origin });
+    const context = await browser.newContext({ viewport: WINDOW, baseURL: manager.origin });
     const data = { ...manager.credentials, cookie: true };
     const answer = await context.request.post('/api/v1/sessions', { data, headers: { origin: manager.origin } });
     if (!answer.ok()) throw new Error(`log-in: ${answer.status()} ${await answer.text()}`);

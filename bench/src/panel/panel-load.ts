@@ -1,8 +1,10 @@
-import type { BrowserContext, Page } from 'playwright-core';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { BrowserContext } from 'playwright-core';
 import { againstBar, inRounds, median, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { BenchCluster } from './bench-cluster.js';
 import { BenchManager } from './bench-manager.js';
-import { inBrowser, SLOW_DOWN, slowDown } from './panel-browser.js';
+import { inBrowser, SLOW_DOWN, WINDOW } from './panel-browser.js';
+import { PlainTab } from './plain-tab.js';
 
 /** 400 kbit/s, in bytes, with the round trip of a poor mobile line. */
 const SLOW_LINE = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
@@ -23,49 +25,57 @@ const FIRST_WORDS = `new Promise((resolve) => new PerformanceObserver((list) => 
 }).observe({ type: 'paint', buffered: true }))`;
 
 /** Kilobytes over the wire of the files with this ending that were asked for until then. */
-const kilobytes = (page: Page, ending: string, untilMs = Infinity): Promise<number> =>
-  page.evaluate<number>(`performance.getEntriesByType('resource')
+const kilobytes = (tab: PlainTab, ending: string, untilMs = Infinity): Promise<number> =>
+  tab.evaluate<number>(`performance.getEntriesByType('resource')
     .filter(({ name, startTime }) => name.endsWith('${ending}') && startTime <= ${untilMs})
     .reduce((sum, { transferSize }) => sum + transferSize, 0) / 1000`);
 
 /** The sum of all layout shifts since the page was opened that no click or key caused. */
-const layoutShift = (page: Page): Promise<number> =>
-  page.evaluate<number>(`{
+const layoutShift = (tab: PlainTab): Promise<number> =>
+  tab.evaluate<number>(`{
     const observer = new PerformanceObserver(() => {});
     observer.observe({ type: 'layout-shift', buffered: true });
     observer.takeRecords().reduce((sum, { value, hadRecentInput }) => sum + (hadRecentInput ? 0 : value), 0);
   }`);
 
-/** The dashboard in a slow tab without a cache. */
-async function onDashboard<T>(
-  context: BrowserContext,
-  line: typeof SLOW_LINE | null,
-  look: (page: Page) => Promise<T>,
-): Promise<T> {
-  const page = await context.newPage();
-  const devTools = await slowDown(page);
-  await devTools.send('Network.enable');
-  await devTools.send('Network.setCacheDisabled', { cacheDisabled: true });
-  if (line !== null) await devTools.send('Network.emulateNetworkConditions', line);
-  await page.addInitScript(ANSWERS);
-  await page.goto('/panel/', { waitUntil: 'commit' });
-  return look(page).finally(() => page.close());
+interface Visit {
+  readonly context: BrowserContext;
+  readonly origin: string;
 }
+
+/** The dashboard in a slow tab without a cache. */
+const onDashboard = <T>(
+  { context, origin }: Visit,
+  line: typeof SLOW_LINE | null,
+  look: (tab: PlainTab) => Promise<T>,
+): Promise<T> =>
+  PlainTab.use(context, async (tab) => {
+    await tab.send('Emulation.setDeviceMetricsOverride', { ...WINDOW, deviceScaleFactor: 1, mobile: false });
+    await tab.send('Emulation.setCPUThrottlingRate', { rate: SLOW_DOWN });
+    if (line !== null) {
+      await tab.send('Network.enable');
+      await tab.send('Network.emulateNetworkConditions', line);
+    }
+    await tab.send('Page.enable');
+    await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: ANSWERS });
+    await tab.send('Page.navigate', { url: `${origin}/panel/` });
+    return look(tab);
+  });
 
 type Load = Readonly<Record<'answersMs' | 'figuresMs' | 'scriptKB' | 'styleKB' | 'shift', number>>;
 
-async function watchLoad(page: Page): Promise<Load> {
-  const answersMs = await page.evaluate<number>('window.answers');
-  const figuresMs = await page.evaluate<number>('window.figures');
-  await page.waitForTimeout(QUIET_MS);
-  const [scriptKB, styleKB] = [await kilobytes(page, '.js', answersMs), await kilobytes(page, '.css')];
-  return { answersMs, figuresMs, scriptKB, styleKB, shift: await layoutShift(page) };
+async function watchLoad(tab: PlainTab): Promise<Load> {
+  const answersMs = await tab.evaluate<number>('window.answers');
+  const figuresMs = await tab.evaluate<number>('window.figures');
+  await sleep(QUIET_MS);
+  const [scriptKB, styleKB] = [await kilobytes(tab, '.js', answersMs), await kilobytes(tab, '.css')];
+  return { answersMs, figuresMs, scriptKB, styleKB, shift: await layoutShift(tab) };
 }
 
-async function measure(context: BrowserContext, say: BenchPlace['say']): Promise<Comparison[]> {
-  await onDashboard(context, null, watchLoad);
-  const loads = await inRounds(() => onDashboard(context, null, watchLoad));
-  const words = await inRounds(() => onDashboard(context, SLOW_LINE, (page) => page.evaluate<number>(FIRST_WORDS)));
+async function measure(visit: Visit, say: BenchPlace['say']): Promise<Comparison[]> {
+  await onDashboard(visit, null, watchLoad);
+  const loads = await inRounds(() => onDashboard(visit, null, watchLoad));
+  const words = await inRounds(() => onDashboard(visit, SLOW_LINE, (tab) => tab.evaluate<number>(FIRST_WORDS)));
   const all = (figure: keyof Load): number[] => loads.map((load) => load[figure]);
   say(`The cluster's state is on the page after ${median(all('figuresMs')).toFixed(0)} ms`);
   return [
@@ -82,7 +92,9 @@ async function run({ projectDir, say }: BenchPlace): Promise<readonly Comparison
   try {
     const cluster = await BenchCluster.build(manager, 10, 5);
     cluster.begin();
-    return await inBrowser(manager, (context) => measure(context, say)).finally(() => cluster.end());
+    return await inBrowser(manager, (context) => measure({ context, origin: manager.origin }, say)).finally(() =>
+      cluster.end(),
+    );
   } finally {
     await manager.stop();
   }
