@@ -1,5 +1,6 @@
 import createClient from 'openapi-fetch';
 import { problemFrom, type paths } from '#libs/api-client/browser';
+import { localise } from './sentences.js';
 
 const ENDED = 'unauthenticated';
 let csrfToken: string | null = null;
@@ -73,6 +74,7 @@ interface FetchAnswer {
 /** What the API answered; throws an `ApiProblem` for a refusal, so that queries and mutations fail with its reason. */
 export async function answerOf<A extends FetchAnswer>(call: Promise<A>): Promise<NonNullable<A['data']>> {
   const { response, data, error } = await call;
+  localise(data ?? error);
   if (!response.ok) throw problemFrom(response.status, error);
   return data as NonNullable<A['data']>;
 }

@@ -3,7 +3,7 @@ import { DisconnectedIcon } from '@patternfly/react-icons';
 import type { ReactElement } from 'react';
 import { useLive } from '../api/live.js';
 import { texts } from '../texts/index.js';
-import { clock } from '../ui/time.js';
+import { clock } from '../texts/times.js';
 
 /** Above every page, while nothing is heard from the manager. */
 export function LostBanner(): ReactElement | null {

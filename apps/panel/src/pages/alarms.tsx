@@ -14,7 +14,7 @@ import { ProblemCard } from '../ui/problem-card.js';
 import { SeverityLabel } from '../ui/severity-label.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import { type Column, stateColumn } from '../ui/table/columns.js';
-import { Ago, inLocalTimes } from '../ui/time.js';
+import { Ago } from '../ui/time.js';
 import { NotificationDialog } from './alarms/notification-dialog.js';
 import { NotificationStatus } from './alarms/notification-status.js';
 
@@ -38,7 +38,7 @@ const COLUMNS: readonly Column<Alarm>[] = [
     cell: ({ subject, message, hint, runbook }) => (
       <div>
         {message.includes(subject.name) ? null : <strong>{subject.name} </strong>}
-        {inLocalTimes(message)}
+        {message}
         <div className="soft">{inPanelWords(hint)}</div>
         <ExpandableSection toggleText={t.runbook} toggleAriaLabel={`${t.runbook}: ${subject.name}`}>
           <p>{runbook.meaning}</p>

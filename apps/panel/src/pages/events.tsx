@@ -11,7 +11,6 @@ import { SeverityLabel } from '../ui/severity-label.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import type { Column } from '../ui/table/columns.js';
 import { timeColumn } from '../ui/table/common-columns.js';
-import { inLocalTimes } from '../ui/time.js';
 import { EventFilters, queryOf, useEventFilter, type EventFilter } from './events/event-filters.js';
 
 type Event = Schemas['EventView'];
@@ -57,7 +56,7 @@ const COLUMNS: readonly Column<Event>[] = [
     value: ({ message }) => message,
     cell: ({ message, steps }) => (
       <>
-        {inLocalTimes(message)}
+        {message}
         {steps.length > 0 && <pre className="log">{steps.join('\n')}</pre>}
       </>
     ),

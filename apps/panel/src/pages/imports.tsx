@@ -8,12 +8,12 @@ import { useFollow } from '../changes/changes.js';
 import { ImportDialog } from '../load-balancing/dialogs/import-dialog.js';
 import { KernelSteps } from '../changes/plan.js';
 import { texts } from '../texts/index.js';
+import { exactly } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { TextField } from '../ui/dialogs/field.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
-import { exactly } from '../ui/time.js';
 
 const t = texts.imports;
 type Found = Schemas['ImportedServiceView'];

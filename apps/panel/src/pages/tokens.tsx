@@ -16,6 +16,7 @@ import { answerOf, api } from '../api/client.js';
 import { allOf } from '../api/pages.js';
 import { useMay } from '../api/session.js';
 import { texts } from '../texts/index.js';
+import { exactly } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
@@ -23,7 +24,7 @@ import { SecretDialog } from '../ui/secret/secret-dialog.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import type { Column } from '../ui/table/columns.js';
 import { agoColumn } from '../ui/table/common-columns.js';
-import { exactly, ExactTime } from '../ui/time.js';
+import { ExactTime } from '../ui/time.js';
 import { useToasts } from '../ui/toasts/toasts.js';
 import { AddToken, type NewToken } from './tokens/token-form.js';
 

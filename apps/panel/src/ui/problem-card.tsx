@@ -3,7 +3,6 @@ import type { ReactElement } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { fieldWords, inFieldWords, inPanelWords } from './advice.js';
-import { inLocalTimes } from './time.js';
 
 /** What went wrong, where, and how to mend it; with the id by which the manager's log knows it, unless somebody mistyped. */
 export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => void }): ReactElement {
@@ -17,7 +16,7 @@ export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => 
     <Alert
       variant="danger"
       isInline
-      title={problem === null ? texts.problem.unreachable : inLocalTimes(inFieldWords(error.message))}
+      title={problem === null ? texts.problem.unreachable : inFieldWords(error.message)}
       actionLinks={
         onRetry === undefined ? undefined : <AlertActionLink onClick={onRetry}>{texts.common.retry}</AlertActionLink>
       }

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
-import { exactly } from '../../ui/time.js';
+import { exactly } from '../../texts/times.js';
 
 const t = texts.notification;
 

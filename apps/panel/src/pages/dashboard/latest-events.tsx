@@ -4,7 +4,7 @@ import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { Loaded } from '../../ui/page.js';
-import { Ago, inLocalTimes } from '../../ui/time.js';
+import { Ago } from '../../ui/time.js';
 
 const t = texts.dashboard;
 
@@ -42,7 +42,7 @@ export function LatestEvents(): ReactElement {
                     <li key={id}>
                       <span className="grow">
                         {!message.includes(subject.name) && <strong>{subject.name} </strong>}
-                        {inLocalTimes(message)}
+                        {message}
                       </span>
                       <Ago at={at} />
                     </li>

@@ -7,12 +7,13 @@ import { answerOf, api } from '../../api/client.js';
 import { servicesQuery } from '../../api/machines.js';
 import { useLive } from '../../api/live.js';
 import { texts } from '../../texts/index.js';
+import { clock } from '../../texts/times.js';
 import { Folded } from '../../ui/folded.js';
 import { Loaded, Nothing } from '../../ui/page.js';
 import { shownState, troubleOf } from '../../ui/shown-state.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { inOrder } from '../../ui/sorting.js';
-import { clock, useNow } from '../../ui/time.js';
+import { useNow } from '../../ui/time.js';
 import { beatsOf, runsOf, turnOf, type Turn } from './beats.js';
 
 type Service = Schemas['VirtualServiceView'];

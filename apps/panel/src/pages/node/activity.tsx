@@ -7,7 +7,7 @@ import { texts } from '../../texts/index.js';
 import { OperationState } from '../../ui/operations/operation-state.js';
 import { Loaded } from '../../ui/page.js';
 import { SeverityLabel } from '../../ui/severity-label.js';
-import { Ago, inLocalTimes } from '../../ui/time.js';
+import { Ago } from '../../ui/time.js';
 
 const t = texts.node;
 
@@ -59,7 +59,7 @@ function Events({ nodeId }: { nodeId: string }): ReactElement {
             {items.map(({ id, severity, message, at }) => (
               <li key={id}>
                 <SeverityLabel severity={severity} />
-                <span className="grow">{inLocalTimes(message)}</span>
+                <span className="grow">{message}</span>
                 <Ago at={at} />
               </li>
             ))}

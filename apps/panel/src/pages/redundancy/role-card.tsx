@@ -3,10 +3,11 @@ import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
+import { exactly } from '../../texts/times.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { Fact } from '../../ui/fact.js';
 import { StateIcon } from '../../ui/state-label.js';
-import { Ago, exactly } from '../../ui/time.js';
+import { Ago } from '../../ui/time.js';
 import { LockDialog, MoveDialog, UnlockDialog } from './role-dialogs.js';
 import { RoleState } from './role-state.js';
 

@@ -6,9 +6,9 @@ import { answerOf, api } from '../../api/client.js';
 import type { Scope } from '../../api/right.js';
 import { useSession } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
+import { day } from '../../texts/times.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
-import { day } from '../../ui/time.js';
 import { byNoun, PRESETS, type Preset, presetScopes } from './scope-presets.js';
 
 const t = texts.tokens;

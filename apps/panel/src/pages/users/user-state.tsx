@@ -2,8 +2,8 @@ import { Label } from '@patternfly/react-core';
 import { BanIcon, CheckCircleIcon, ExclamationTriangleIcon, LockIcon } from '@patternfly/react-icons';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { clock } from '../../ui/time.js';
 import { texts } from '../../texts/index.js';
+import { clock } from '../../texts/times.js';
 
 type User = Schemas['UserView'];
 const t = texts.users;

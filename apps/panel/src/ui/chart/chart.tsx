@@ -2,8 +2,8 @@ import './chart.css';
 import { Bullseye, Spinner, Title, ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { lazy, Suspense, useState, type ReactElement } from 'react';
-import { exactly } from '../time.js';
 import { texts } from '../../texts/index.js';
+import { exactly } from '../../texts/times.js';
 import { latest, patternOf, short, type ChartData } from './series.js';
 
 const Plot = lazy(async () => ({ default: (await import('./plot.js')).Plot }));

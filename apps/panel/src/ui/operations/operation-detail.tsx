@@ -2,8 +2,9 @@ import { Alert, Progress } from '@patternfly/react-core';
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
+import { clock } from '../../texts/times.js';
 import { inPanelWords } from '../advice.js';
-import { clock, inLocalTimes, span, useNow } from '../time.js';
+import { span, useNow } from '../time.js';
 import { StepIcon } from './operation-state.js';
 
 type Operation = Schemas['OperationView'];
@@ -55,7 +56,7 @@ export function LogView({ log }: { log: Operation['log'] }): ReactElement {
         isAtEnd.current = scrollTop + clientHeight >= scrollHeight - 8;
       }}
     >
-      {log.length === 0 ? t.noLog : log.map(({ at, line }) => `${clock(at)} ${inLocalTimes(line)}`).join('\n')}
+      {log.length === 0 ? t.noLog : log.map(({ at, line }) => `${clock(at)} ${line}`).join('\n')}
     </pre>
   );
 }

@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { answerOf, api } from '../../../api/client.js';
 import { texts } from '../../../texts/index.js';
+import { day } from '../../../texts/times.js';
 import { Field } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
@@ -107,9 +108,7 @@ export function CertificateDialog({ manager, onClose }: { manager: Manager; onCl
       {found !== undefined && (
         <>
           <Alert isInline variant="success" title={t.fits(found.names.join(', '))}>
-            <p>
-              {t.until(found.issuer, new Date(found.notAfter).toLocaleDateString(undefined, { dateStyle: 'medium' }))}
-            </p>
+            <p>{t.until(found.issuer, day(found.notAfter))}</p>
             <p>{t.whoElse}</p>
           </Alert>
           <MissingIssuer certificate={found} />

@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../../api/client.js';
 import { texts } from '../../../texts/index.js';
+import { day } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { Fact } from '../../../ui/fact.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
@@ -14,7 +15,6 @@ import { MissingIssuer } from './missing-issuer.js';
 
 const t = texts.panelCertificate;
 type Certificate = Manager['status']['certificate'];
-const dayOf = (at: string): string => new Date(at).toLocaleDateString(undefined, { dateStyle: 'medium' });
 
 /** The certificate that browsers get, and how to give another one. */
 export function PanelCertificateCard({ manager }: { manager: Manager }): ReactElement {
@@ -42,7 +42,7 @@ export function PanelCertificateCard({ manager }: { manager: Manager }): ReactEl
             </Fact>
             {isUploaded && <Fact term={t.names}>{certificate.names.join(', ')}</Fact>}
             <Fact term={t.issuer}>{certificate.issuer}</Fact>
-            <Fact term={t.life}>{texts.manager.lasts(dayOf(certificate.notBefore), dayOf(certificate.notAfter))}</Fact>
+            <Fact term={t.life}>{texts.manager.lasts(day(certificate.notBefore), day(certificate.notAfter))}</Fact>
           </DescriptionList>
           {isUploaded && <Elsewhere certificate={certificate} />}
           <MissingIssuer certificate={certificate} />

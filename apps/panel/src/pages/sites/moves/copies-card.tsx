@@ -5,9 +5,9 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { grantedSite } from '../../../api/hosting.js';
 import { texts } from '../../../texts/index.js';
+import { day } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
-import { day } from '../../../ui/time.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { MoveDialog } from './move-dialog.js';
 
