@@ -1,5 +1,6 @@
 import createClient from 'openapi-fetch';
 import { problemFrom, type paths } from '#libs/api-client/browser';
+import { isShared, Outdated, OUTDATED, type Shared } from './outdated.js';
 import { localise } from './sentences.js';
 
 const ENDED = 'unauthenticated';
@@ -71,12 +72,20 @@ interface FetchAnswer {
   readonly error?: unknown;
 }
 
+async function objectAt(url: string): Promise<Shared | null> {
+  const answer: unknown = await send(new Request(url.replace(/\?.*/, '')))
+    .then((response) => response.json())
+    .catch(() => null);
+  return isShared(answer) ? answer : null;
+}
+
 /** What the API answered; throws an `ApiProblem` for a refusal, so that queries and mutations fail with its reason. */
 export async function answerOf<A extends FetchAnswer>(call: Promise<A>): Promise<NonNullable<A['data']>> {
   const { response, data, error } = await call;
   localise(data ?? error);
-  if (!response.ok) throw problemFrom(response.status, error);
-  return data as NonNullable<A['data']>;
+  if (response.ok) return data as NonNullable<A['data']>;
+  const problem = problemFrom(response.status, error);
+  throw problem.code === OUTDATED ? new Outdated(problem, await objectAt(response.url)) : problem;
 }
 
 /** The answer with its ETag, for what is changed as it was seen. */

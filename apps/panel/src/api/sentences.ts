@@ -1,7 +1,7 @@
 import { inLocalTimes } from '../texts/times.js';
 
 /** Where answers have sentences of the manager. */
-const SENTENCES = new Set(['reason', 'reasons', 'message', 'line', 'detail', 'causes', 'steps', 'warnings']);
+const SENTENCES = new Set(['reason', 'reasons', 'unprotectedReasons', 'message', 'line', 'detail', 'causes', 'steps']);
 /** What people have written stays as it is. */
 const THEIRS = new Set(['spec', 'before', 'after']);
 

@@ -33,7 +33,7 @@ export function BackDialog({ kind, revision, onDone, onClose }: BackDialogProps)
       isReady={trial.data !== undefined}
       isFit={!trial.isError}
       insist={{ codes: ['blast-radius'], text: texts.changes.insist }}
-      send={(isMeant) => act(revision.number, isMeant ? { confirmBlastRadius: true } : {})}
+      send={({ over }) => act(revision.number, over !== null ? { confirmBlastRadius: true } : {})}
       onDone={onDone}
       onClose={onClose}
       impact={<Loaded query={trial}>{({ impact }) => impact !== null && <Impact impact={impact} />}</Loaded>}

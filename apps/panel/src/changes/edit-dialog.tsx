@@ -1,15 +1,15 @@
 import { FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useState, type ReactElement, type ReactNode } from 'react';
-import { ApiProblem } from '#libs/api-client/browser';
+import { OUTDATED, type Shared } from '../api/outdated.js';
 import { texts } from '../texts/index.js';
 import { Field } from '../ui/dialogs/field.js';
-import { FormDialog } from '../ui/dialogs/form-dialog.js';
-import { OUTDATED } from './both.js';
+import { FormDialog, type Attempt } from '../ui/dialogs/form-dialog.js';
 import { useChanges } from './changes.js';
-import { Conflict } from './conflict.js';
-import { asOfNow, type ChangeAnswer, type Edit } from './edits.js';
+import { sendEdit, type ChangeAnswer, type Edit } from './edits.js';
+import { NEW, useOtherEditor } from './two-editors.js';
 
 const t = texts.changes;
+const BLAST_RADIUS = 'blast-radius';
 const WITHIN = [0, 60, 300, 900] as const;
 
 /** Whether a change goes back by itself when nobody confirms it: for changes that may cut off the one who makes them. */
@@ -47,6 +47,8 @@ interface EditDialogProps {
   readonly submit: string;
   readonly isFit?: boolean;
   readonly isDanger?: boolean;
+  /** What is changed; absent for something new. */
+  readonly present?: Shared;
   /** The change as the form says it now. */
   readonly edit: () => Edit;
   readonly onClose: () => void;
@@ -58,25 +60,27 @@ interface EditDialogProps {
  * A form of one change of load balancing: applied with the wished safety, or collected with others. Who was slower than somebody else
  * sees what they changed, and can have both.
  */
-export function EditDialog({ edit, submit, children, ...dialog }: EditDialogProps): ReactElement {
+export function EditDialog({ present, edit, submit, children, ...props }: EditDialogProps): ReactElement {
   const { isCollecting, make } = useChanges();
   const [within, setWithin] = useState(0);
-  const send = async (over: string | null): Promise<ChangeAnswer | null> => {
-    const wish = over === OUTDATED ? await asOfNow(edit()) : edit();
-    return make(wish, { ...withinOf(within), ...(over === 'blast-radius' ? { confirmBlastRadius: true } : {}) });
+  const { dialog, seenIn } = useOtherEditor(present ?? NEW);
+  const wishOf = (attempt: Attempt): Edit => {
+    const wish = edit();
+    return wish.action === 'create' ? wish : { ...wish, revision: seenIn(attempt).revision };
   };
   return (
     <FormDialog
-      {...dialog}
+      {...props}
       submit={isCollecting ? t.collect : submit}
-      insist={{ codes: ['blast-radius', OUTDATED], text: (code) => (code === OUTDATED ? t.both : t.insist) }}
-      explain={(error) => {
-        const wish = edit();
-        return error instanceof ApiProblem && error.code === OUTDATED && 'id' in wish ? (
-          <Conflict id={wish.id} />
-        ) : null;
-      }}
-      send={(_isMeant, over) => send(over)}
+      insist={{ codes: [BLAST_RADIUS, OUTDATED], text: (code) => (code === OUTDATED ? t.both : t.insist) }}
+      explain={dialog.explain}
+      send={(attempt) =>
+        make(wishOf(attempt), {
+          ...withinOf(within),
+          ...(attempt.over?.code === BLAST_RADIUS ? { confirmBlastRadius: true } : {}),
+        })
+      }
+      trial={(attempt) => sendEdit(wishOf(attempt), { dryRun: true })}
     >
       {children}
       {!isCollecting && <ConfirmWithin seconds={within} onChange={setWithin} />}

@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { ifMatch } from '../api/outdated.js';
 
 /** One change of load balancing; applied at once, or collected in a change set. */
 export type Edit =
@@ -50,8 +51,6 @@ export interface ChangeAnswer {
   readonly impact: Schemas['ImpactView'] | null;
 }
 
-const etagOf = (revision: number): { 'If-Match': string } => ({ 'If-Match': `"${revision}"` });
-
 /** Sends the edit to its own route. */
 export function sendEdit(edit: Edit, query: Control): Promise<ChangeAnswer> {
   return edit.resource === 'virtual-service' ? sendService(edit, query) : sendServer(edit, query);
@@ -60,7 +59,7 @@ export function sendEdit(edit: Edit, query: Control): Promise<ChangeAnswer> {
 function sendService(edit: Extract<Edit, { resource: 'virtual-service' }>, query: Control): Promise<ChangeAnswer> {
   if (edit.action === 'create')
     return answerOf(api.POST('/api/v1/virtual-services', { params: { query }, body: edit.body }));
-  const params = { path: { id: edit.id }, header: etagOf(edit.revision), query };
+  const params = { path: { id: edit.id }, header: ifMatch(edit), query };
   if (edit.action === 'delete') return answerOf(api.DELETE('/api/v1/virtual-services/{id}', { params }));
   return answerOf(api.PATCH('/api/v1/virtual-services/{id}', { params, body: edit.body }));
 }
@@ -71,24 +70,10 @@ function sendServer(edit: Extract<Edit, { resource: 'real-server' }>, query: Con
     const params = { path: { id }, query };
     return answerOf(api.POST('/api/v1/virtual-services/{id}/real-servers', { params, body: edit.body }));
   }
-  const params = { path: { id, serverId: edit.id }, header: etagOf(edit.revision), query };
+  const params = { path: { id, serverId: edit.id }, header: ifMatch(edit), query };
   const route = '/api/v1/virtual-services/{id}/real-servers/{serverId}';
   if (edit.action === 'delete') return answerOf(api.DELETE(route, { params }));
   return answerOf(api.PATCH(route, { params, body: edit.body }));
-}
-
-/** The same change of the object as it is now, after somebody else changed it. */
-export async function asOfNow(edit: Edit): Promise<Edit> {
-  if (edit.action === 'create') return edit;
-  const { id } = edit;
-  if (edit.resource === 'virtual-service') {
-    const { revision } = await answerOf(api.GET('/api/v1/virtual-services/{id}', { params: { path: { id } } }));
-    return { ...edit, revision };
-  }
-  const path = { id: edit.virtualServiceId, serverId: id };
-  const route = '/api/v1/virtual-services/{id}/real-servers/{serverId}';
-  const { revision } = await answerOf(api.GET(route, { params: { path } }));
-  return { ...edit, revision };
 }
 
 /** Adds the edit to a change set, where nothing is applied yet. */

@@ -4,6 +4,7 @@ import { useState, type ReactElement } from 'react';
 import { ApiProblem, problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { servicesQuery } from '../api/machines.js';
+import { ifMatch } from '../api/outdated.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { fieldWords } from '../ui/advice.js';
@@ -22,10 +23,8 @@ type ChangeSet = Schemas['ChangeSetView'];
 const apply = (id: string, query: { dryRun?: boolean; confirmWithinSeconds?: number; confirmBlastRadius?: boolean }) =>
   answerOf(api.POST('/api/v1/change-sets/{id}/apply', { params: { path: { id }, query } }));
 
-const seen = ({ revision }: ChangeSet) => ({ 'If-Match': `"${revision}"` });
-
 async function discard(set: ChangeSet): Promise<void> {
-  const params = { path: { id: set.id }, header: seen(set) };
+  const params = { path: { id: set.id }, header: ifMatch(set) };
   const { response, error } = await api.DELETE('/api/v1/change-sets/{id}', { params });
   if (!response.ok && response.status !== 404) throw problemFrom(response.status, error);
 }
@@ -66,7 +65,7 @@ function Item({ set, item, name }: { set: ChangeSet; item: ChangeSet['items'][nu
     mutationFn: () =>
       answerOf(
         api.DELETE('/api/v1/change-sets/{id}/items/{itemId}', {
-          params: { path: { id: set.id, itemId: item.id }, header: seen(set) },
+          params: { path: { id: set.id, itemId: item.id }, header: ifMatch(set) },
         }),
       ),
     onSuccess: () => follow(null),
@@ -105,7 +104,9 @@ function ReviewDialog({ set, onClose }: { set: ChangeSet; onClose: () => void })
       submit={t.apply}
       isFit={trial.data !== undefined && set.items.length > 0}
       insist={{ codes: ['blast-radius'], text: texts.changes.insist }}
-      send={(isMeant) => apply(set.id, { ...withinOf(within), ...(isMeant ? { confirmBlastRadius: true } : {}) })}
+      send={({ over }) =>
+        apply(set.id, { ...withinOf(within), ...(over !== null ? { confirmBlastRadius: true } : {}) })
+      }
       onDone={({ operation }) => {
         collectIn(null);
         follow(operation);

@@ -40,7 +40,7 @@ export function BulkDelete({ services, onClose, onDone }: BulkProps): ReactEleme
       isFit={!preview.isError}
       typeName={t.word}
       insist={{ codes: ['blast-radius'], text: texts.changes.insist }}
-      send={(isMeant) => send(isMeant ? { confirmBlastRadius: true } : {})}
+      send={({ over }) => send(over !== null ? { confirmBlastRadius: true } : {})}
       onDone={({ operation }) => {
         follow(operation);
         onDone();
@@ -94,10 +94,10 @@ export function BulkEdit({ services, onClose, onDone }: BulkProps): ReactElement
       submit={t.save}
       isFit={Object.keys(spec).length > 0}
       insist={{ codes: ['blast-radius'], text: texts.changes.insist }}
-      send={(isMeant) =>
+      send={({ over }) =>
         answerOf(
           api.POST('/api/v1/virtual-services/bulk', {
-            params: { query: isMeant ? { confirmBlastRadius: true } : {} },
+            params: { query: over !== null ? { confirmBlastRadius: true } : {} },
             body,
           }),
         )

@@ -6,6 +6,7 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { addressesQuery, nodesQuery } from '../api/machines.js';
+import { ifMatch } from '../api/outdated.js';
 import { useFollow } from '../changes/changes.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
@@ -107,7 +108,7 @@ function RemoveAddress({ address: view, onClose }: { address: Address; onClose: 
       send={() =>
         answerOf(
           api.DELETE('/api/v1/addresses/{id}', {
-            params: { path: { id }, header: { 'If-Match': `"${revision}"` } },
+            params: { path: { id }, header: ifMatch({ revision }) },
           }),
         )
       }

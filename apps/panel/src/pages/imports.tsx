@@ -12,6 +12,7 @@ import { exactly } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { TextField } from '../ui/dialogs/field.js';
+import { type Attempt } from '../ui/dialogs/form-dialog.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 
@@ -23,11 +24,11 @@ function AdoptDialog({ id, found, onClose }: { id: string; found: Found; onClose
   const follow = useFollow();
   const [name, setName] = useState(found.name);
   const isRunning = found.shadows.some(({ presence }) => presence !== 'missing');
-  const adopt = (acceptRemovals: boolean) =>
+  const adopt = ({ over }: Attempt) =>
     answerOf(
       api.POST('/api/v1/imports/{id}/services/{number}/adopt', {
         params: { path: { id, number: found.number } },
-        body: { acceptRemovals, name: name.trim() },
+        body: { acceptRemovals: over !== null, name: name.trim() },
       }),
     );
   return (

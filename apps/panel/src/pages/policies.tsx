@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { ifMatch } from '../api/outdated.js';
 import { useRight } from '../api/rights.js';
 import { useFollow } from '../changes/changes.js';
 import { texts } from '../texts/index.js';
@@ -110,7 +111,7 @@ function Dialog({
       );
     }
     case 'remove': {
-      const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+      const params = { path: { id }, header: ifMatch({ revision }) };
       const send = () => answerOf(api.DELETE('/api/v1/policies/{id}', { params }));
       return (
         <ConfirmDialog

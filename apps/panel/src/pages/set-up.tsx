@@ -5,11 +5,14 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { clusterQuery } from '../api/machines.js';
+import { ifMatch } from '../api/outdated.js';
+import { Refusal, useOtherEditor } from '../changes/two-editors.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { FaultsContext, faultsOf } from '../ui/dialogs/faults.js';
 import { TextField } from '../ui/dialogs/field.js';
+import { PLAIN, type Attempt } from '../ui/dialogs/form-dialog.js';
 import { Loaded, Page } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { space } from '../ui/space.js';
@@ -67,25 +70,34 @@ function QuorumChoice({ candidates, topology, value, onChange }: QuorumChoicePro
   );
 }
 
+const fieldsOf = ({ name, spec }: Cluster) => ({
+  name: name ?? 'main',
+  topology: spec.topology ?? 'two-nic',
+  quorumIp: spec.quorumIp ?? '',
+});
+type Fields = ReturnType<typeof fieldsOf>;
+
 function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: readonly Candidate[] }): ReactElement {
-  const { status, spec, revision } = cluster;
-  const [name, setName] = useState(cluster.name ?? 'main');
-  const [topology, setTopology] = useState<Topology>(spec.topology ?? 'two-nic');
-  const [quorumIp, setQuorumIp] = useState(spec.quorumIp ?? '');
+  const { status, spec } = cluster;
+  const [typed, setTyped] = useState<Partial<Fields>>({});
+  const { name, topology, quorumIp } = { ...fieldsOf(cluster), ...typed };
+  const { dialog, seenIn } = useOtherEditor(cluster, Object.keys(typed).length > 0);
+  const type = (fields: Partial<Fields>): void => setTyped({ ...typed, ...fields });
   const queries = useQueryClient();
   const { follow, say } = useToasts();
   const save = useMutation({
-    mutationFn: () =>
-      answerOf(
-        api.PUT('/api/v1/cluster', {
-          params: { header: { 'If-Match': `"${revision}"` } },
-          body: { name, spec: { topology, quorumIp } },
-        }),
-      ),
-    onSuccess: ({ operation }) => {
+    mutationFn: (attempt: Attempt) => {
+      const seen = seenIn(attempt);
+      const { name: wanted, ...rest } = { ...fieldsOf(seen), ...typed };
+      return answerOf(
+        api.PUT('/api/v1/cluster', { params: { header: ifMatch(seen) }, body: { name: wanted, spec: rest } }),
+      );
+    },
+    onSuccess: async ({ operation }) => {
       follow(operation);
       say(t.saved);
-      return queries.invalidateQueries({ queryKey: ['cluster'] });
+      await queries.invalidateQueries({ queryKey: ['cluster'] });
+      setTyped({});
     },
   });
   const [isAsking, setAsking] = useState(false);
@@ -103,11 +115,11 @@ function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: re
           event.preventDefault();
           if (blocked !== null) return;
           if (status.isSetUp && quorumIp !== spec.quorumIp) setAsking(true);
-          else save.mutate();
+          else save.mutate(PLAIN);
         }}
       >
         <FaultsContext value={faultsOf(save.error)}>
-          <TextField label={t.name} value={name} onChange={setName} pointer="/name" isRequired />
+          <TextField label={t.name} value={name} onChange={(text) => type({ name: text })} pointer="/name" isRequired />
           <FormGroup role="radiogroup" label={t.topology} fieldId="topology" isRequired>
             {TOPOLOGIES.map((one) => (
               <Radio
@@ -117,13 +129,18 @@ function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: re
                 label={t.topologies[one]}
                 description={t.topologyHelp[one]}
                 isChecked={topology === one}
-                onChange={() => setTopology(one)}
+                onChange={() => type({ topology: one })}
               />
             ))}
           </FormGroup>
-          <QuorumChoice candidates={known} topology={topology} value={quorumIp} onChange={setQuorumIp} />
+          <QuorumChoice
+            candidates={known}
+            topology={topology}
+            value={quorumIp}
+            onChange={(address) => type({ quorumIp: address })}
+          />
           {status.storage !== null && <Storage storage={status.storage} />}
-          {save.error !== null && <ProblemCard error={save.error} />}
+          <Refusal dialog={dialog} error={save.error} onKeepBoth={save.mutate} />
           <div>
             <ActionButton type="submit" scope="cluster:write" blocked={blocked} isLoading={save.isPending}>
               {status.isSetUp ? t.save : t.complete}
@@ -137,7 +154,8 @@ function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: re
           title={t.moveTitle(quorumIp)}
           about={t.moveWhy}
           submit={t.move}
-          send={() => save.mutateAsync()}
+          {...dialog}
+          send={save.mutateAsync}
           onClose={() => setAsking(false)}
         />
       )}
@@ -172,7 +190,7 @@ export function SetUpPage(): ReactElement {
                 {candidates.data === undefined ? (
                   <Spinner size="md" aria-label={texts.common.loading} />
                 ) : (
-                  <ClusterForm key={present.revision} cluster={present} candidates={candidates.data.items} />
+                  <ClusterForm cluster={present} candidates={candidates.data.items} />
                 )}
               </CardBody>
             </Card>

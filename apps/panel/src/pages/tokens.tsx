@@ -13,6 +13,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
+import { ifMatch } from '../api/outdated.js';
 import { allOf } from '../api/pages.js';
 import { useMay } from '../api/session.js';
 import { texts } from '../texts/index.js';
@@ -36,7 +37,7 @@ function RevokeToken({ token, onClose }: { token: Token; onClose: () => void }):
   const { say } = useToasts();
   const { id, revision, name, status } = token;
   const send = async (): Promise<void> => {
-    const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+    const params = { path: { id }, header: ifMatch({ revision }) };
     const { response, error } = await api.DELETE('/api/v1/tokens/{id}', { params });
     if (!response.ok) throw problemFrom(response.status, error);
   };

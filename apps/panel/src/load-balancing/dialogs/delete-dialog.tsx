@@ -82,9 +82,9 @@ export function DeleteDialog(props: DeleteDialogProps): ReactElement {
       isFit={!preview.isError || isOutdated(preview.error)}
       {...(typeName === undefined ? {} : { typeName })}
       insist={{ codes: ['blast-radius', 'capacity'], text: texts.changes.insist }}
-      send={async (isMeant) => {
-        if (!isDrain) return make(edit, isMeant ? { confirmBlastRadius: true } : {});
-        const answer = await drainThenDelete(subject, deadline, isMeant);
+      send={async ({ over }) => {
+        if (!isDrain) return make(edit, over !== null ? { confirmBlastRadius: true } : {});
+        const answer = await drainThenDelete(subject, deadline, over !== null);
         follow(answer.operation);
         return answer;
       }}

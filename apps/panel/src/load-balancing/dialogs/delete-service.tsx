@@ -1,6 +1,7 @@
 import { Checkbox } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
@@ -31,7 +32,7 @@ export function DeleteService({ service, onClose, onDeleted }: DeleteServiceProp
       try {
         const { operation } = await answerOf(
           api.DELETE('/api/v1/addresses/{id}', {
-            params: { path: { id: addressId }, header: { 'If-Match': `"${seen}"` } },
+            params: { path: { id: addressId }, header: ifMatch({ revision: seen }) },
           }),
         );
         follow(operation);

@@ -64,6 +64,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
       title={t.editTitle(service.name)}
       submit={t.save}
       isFit={name !== '' && wrong === null && isFitCheck(check) && isFitPool(pool)}
+      present={service}
       edit={edit}
       onClose={onClose}
     >

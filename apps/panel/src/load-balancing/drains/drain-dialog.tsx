@@ -54,7 +54,7 @@ export function DrainDialog({
       about={t.about}
       submit={t.begin}
       insist={{ codes: ['capacity'], text: t.insist }}
-      send={(ignoreCapacity) => startDrain({ ...body, ignoreCapacity }, false)}
+      send={({ over }) => startDrain({ ...body, ignoreCapacity: over !== null }, false)}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

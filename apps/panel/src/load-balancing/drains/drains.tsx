@@ -3,6 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
@@ -35,7 +36,7 @@ type Action = 'release' | 'cancel' | 'firm';
 function act({ id, revision }: Drain, action: Action): Promise<Drain> {
   const params = { path: { id } };
   if (action === 'firm') {
-    const seen = { ...params, header: { 'If-Match': `"${revision}"` } };
+    const seen = { ...params, header: ifMatch({ revision }) };
     return answerOf(api.PATCH('/api/v1/drains/{id}', { params: seen, body: { mode: 'firm' } }));
   }
   if (action === 'release') return answerOf(api.POST('/api/v1/drains/{id}/release', { params }));

@@ -1,7 +1,7 @@
 import { FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { changedOf } from '../../changes/both.js';
+import { changedOf } from '../../changes/differences.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { DeleteDialog } from '../dialogs/delete-dialog.js';
@@ -63,6 +63,7 @@ export function EditServer({ service, server, onClose }: ServerDialogProps): Rea
       title={t.editTitle(endpointOf(server), service.name)}
       submit={t.save}
       isFit={[weight, upper, lower].every(isWeight)}
+      present={server}
       edit={edit}
       onClose={onClose}
     >

@@ -4,12 +4,12 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
-import { changedOf, keepingBoth } from '../../changes/both.js';
 import { useFollow } from '../../changes/changes.js';
 import { isTakenElsewhere } from '../../changes/insistence.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 
 const t = texts.addresses;
 
@@ -35,29 +35,22 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
     preferredDirectorId: directorId === '' ? null : directorId,
     ...(length.trim() === '' ? {} : { prefixLength: Number(length) }),
   };
-  const send = (isMeant: boolean) =>
-    present === null
-      ? answerOf(
-          api.POST('/api/v1/addresses', {
-            params: { query: isMeant ? { insistOnAddresses: true } : {} },
-            body: { spec: { address: ip, ...settings } },
-          }),
-        )
-      : answerOf(
-          api.PATCH('/api/v1/addresses/{id}', {
-            params: { path: { id: present.id }, header: { 'If-Match': isMeant ? '*' : `"${present.revision}"` } },
-            body: { spec: changedOf(present.spec, settings) },
-          }),
-        );
+  const { dialog, patchOf } = useTwoEditors(present, { spec: settings });
+  const save = (attempt: Attempt) => {
+    if (present !== null) return answerOf(api.PATCH('/api/v1/addresses/{id}', { ...patchOf(attempt) }));
+    const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over !== null };
+    return answerOf(api.POST('/api/v1/addresses', { params: { query }, body: { spec: { address: ip, ...settings } } }));
+  };
   return (
     <FormDialog
       title={present === null ? t.addTitle : t.editTitle(address)}
       about={texts.addresses.emptyWhy}
       submit={t.save}
       isFit={address.trim() !== ''}
-      send={send}
+      send={save}
+      trial={save}
       insist={{ codes: ['address-in-use'], text: texts.wizard.useAnyway, only: isTakenElsewhere }}
-      {...(present === null ? {} : keepingBoth(present.id))}
+      {...(present === null ? {} : dialog)}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

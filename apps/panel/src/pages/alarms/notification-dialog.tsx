@@ -3,9 +3,10 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { wordsIn } from '../../ui/typed.js';
 import { draftOf, patchOf } from './notification-draft.js';
 import { Trial } from './notification-trial.js';
@@ -33,19 +34,21 @@ function Form({ notification, onClose }: { notification: Notification; onClose: 
     leastSeverity: isUrgentOnly ? ('error' as const) : ('warning' as const),
     mail: host.trim() === '' ? null : { host: host.trim(), from: from.trim(), ...port },
   };
+  const { dialog, onlyPatchOf } = useTwoEditors(notification, { spec: wanted });
+  const save = (attempt: Attempt) => {
+    const { params, body } = onlyPatchOf(attempt);
+    // The tick is set beforehand for those who come here for the first time.
+    const first = revision === 0 ? { enabled: isEnabled } : {};
+    return answerOf(api.PATCH('/api/v1/alarms/notification', { params, body: { spec: { ...body.spec, ...first } } }));
+  };
   return (
     <FormDialog
+      {...dialog}
       title={t.title}
       about={t.about}
       submit={t.save}
-      send={() =>
-        answerOf(
-          api.PATCH('/api/v1/alarms/notification', {
-            params: { header: { 'If-Match': `"${revision}"` } },
-            body: { spec: wanted },
-          }),
-        )
-      }
+      send={save}
+      trial={save}
       onDone={() => void queries.invalidateQueries({ queryKey: KEY })}
       onClose={onClose}
     >

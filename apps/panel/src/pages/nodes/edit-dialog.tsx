@@ -2,9 +2,10 @@ import { Checkbox, FormGroup } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import { ApiProblem, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 type Node = Schemas['NodeView'];
@@ -39,24 +40,22 @@ export function RoleChoice({ roles, onChange }: RoleChoiceProps): ReactElement {
 
 /** Name, roles and tags of a node. Where that takes the last director away, its name has to be typed. */
 export function EditDialog({ node, onClose }: { node: Node; onClose: () => void }): ReactElement {
-  const { id, revision } = node;
   const [name, setName] = useState(node.name);
   const [roles, setRoles] = useState<readonly Role[]>(node.spec.roles);
   const [tags, setTags] = useState(node.tags.join(', '));
   const [needsName, setNeedsName] = useState(false);
   const [confirm, setConfirm] = useState('');
   const { follow } = useToasts();
-  const send = async (): Promise<void> => {
-    const body = {
-      ...(name === node.name ? {} : { name }),
-      tags: tags.split(',').flatMap((tag) => (tag.trim() === '' ? [] : [tag.trim()])),
-      spec: { roles: [...roles] },
-    };
-    const query = needsName ? { confirm } : {};
-    const call = api.PATCH('/api/v1/nodes/{id}', {
-      params: { path: { id }, query, header: { 'If-Match': `"${revision}"` } },
-      body,
-    });
+  const wanted = {
+    name,
+    tags: tags.split(',').flatMap((tag) => (tag.trim() === '' ? [] : [tag.trim()])),
+    spec: { roles: [...roles] },
+  };
+  const { dialog, patchOf } = useTwoEditors(node, wanted);
+  const save = async (attempt: Attempt): Promise<void> => {
+    const { params, body } = patchOf(attempt);
+    const query = { ...params.query, ...(needsName ? { confirm } : {}) };
+    const call = api.PATCH('/api/v1/nodes/{id}', { params: { ...params, query }, body });
     const { operation } = await answerOf(call).catch((error: unknown) => {
       if (error instanceof ApiProblem && error.code === 'confirmation-required') setNeedsName(true);
       throw error;
@@ -65,10 +64,12 @@ export function EditDialog({ node, onClose }: { node: Node; onClose: () => void 
   };
   return (
     <FormDialog
+      {...dialog}
       title={t.editTitle(node.name)}
       submit={t.save}
       isFit={roles.length > 0 && name !== '' && (!needsName || confirm === node.name)}
-      send={send}
+      send={save}
+      trial={save}
       onClose={onClose}
     >
       <TextField label={texts.common.name} value={name} onChange={setName} pointer="/name" isRequired />

@@ -5,6 +5,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import { problemFrom } from '#libs/api-client/browser';
 import { api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
@@ -15,7 +16,7 @@ import { grouped, joinRequestsQuery, type JoinRequest } from './join-requests.js
 const t = texts.asking;
 
 async function deny({ id, revision }: JoinRequest): Promise<void> {
-  const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+  const params = { path: { id }, header: ifMatch({ revision }) };
   const { response, error } = await api.DELETE('/api/v1/join-requests/{id}', { params });
   if (!response.ok) throw problemFrom(response.status, error);
 }

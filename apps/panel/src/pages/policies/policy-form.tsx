@@ -3,14 +3,14 @@ import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { changedOf, keepingBoth } from '../../changes/both.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { checkOf, draftOf, isFitCheck, NO_CHECK } from '../../load-balancing/checks/checks.js';
 import { PoolForm } from '../../load-balancing/checks/pool-form.js';
 import { isFitPool, NO_RULES, poolDraftOf, poolOf } from '../../load-balancing/checks/pool.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { span } from '../../ui/time.js';
 
 type Policy = Schemas['PolicyView'];
@@ -192,25 +192,21 @@ export function PolicyForm({ policy, onClose, onDone }: PolicyFormProps): ReactE
     health: hasChecks ? { ...health, checks } : null,
     pool: hasPool ? poolOf(pool, policy?.spec.pool ?? NO_RULES) : null,
   };
-  const [begun] = useState(spec);
-  const send = async (isMeant: boolean): Promise<PolicyChange> => {
-    if (policy === null) return answerOf(api.POST('/api/v1/policies', { body: { name, spec } }));
-    const params = { path: { id: policy.id }, header: { 'If-Match': isMeant ? '*' : `"${policy.revision}"` } };
-    return answerOf(
-      api.PATCH('/api/v1/policies/{id}', { params, body: { spec: isMeant ? changedOf(begun, spec) : spec } }),
-    );
-  };
+  const { dialog, patchOf } = useTwoEditors(policy, { spec });
+  const save = (attempt: Attempt): Promise<PolicyChange> =>
+    policy === null
+      ? answerOf(api.POST('/api/v1/policies', { params: { query: { dryRun: attempt.dryRun } }, body: { name, spec } }))
+      : answerOf(api.PATCH('/api/v1/policies/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
       title={policy === null ? t.createTitle : t.editTitle(policy.name)}
       submit={policy === null ? t.create : t.save}
       isFit={name !== '' && (!hasChecks || isFitCheck(check)) && (!hasPool || isFitPool(pool))}
-      send={send}
+      send={save}
+      trial={save}
       onClose={onClose}
       onDone={onDone}
-      {...(policy === null
-        ? {}
-        : { about: t.touches(policy.status.virtualServices.length), ...keepingBoth(policy.id) })}
+      {...(policy === null ? {} : { about: t.touches(policy.status.virtualServices.length), ...dialog })}
     >
       {policy === null && (
         <TextField label={t.name} pointer="/name" value={name} onChange={setName} isRequired autoFocus />

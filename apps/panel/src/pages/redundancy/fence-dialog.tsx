@@ -2,11 +2,13 @@ import { Checkbox } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useFollow } from '../../changes/changes.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 
 type Device = Schemas['FenceDeviceView'];
 const t = texts.twoMachines;
@@ -22,7 +24,7 @@ export interface FenceProps {
 
 export function FenceDialog({ node, device, revision, onClose }: FenceProps & { onClose: () => void }): ReactElement {
   const first = device ?? EMPTY;
-  const [params] = useState({ path: { id: node.nodeId }, header: { 'If-Match': `"${revision}"` } });
+  const { dialog, seenIn } = useOtherEditor({ id: node.nodeId, revision, spec: { ...device, trouble: null } });
   const [kind, setKind] = useState<Device['kind']>(first.kind);
   const [verifiesCertificate, setVerifies] = useState<boolean>(first.verifiesCertificate);
   const [typed, setTyped] = useState({
@@ -48,14 +50,22 @@ export function FenceDialog({ node, device, revision, onClose }: FenceProps & { 
     ...(typed.port === '' ? {} : { port: Number(typed.port) }),
     ...(typed.target.trim() === '' ? {} : { target: typed.target.trim() }),
   };
+  const save = (attempt: Attempt) => {
+    const params = { path: { id: node.nodeId }, header: ifMatch(seenIn(attempt)), query: { dryRun: attempt.dryRun } };
+    return answerOf(api.PUT('/api/v1/redundancy/fence-devices/{id}', { params, body }));
+  };
   return (
     <FormDialog
+      {...dialog}
+      // A device is given whole, with its password.
+      insist={{ ...dialog.insist, text: texts.changes.mine }}
       size="small"
       title={t.fenceOf(node.name)}
       about={t.setWhy}
       submit={texts.redundancy.save}
       isFit={![body.host, body.userName, body.password].includes('')}
-      send={() => answerOf(api.PUT('/api/v1/redundancy/fence-devices/{id}', { params, body }))}
+      send={save}
+      trial={save}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

@@ -4,11 +4,10 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { useFollow } from '../../changes/changes.js';
-import type { Control } from '../../changes/edits.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { bodyOf, draftOf, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
@@ -26,12 +25,13 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
   const [draft, setDraft] = useState(present === null ? NEW_GROUP : draftOf(present));
   const wanted = bodyOf(draft);
   const { dialog, patchOf } = useTwoEditors(present, wanted);
-  const save = (query: Control, over: string | null = null) => {
+  const save = (attempt: Attempt) => {
+    const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over?.code === IN_USE };
     if (present === null) return answerOf(api.POST('/api/v1/redundancy-groups', { params: { query }, body: wanted }));
-    const { params, body } = patchOf(over);
+    const { params, body } = patchOf(attempt);
     return answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params: { ...params, query }, body }));
   };
-  const trial = useMutation({ mutationFn: () => save({ dryRun: true }) });
+  const trial = useMutation({ mutationFn: () => save(TRIED) });
   const follow = useFollow();
   const change = (part: Partial<GroupDraft>): void => {
     setDraft({ ...draft, ...part });
@@ -49,7 +49,8 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
         codes: [IN_USE, ...dialog.insist.codes],
         text: (code) => (code === IN_USE ? t.insist : texts.changes.both),
       }}
-      send={(_isMeant, over) => save({ insistOnAddresses: over === IN_USE }, over)}
+      send={save}
+      trial={save}
       extra={
         <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
           {t.preflight}

@@ -6,6 +6,7 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
+import { ifMatch } from '../../api/outdated.js';
 import { redundancyGroupsQuery, writerRolesQuery } from '../../api/redundancy.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
@@ -94,7 +95,7 @@ function GroupCard({ group, ask }: { group: Group; ask: (asked: Asked) => void }
 
 function RemoveDialog({ group: { id, name, revision }, onClose }: { group: Group; onClose: () => void }): ReactElement {
   const follow = useFollow();
-  const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+  const params = { path: { id }, header: ifMatch({ revision }) };
   return (
     <ConfirmDialog
       isDanger

@@ -5,6 +5,7 @@ import { Link } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { managerPairQuery } from '../../api/redundancy.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
@@ -104,11 +105,7 @@ export function ManagerPairPage(): ReactElement {
           title={t.removeTitle}
           about={t.removeWhy}
           submit={t.remove}
-          send={() =>
-            answerOf(
-              api.DELETE('/api/v1/manager-pair', { params: { header: { 'If-Match': `"${asked.present.revision}"` } } }),
-            )
-          }
+          send={() => answerOf(api.DELETE('/api/v1/manager-pair', { params: { header: ifMatch(asked.present) } }))}
           onDone={({ operation }) => follow(operation)}
           onClose={close}
         />

@@ -4,16 +4,19 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useFollow } from '../../changes/changes.js';
+import { changedOf } from '../../changes/differences.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 
 type Spec = Required<Schemas['ManagerPairSpec']>;
 const t = texts.managerPair;
-const { choose, fallback, fallbacks, preflight, save, stable } = texts.redundancyGroups;
+const { choose, fallback, fallbacks, preflight, stable } = texts.redundancyGroups;
 const FALLBACKS = (['manual', 'automatic'] as const).map((one) => [one, fallbacks[one]] as const);
 const NEW_PAIR: Spec = { primaryNodeId: '', secondaryNodeId: '', quorumIp: '', fallback: 'manual', stableSeconds: 300 };
 
@@ -38,10 +41,15 @@ export function PairDialog({
     quorumIp: draft.quorumIp.trim(),
     stableSeconds: seconds === '' ? draft.stableSeconds : Number(seconds),
   };
-  const header = { 'If-Match': `"${present.revision}"` };
-  const send = (dryRun: boolean) =>
-    answerOf(api.PUT('/api/v1/manager-pair', { params: { header, query: { dryRun } }, body: { spec } }));
-  const trial = useMutation({ mutationFn: () => send(true) });
+  const { dialog, seenIn } = useOtherEditor(present);
+  const [first] = useState(spec);
+  const save = (attempt: Attempt) => {
+    const seen = seenIn(attempt);
+    const params = { header: ifMatch(seen), query: { dryRun: attempt.dryRun } };
+    const body = { spec: { ...spec, ...seen.spec, ...changedOf(first, spec) } };
+    return answerOf(api.PUT('/api/v1/manager-pair', { params, body }));
+  };
+  const trial = useMutation({ mutationFn: () => save(TRIED) });
   const field = <Name extends keyof Spec>(name: Name) => ({
     value: draft[name],
     pointer: `/spec/${name}`,
@@ -55,9 +63,11 @@ export function PairDialog({
     <FormDialog
       title={isNew ? t.setUp : t.title}
       about={isNew ? t.setUpWhy : undefined}
-      submit={save}
+      {...dialog}
+      submit={texts.redundancyGroups.save}
       isFit={isFit}
-      send={() => send(false)}
+      send={save}
+      trial={save}
       extra={
         isNew && (
           <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>

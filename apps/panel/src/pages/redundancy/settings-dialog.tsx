@@ -31,17 +31,14 @@ export function SettingsDialog({
   // Each second of tolerance is a second of the lease.
   const longer = seconds - spec.outageToleranceSeconds;
   const drill = weekday === 'none' ? null : { weekday, hourUtc: Number(hour) };
-  const { dialog, patchOf } = useTwoEditors(present, { spec: { outageToleranceSeconds: seconds, drill } });
+  const { dialog, onlyPatchOf } = useTwoEditors(present, { spec: { outageToleranceSeconds: seconds, drill } });
   return (
     <FormDialog
       size="small"
       title={t.settings}
       submit={t.save}
       {...dialog}
-      send={(_isMeant, over) => {
-        const { params, body } = patchOf(over);
-        return answerOf(api.PATCH('/api/v1/redundancy', { params: { header: params.header }, body }));
-      }}
+      send={(attempt) => answerOf(api.PATCH('/api/v1/redundancy', onlyPatchOf(attempt)))}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

@@ -2,6 +2,7 @@ import { Alert, DescriptionList } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -19,7 +20,7 @@ function Fence(props: FenceProps): ReactElement {
   const follow = useFollow();
   const dialog = { title: t.fenceOf(node.name), onClose: () => ask(null) };
   const path = { id: node.nodeId };
-  const header = { 'If-Match': `"${revision}"` };
+  const header = ifMatch({ revision });
   const offered = device === undefined ? (['set'] as const) : (['set', 'test', 'remove'] as const);
   return (
     <Fact term={dialog.title}>

@@ -3,12 +3,14 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement, type SyntheticEvent } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
+import { Refusal, useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { PLAIN, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
-import { ProblemCard } from '../../ui/problem-card.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 type View = Schemas['ChangeControlView'];
@@ -22,10 +24,11 @@ function ChangeControlForm({ view }: { view: View }): ReactElement {
   const { say } = useToasts();
   const [draft, setDraft] = useState<Partial<Record<Field, string>>>({});
   const changed = FIELDS.filter((field) => draft[field] !== undefined && draft[field] !== String(view.spec[field]));
+  const { dialog, seenIn } = useOtherEditor(view, Object.keys(draft).length > 0);
   const { mutate, error, isPending } = useMutation({
-    mutationFn: () => {
+    mutationFn: (attempt: Attempt) => {
       const spec = Object.fromEntries(changed.map((field) => [field, Number(draft[field])]));
-      const params = { header: { 'If-Match': `"${view.revision}"` } };
+      const params = { header: ifMatch(seenIn(attempt)) };
       return answerOf(api.PATCH('/api/v1/change-control', { params, body: { spec } }));
     },
     onSuccess: (saved) => {
@@ -36,7 +39,7 @@ function ChangeControlForm({ view }: { view: View }): ReactElement {
   });
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
-    if (changed.length > 0) mutate();
+    if (changed.length > 0) mutate(PLAIN);
   };
   return (
     <Form onSubmit={submit} isWidthLimited>
@@ -54,7 +57,7 @@ function ChangeControlForm({ view }: { view: View }): ReactElement {
           />
         ))}
       </FaultsContext>
-      {error !== null && <ProblemCard error={error} />}
+      <Refusal dialog={dialog} error={error} onKeepBoth={mutate} />
       <div>
         <ActionButton
           scope="cluster:write"

@@ -2,13 +2,13 @@ import { Button, Card, CardBody, CardTitle, Content, Form, FormSelect, FormSelec
 import { TimesIcon } from '@patternfly/react-icons';
 import { useState, type ReactElement, type SyntheticEvent } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { Refusal } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
 import { Failover } from './failover.js';
-import { SettingsRefusal } from './settings-refusal.js';
 import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
 import { inKernels, useKernels } from './use-kernels.js';
 
@@ -28,7 +28,7 @@ function Timeouts({ view }: { view: View }): ReactElement {
   const [draft, setDraft] = useState<Readonly<Record<string, string>>>({});
   const shown = (name: (typeof TIMEOUTS)[number]): string => draft[name] ?? own[name]?.toString() ?? '';
   const changed = TIMEOUTS.filter((name) => shown(name) !== (own[name]?.toString() ?? ''));
-  const { mutate, error, isPending } = useChangeDirectorSettings(view, Object.keys(draft).length > 0, () =>
+  const { dialog, mutate, error, isPending } = useChangeDirectorSettings(view, Object.keys(draft).length > 0, () =>
     setDraft({}),
   );
   const timeouts = Object.fromEntries(changed.map((name) => [name, shown(name) === '' ? null : Number(shown(name))]));
@@ -56,9 +56,7 @@ function Timeouts({ view }: { view: View }): ReactElement {
               />
             ))}
           </FaultsContext>
-          {error !== null && (
-            <SettingsRefusal id={view.id} error={error} onKeepBoth={() => mutate({ timeouts }, true)} />
-          )}
+          <Refusal dialog={dialog} error={error} onKeepBoth={(attempt) => mutate({ timeouts }, attempt)} />
           <div>
             <ActionButton
               scope="services:write"
@@ -121,7 +119,7 @@ function DaemonFields({ daemon, index, onChange, onDrop }: DaemonFieldsProps): R
 function SyncDaemons({ view }: { view: View }): ReactElement {
   const own = view.spec.sync ?? [];
   const [draft, setDraft] = useState<readonly Daemon[] | null>(null);
-  const { mutate, error, isPending } = useChangeDirectorSettings(view, draft !== null, () => setDraft(null));
+  const { dialog, mutate, error, isPending } = useChangeDirectorSettings(view, draft !== null, () => setDraft(null));
   const shown: readonly Daemon[] = draft ?? own;
   const add = (): void =>
     setDraft([...shown, { state: shown[0]?.state === 'master' ? 'backup' : 'master', interface: '' }]);
@@ -149,9 +147,7 @@ function SyncDaemons({ view }: { view: View }): ReactElement {
               />
             ))}
           </FaultsContext>
-          {error !== null && (
-            <SettingsRefusal id={view.id} error={error} onKeepBoth={() => mutate({ sync: [...shown] }, true)} />
-          )}
+          <Refusal dialog={dialog} error={error} onKeepBoth={(attempt) => mutate({ sync: [...shown] }, attempt)} />
           <div className="toolbar">
             {shown.length < 2 && (
               <ActionButton scope="services:write" variant="secondary" onClick={add}>

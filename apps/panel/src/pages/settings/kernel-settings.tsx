@@ -4,13 +4,12 @@ import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { keepingBoth } from '../../changes/both.js';
+import { Refusal } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
-import { SettingsRefusal } from './settings-refusal.js';
 import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
 import { inKernels, useKernels } from './use-kernels.js';
 
@@ -42,10 +41,10 @@ interface SetProps {
 
 function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElement {
   const { name, reason, hosting, kernelDefault } = setting;
-  const { save, mutate, error } = useChangeDirectorSettings(settings, true, onClose);
+  const { dialog, save, mutate, error } = useChangeDirectorSettings(settings, true, onClose);
   const own = settings.spec.kernel?.[name];
   const [value, setValue] = useState(settings.status.effective.kernel[name] ?? hosting ?? kernelDefault ?? '');
-  const reset = (isOverOthers: boolean): void => mutate({ kernel: { [name]: null } }, isOverOthers);
+  const reset = (attempt?: Attempt): void => mutate({ kernel: { [name]: null } }, attempt);
   return (
     <FormDialog
       title={t.edit(name)}
@@ -53,12 +52,12 @@ function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElemen
       submit={texts.settings.save}
       size="small"
       isFit={value !== '' && value !== own}
-      {...keepingBoth(settings.id)}
-      send={(isMeant) => save({ kernel: { [name]: value } }, isMeant)}
+      {...dialog}
+      send={(attempt) => save({ kernel: { [name]: value } }, attempt)}
       onClose={onClose}
       extra={
         own !== undefined && (
-          <Button variant="secondary" onClick={() => reset(false)}>
+          <Button variant="secondary" onClick={() => reset()}>
             {t.reset}
           </Button>
         )
@@ -73,7 +72,7 @@ function SetKernelSetting({ setting, settings, onClose }: SetProps): ReactElemen
         isRequired
         autoFocus
       />
-      {error !== null && <SettingsRefusal id={settings.id} error={error} onKeepBoth={() => reset(true)} />}
+      <Refusal dialog={dialog} error={error} onKeepBoth={reset} />
     </FormDialog>
   );
 }

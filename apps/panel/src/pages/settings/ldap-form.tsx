@@ -1,14 +1,15 @@
 import { Button, Checkbox, ExpandableSection, Form } from '@patternfly/react-core';
 import { useState, type ReactElement, type SyntheticEvent } from 'react';
+import { Refusal } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { ProblemCard } from '../../ui/problem-card.js';
+import { PLAIN } from '../../ui/dialogs/form-dialog.js';
 import { draftOf, type LdapDraft, type LdapField, patchOf, PRESETS } from './source-draft.js';
 import { LinesField, RoleFields } from './source-fields.js';
 import { LdapTest } from './source-test.js';
-import { type SourcesView, useSavingSources } from './use-saving-sources.js';
+import { type SourcesView, useSavingSource } from './use-saving-sources.js';
 
 const t = texts.userSources;
 const FIRST = ['bindDn', 'bindPassword', 'baseDn', 'userFilter', 'nameAttribute'] as const satisfies LdapField[];
@@ -23,13 +24,18 @@ const PRESET_NAMES = ['activeDirectory', 'freeIpa', 'openLdap'] as const satisfi
 
 /** How an LDAP directory is asked. */
 export function LdapForm({ view }: { view: SourcesView }): ReactElement {
-  const [draft, setDraft] = useState<LdapDraft>(() => draftOf(view.spec.ldap));
-  const { mutate, error, isPending } = useSavingSources(view, ({ spec }) => setDraft(draftOf(spec.ldap)));
+  const [edited, setDraft] = useState<LdapDraft | null>(null);
+  const draft = edited ?? draftOf(view.spec.ldap);
+  const { dialog, mutate, error, isPending } = useSavingSource(view, 'ldap', {
+    wanted: patchOf(draft),
+    isEditing: edited !== null,
+    onSaved: () => setDraft(null),
+  });
   const setFields = (fields: Partial<LdapDraft['fields']>): void =>
-    setDraft((now) => ({ ...now, fields: { ...now.fields, ...fields } }));
+    setDraft({ ...draft, fields: { ...draft.fields, ...fields } });
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
-    mutate({ ldap: patchOf(draft) });
+    mutate(PLAIN);
   };
   const lines = (field: LdapField): ReactElement => (
     <LinesField
@@ -78,10 +84,10 @@ export function LdapForm({ view }: { view: SourcesView }): ReactElement {
         <RoleFields
           pointer="/spec/ldap/roles"
           roles={draft.roles}
-          onChange={(roles) => setDraft((now) => ({ ...now, roles }))}
+          onChange={(roles) => setDraft({ ...draft, roles })}
         />
       </FaultsContext>
-      {error !== null && <ProblemCard error={error} />}
+      <Refusal dialog={dialog} error={error} onKeepBoth={mutate} />
       <div>
         <ActionButton scope="users:write" type="submit" isLoading={isPending}>
           {texts.settings.save}

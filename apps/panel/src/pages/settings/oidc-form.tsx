@@ -1,14 +1,15 @@
 import { Checkbox, Form } from '@patternfly/react-core';
 import { useState, type ReactElement, type SyntheticEvent } from 'react';
+import { Refusal } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { ProblemCard } from '../../ui/problem-card.js';
+import { PLAIN } from '../../ui/dialogs/form-dialog.js';
 import { oidcDraftOf, type OidcField, oidcPatchOf } from './source-draft.js';
 import { LinesField, RoleFields } from './source-fields.js';
 import { OidcTest } from './source-test.js';
-import { type SourcesView, useSavingSources } from './use-saving-sources.js';
+import { type SourcesView, useSavingSource } from './use-saving-sources.js';
 
 const t = texts.userSources;
 const FIELDS = [
@@ -18,17 +19,22 @@ const FIELDS = [
 
 /** How an OpenID Connect provider is asked. */
 export function OidcForm({ view }: { view: SourcesView }): ReactElement {
-  const [draft, setDraft] = useState(() => oidcDraftOf(view.spec.oidc));
-  const { mutate, error, isPending } = useSavingSources(view, ({ spec }) => setDraft(oidcDraftOf(spec.oidc)));
+  const [edited, setDraft] = useState<ReturnType<typeof oidcDraftOf> | null>(null);
+  const draft = edited ?? oidcDraftOf(view.spec.oidc);
+  const { dialog, mutate, error, isPending } = useSavingSource(view, 'oidc', {
+    wanted: oidcPatchOf(draft),
+    isEditing: edited !== null,
+    onSaved: () => setDraft(null),
+  });
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
-    mutate({ oidc: oidcPatchOf(draft) });
+    mutate(PLAIN);
   };
   const field = (name: OidcField): ReactElement => {
     const shared = {
       ...{ label: t.oidcFields[name], help: t.oidcHelp[name], pointer: `/spec/oidc/${name}` },
       value: draft.fields[name],
-      onChange: (value: string) => setDraft((now) => ({ ...now, fields: { ...now.fields, [name]: value } })),
+      onChange: (value: string) => setDraft({ ...draft, fields: { ...draft.fields, [name]: value } }),
     };
     if (name === 'ca') return <LinesField key={name} {...shared} />;
     if (name === 'clientSecret') {
@@ -52,10 +58,10 @@ export function OidcForm({ view }: { view: SourcesView }): ReactElement {
         <RoleFields
           pointer="/spec/oidc/roles"
           roles={draft.roles}
-          onChange={(roles) => setDraft((now) => ({ ...now, roles }))}
+          onChange={(roles) => setDraft({ ...draft, roles })}
         />
       </FaultsContext>
-      {error !== null && <ProblemCard error={error} />}
+      <Refusal dialog={dialog} error={error} onKeepBoth={mutate} />
       <div>
         <ActionButton scope="users:write" type="submit" isLoading={isPending}>
           {texts.settings.save}

@@ -1,8 +1,10 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { UndoOffer } from '../../changes/undo-offer.js';
-import { useAsBegun } from '../../ui/as-begun.js';
+import { PLAIN, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 
 type View = Schemas['DirectorSettingsView'];
@@ -21,10 +23,11 @@ export function useDirectorSettings(nodeId: string | null): ReturnType<typeof us
 
 /** Changes them; the machines follow, and their operation is shown. */
 async function patchDirectorSettings(
-  { nodeId, revision }: Pick<View, 'nodeId' | 'revision'>,
+  seen: View,
   spec: Schemas['DirectorSettingsChange'],
 ): Promise<Schemas['OperationView'] | null> {
-  const header = { 'If-Match': `"${revision}"` };
+  const { nodeId } = seen;
+  const header = ifMatch(seen);
   if (nodeId === null) {
     const answer = api.PATCH('/api/v1/director-settings', { params: { header }, body: { spec } });
     return (await answerOf(answer)).operation;
@@ -34,10 +37,9 @@ async function patchDirectorSettings(
   return (await answerOf(answer)).operation;
 }
 
-interface SettingsChange {
-  /** `isOverOthers`: on top of what somebody else has changed since the form was begun. */
-  readonly save: (spec: Schemas['DirectorSettingsChange'], isOverOthers?: boolean) => Promise<void>;
-  readonly mutate: (spec: Schemas['DirectorSettingsChange'], isOverOthers?: boolean) => void;
+interface SettingsChange extends Pick<ReturnType<typeof useOtherEditor>, 'dialog'> {
+  readonly save: (spec: Schemas['DirectorSettingsChange'], attempt?: Attempt) => Promise<void>;
+  readonly mutate: (spec: Schemas['DirectorSettingsChange'], attempt?: Attempt) => void;
   readonly error: Error | null;
   readonly isPending: boolean;
 }
@@ -45,15 +47,15 @@ interface SettingsChange {
 export function useChangeDirectorSettings(view: View, isEditing: boolean, onDone?: () => void): SettingsChange {
   const queries = useQueryClient();
   const { follow } = useToasts();
-  const begun = useAsBegun(view, isEditing);
-  const save: SettingsChange['save'] = async (spec, isOverOthers = false) => {
+  const { dialog, seenIn } = useOtherEditor(view, isEditing);
+  const save: SettingsChange['save'] = async (spec, attempt = PLAIN) => {
     try {
-      follow(await patchDirectorSettings(isOverOthers ? view : begun, spec), UndoOffer);
+      follow(await patchDirectorSettings(seenIn(attempt), spec), UndoOffer);
     } finally {
       await queries.invalidateQueries({ queryKey: KEY });
     }
     onDone?.();
   };
   const { mutate, error, isPending } = useMutation({ mutationFn: (wish: Parameters<typeof save>) => save(...wish) });
-  return { save, mutate: (...wish) => mutate(wish), error, isPending };
+  return { dialog, save, mutate: (...wish) => mutate(wish), error, isPending };
 }

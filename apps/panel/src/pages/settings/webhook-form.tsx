@@ -1,45 +1,18 @@
-import { Checkbox } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
-import { Field, TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { Ticks } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { EVENT_TYPES, SEVERITIES, type EventType, type Severity } from '../events/event-kinds.js';
 
 type Webhook = Schemas['WebhookView'];
 export type NewWebhook = Schemas['NewWebhookView'];
 const t = texts.webhooks;
 
-interface TicksProps<T extends string> {
-  readonly label: string;
-  readonly pointer: string;
-  readonly all: readonly T[];
-  readonly chosen: readonly T[];
-  readonly onChange: (chosen: readonly T[]) => void;
-}
-
-function Ticks<T extends string>({ label, pointer, all, chosen, onChange }: TicksProps<T>): ReactElement {
-  const toggle = (one: T): void =>
-    onChange(chosen.includes(one) ? chosen.filter((other) => other !== one) : [...chosen, one]);
-  return (
-    <Field label={label} pointer={pointer} help={t.tick}>
-      {({ describedBy }) => (
-        <div className="scope-ticks wide" role="group" aria-label={label} aria-describedby={describedBy}>
-          {all.map((one) => (
-            <Checkbox
-              key={one}
-              id={`tick-${one}`}
-              label={one}
-              isChecked={chosen.includes(one)}
-              onChange={() => toggle(one)}
-            />
-          ))}
-        </div>
-      )}
-    </Field>
-  );
-}
+const named = <T extends string>(all: readonly T[]) => all.map((one) => [one, one] as const);
 
 interface WebhookFormProps {
   /** Null: a new one. */
@@ -54,17 +27,19 @@ export function WebhookForm({ webhook, onClose, onDone }: WebhookFormProps): Rea
   const [eventTypes, setTypes] = useState<readonly EventType[]>(webhook?.spec.eventTypes ?? []);
   const [severities, setSeverities] = useState<readonly Severity[]>(webhook?.spec.severities ?? []);
   const spec = { url, eventTypes: [...eventTypes], severities: [...severities] };
-  const send = (): Promise<Webhook | NewWebhook> => {
-    if (webhook === null) return answerOf(api.POST('/api/v1/webhooks', { body: { name, spec } }));
-    const params = { path: { id: webhook.id }, header: { 'If-Match': `"${webhook.revision}"` } };
-    return answerOf(api.PATCH('/api/v1/webhooks/{id}', { params, body: { spec } }));
-  };
+  const { dialog, patchOf } = useTwoEditors(webhook, { spec });
+  const save = (attempt: Attempt): Promise<Webhook | NewWebhook> =>
+    webhook === null
+      ? answerOf(api.POST('/api/v1/webhooks', { params: { query: { dryRun: attempt.dryRun } }, body: { name, spec } }))
+      : answerOf(api.PATCH('/api/v1/webhooks/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
+      {...dialog}
       title={webhook === null ? t.add : t.editTitle(webhook.name)}
       submit={webhook === null ? t.create : t.save}
       isFit={name !== '' && url !== ''}
-      send={send}
+      send={save}
+      trial={save}
       onClose={onClose}
       onDone={onDone}
     >
@@ -92,11 +67,19 @@ export function WebhookForm({ webhook, onClose, onDone }: WebhookFormProps): Rea
       <Ticks
         label={t.severities}
         pointer="/spec/severities"
-        all={SEVERITIES}
+        help={t.tick}
+        options={named(SEVERITIES)}
         chosen={severities}
         onChange={setSeverities}
       />
-      <Ticks label={t.types} pointer="/spec/eventTypes" all={EVENT_TYPES} chosen={eventTypes} onChange={setTypes} />
+      <Ticks
+        label={t.types}
+        pointer="/spec/eventTypes"
+        help={t.tick}
+        options={named(EVENT_TYPES)}
+        chosen={eventTypes}
+        onChange={setTypes}
+      />
     </FormDialog>
   );
 }

@@ -4,6 +4,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type Dispatch, type ReactElement, type SetStateAction } from 'react';
 import { problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useRight } from '../../api/rights.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -59,7 +60,7 @@ function Dialog({ asked, ask }: { asked: Asked; ask: Dispatch<SetStateAction<Ask
       );
     case 'remove': {
       const send = async (): Promise<void> => {
-        const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+        const params = { path: { id }, header: ifMatch({ revision }) };
         const { response, error } = await api.DELETE('/api/v1/webhooks/{id}', { params });
         if (!response.ok) throw problemFrom(response.status, error);
       };
@@ -88,7 +89,7 @@ function WebhookCard({ webhook, ask }: { webhook: Webhook; ask: (asked: Asked) =
   const renew = () => queries.invalidateQueries({ queryKey: KEY });
   const turn = useMutation({
     mutationFn: (enabled: boolean) => {
-      const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
+      const params = { path: { id }, header: ifMatch({ revision }) };
       return answerOf(api.PATCH('/api/v1/webhooks/{id}', { params, body: { spec: { enabled } } }));
     },
     onSuccess: renew,

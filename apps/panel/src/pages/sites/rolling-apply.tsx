@@ -1,57 +1,70 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { clusterQuery } from '../../api/machines.js';
+import { ifMatch } from '../../api/outdated.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 
 const t = texts.sites;
+
+function RollingDialog({ cluster, onClose }: { cluster: Schemas['ClusterView']; onClose: () => void }): ReactElement {
+  const queries = useQueryClient();
+  const [typed, setTyped] = useState(String(cluster.spec.minHealthyNodes ?? ''));
+  const { dialog, seenIn } = useOtherEditor(cluster);
+  const count = typed.trim();
+  const isCount = /^\d*$/.test(count);
+  const save = (attempt: Attempt) => {
+    const seen = seenIn(attempt);
+    const { topology, quorumIp } = seen.spec;
+    const spec = {
+      topology: topology ?? 'two-nic',
+      quorumIp: quorumIp ?? '',
+      minHealthyNodes: count === '' ? null : Number(count),
+    };
+    return answerOf(
+      api.PUT('/api/v1/cluster', { params: { header: ifMatch(seen) }, body: { name: seen.name ?? '', spec } }),
+    );
+  };
+  return (
+    <FormDialog
+      {...dialog}
+      title={t.rollingTitle}
+      submit={t.save}
+      isFit={isCount}
+      send={save}
+      onDone={() => void queries.invalidateQueries({ queryKey: ['cluster'] })}
+      onClose={onClose}
+    >
+      <p>{t.rollingWhy}</p>
+      <TextField
+        label={t.minHealthy}
+        help={t.minHealthyHelp}
+        value={typed}
+        fault={isCount ? null : t.noCount}
+        onChange={setTyped}
+        pointer="/spec/minHealthyNodes"
+        autoFocus
+      />
+    </FormDialog>
+  );
+}
 
 /** Sets how many healthy nodes a change of PHP pools leaves undisturbed. */
 export function RollingApply(): ReactElement | null {
   const { data } = useQuery(clusterQuery);
-  const queries = useQueryClient();
-  const [typed, setTyped] = useState<string | null>(null);
-  if (data === undefined) return null;
-  const { name, revision } = data;
-  const { topology, quorumIp, minHealthyNodes } = data.spec;
-  if (name === null || topology === null || quorumIp === null) return null;
-  const isCount = /^\d*$/.test(typed?.trim() ?? '');
-  const save = (count: string) =>
-    answerOf(
-      api.PUT('/api/v1/cluster', {
-        params: { header: { 'If-Match': `"${revision}"` } },
-        body: { name, spec: { topology, quorumIp, minHealthyNodes: count === '' ? null : Number(count) } },
-      }),
-    );
+  const [isOpen, setOpen] = useState(false);
+  if (data?.status.isSetUp !== true) return null;
   return (
     <>
-      <ActionButton scope="cluster:write" variant="secondary" onClick={() => setTyped(String(minHealthyNodes ?? ''))}>
+      <ActionButton scope="cluster:write" variant="secondary" onClick={() => setOpen(true)}>
         {t.rolling}
       </ActionButton>
-      {typed !== null && (
-        <FormDialog
-          title={t.rollingTitle}
-          submit={t.save}
-          isFit={isCount}
-          send={() => save(typed.trim())}
-          onDone={() => void queries.invalidateQueries({ queryKey: ['cluster'] })}
-          onClose={() => setTyped(null)}
-        >
-          <p>{t.rollingWhy}</p>
-          <TextField
-            label={t.minHealthy}
-            help={t.minHealthyHelp}
-            value={typed}
-            fault={isCount ? null : t.noCount}
-            onChange={setTyped}
-            pointer="/spec/minHealthyNodes"
-            autoFocus
-          />
-        </FormDialog>
-      )}
+      {isOpen && <RollingDialog cluster={data} onClose={() => setOpen(false)} />}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
@@ -32,7 +33,7 @@ function useDone(): (answer: { readonly operation: Schemas['OperationView'] | nu
   };
 }
 
-const paramsOf = ({ id, revision }: Site) => ({ path: { id }, header: { 'If-Match': `"${revision}"` } });
+const paramsOf = ({ id, revision }: Site) => ({ path: { id }, header: ifMatch({ revision }) });
 
 function CertificateDialog({ site, onClose }: { site: Site; onClose: () => void }): ReactElement {
   const { certificate } = site.spec;
@@ -47,7 +48,7 @@ function CertificateDialog({ site, onClose }: { site: Site; onClose: () => void 
       {...dialog}
       title={t.uploadTitle(site.title)}
       submit={t.save}
-      send={(_isMeant, over) => answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(over) }))}
+      send={(attempt) => answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }))}
       onDone={onDone}
       onClose={onClose}
     >

@@ -1,4 +1,4 @@
-import { Checkbox, FormSelect, FormSelectOption } from '@patternfly/react-core';
+import { Checkbox } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -8,8 +8,9 @@ import { addressesQuery } from '../../api/machines.js';
 import { useMay } from '../../api/session.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
-import { Field, TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { Choice } from '../../ui/dialogs/choices.js';
+import { TextField } from '../../ui/dialogs/field.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
@@ -18,30 +19,11 @@ const t = texts.sites;
 const GIB = 1024 ** 3;
 const listOf = (text: string): string[] => text.split(/[\s,;]+/).filter((one) => one !== '');
 
-interface ChoiceProps {
-  readonly label: string;
-  readonly pointer: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-  /** What an empty choice means. */
-  readonly otherwise: string;
-  readonly values: readonly string[];
-}
-
-function Choice({ label, pointer, value, onChange, otherwise, values }: ChoiceProps): ReactElement {
-  return (
-    <Field label={label} pointer={pointer}>
-      {({ id }) => (
-        <FormSelect id={id} value={value} onChange={(_event, next) => onChange(next)}>
-          <FormSelectOption value="" label={otherwise} />
-          {values.map((one) => (
-            <FormSelectOption key={one} value={one} label={one} />
-          ))}
-        </FormSelect>
-      )}
-    </Field>
-  );
-}
+/** The empty choice stands for the default. */
+const optionsOf = (otherwise: string, values: readonly string[]): [string, string][] => [
+  ['', otherwise],
+  ...values.map((one): [string, string] => [one, one]),
+];
 
 interface SiteDialogProps {
   /** Null: a new one. */
@@ -73,9 +55,10 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
   const { dialog, patchOf } = useTwoEditors(site, { spec: common });
-  const send = async (_isMeant: boolean, over: string | null) => {
-    if (site !== null) return answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(over) }));
-    return answerOf(api.POST('/api/v1/sites', { body: { spec: { ...common, ...(store === '' ? {} : { store }) } } }));
+  const save = (attempt: Attempt) => {
+    if (site !== null) return answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }));
+    const body = { spec: { ...common, ...(store === '' ? {} : { store }) } };
+    return answerOf(api.POST('/api/v1/sites', { params: { query: { dryRun: attempt.dryRun } }, body }));
   };
   return (
     <FormDialog
@@ -83,7 +66,8 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
       title={site === null ? t.addTitle : t.editTitle(site.title)}
       submit={t.save}
       isFit={common.domains.length > 0 && quotaBytes !== null}
-      send={send}
+      send={save}
+      trial={save}
       onDone={({ operation, object }) => {
         follow(operation);
         void queries.invalidateQueries({ queryKey: ['sites'] });
@@ -127,8 +111,10 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             pointer="/spec/store"
             value={store}
             onChange={setStore}
-            otherwise={t.defaultStore}
-            values={stores.map(({ name }) => name)}
+            options={optionsOf(
+              t.defaultStore,
+              stores.map(({ name }) => name),
+            )}
           />
         )}
         {mayShare && (
@@ -137,8 +123,10 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             pointer="/spec/virtualIp"
             value={virtualIp}
             onChange={setVirtualIp}
-            otherwise={t.firstIp}
-            values={addresses.filter(({ spec }) => spec.purpose === 'virtual-ip').map(({ spec }) => spec.address)}
+            options={optionsOf(
+              t.firstIp,
+              addresses.filter(({ spec }) => spec.purpose === 'virtual-ip').map(({ spec }) => spec.address),
+            )}
           />
         )}
       </MoreSettings>

@@ -64,7 +64,7 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
       present={present}
       spec={wanted}
       isFit={present !== null || password !== ''}
-      create={(body) => answerOf(api.POST('/api/v1/sms/accounts', { body }))}
+      create={(request) => answerOf(api.POST('/api/v1/sms/accounts', request))}
       patch={(request) => answerOf(api.PATCH('/api/v1/sms/accounts/{id}', { ...request }))}
       onClose={onClose}
       more={

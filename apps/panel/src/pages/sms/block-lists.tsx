@@ -42,9 +42,12 @@ function BlockListForm({ present, onClose }: { present: List | null; onClose: ()
       words={t}
       present={present}
       spec={wanted}
-      create={async (body) =>
+      create={async ({ params, body }) =>
         answerOf(
-          api.POST('/api/v1/sms/block-lists', { body: { ...body, spec: { ...wanted, added: await allAdded() } } }),
+          api.POST('/api/v1/sms/block-lists', {
+            params,
+            body: { ...body, spec: { ...wanted, added: await allAdded() } },
+          }),
         )
       }
       patch={async ({ params, body }) =>

@@ -68,7 +68,7 @@ function KeywordForm({ present, onClose }: { present: Keyword | null; onClose: (
       present={present}
       spec={wanted}
       isFit={isOptional || detail.trim() !== ''}
-      create={(body) => answerOf(api.POST('/api/v1/sms/keywords', { body }))}
+      create={(request) => answerOf(api.POST('/api/v1/sms/keywords', request))}
       patch={(request) => answerOf(api.PATCH('/api/v1/sms/keywords/{id}', { ...request }))}
       onClose={onClose}
       more={

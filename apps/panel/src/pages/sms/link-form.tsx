@@ -41,7 +41,7 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
       present={present}
       spec={wanted}
       isFit={isFitTransport(draft)}
-      create={(body) => answerOf(api.POST('/api/v1/sms/links', { body }))}
+      create={(request) => answerOf(api.POST('/api/v1/sms/links', request))}
       patch={(request) => answerOf(api.PATCH('/api/v1/sms/links/{id}', { ...request }))}
       onClose={onClose}
       more={

@@ -63,7 +63,7 @@ function PairForm({ present, onClose }: { present: Pair | null; onClose: () => v
       present={present}
       spec={wanted}
       isFit={nodeAId !== '' && nodeBId !== ''}
-      create={(body) => answerOf(api.POST('/api/v1/sms-pairs', { body }))}
+      create={(request) => answerOf(api.POST('/api/v1/sms-pairs', request))}
       patch={(request) => answerOf(api.PATCH('/api/v1/sms-pairs/{id}', { ...request }))}
       onClose={onClose}
     >

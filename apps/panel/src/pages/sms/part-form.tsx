@@ -1,10 +1,11 @@
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { type Shared } from '../../api/outdated.js';
 import { useFollow } from '../../changes/changes.js';
-import { useTwoEditors, type Patch, type Shared } from '../../changes/two-editors.js';
+import { useTwoEditors, type Patch } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 
 type Answer = Promise<{ readonly operation: Schemas['OperationView'] | null }>;
@@ -20,7 +21,7 @@ interface PartFormProps<Spec> {
   readonly present: (Shared & { readonly name: string }) | null;
   readonly spec: Spec;
   readonly isFit?: boolean;
-  readonly create: (body: { name: string; spec: Spec }) => Answer;
+  readonly create: (request: { params: { query: { dryRun: boolean } }; body: { name: string; spec: Spec } }) => Answer;
   readonly patch: (request: Patch<Spec>) => Answer;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -35,13 +36,16 @@ export function PartForm<Spec extends object>(props: PartFormProps<Spec>): React
   const body = { name: name.trim(), spec };
   const { dialog, patchOf } = useTwoEditors(present, body);
   const follow = useFollow();
+  const save = (attempt: Attempt): Answer =>
+    present === null ? create({ params: { query: { dryRun: attempt.dryRun } }, body }) : patch(patchOf(attempt));
   return (
     <FormDialog
       {...dialog}
       title={present === null ? words.addTitle : words.editTitle(present.name)}
       submit={texts.sms.save}
       isFit={body.name !== '' && isFit}
-      send={(_isMeant, over) => (present === null ? create(body) : patch(patchOf(over)))}
+      send={save}
+      trial={save}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

@@ -1,5 +1,6 @@
 import { useState, type ComponentType, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { ifMatch } from '../../api/outdated.js';
 import type { Scope } from '../../api/right.js';
 import { useFollow } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
@@ -105,7 +106,7 @@ export function PartsPage<Row extends Part>(props: PartsPageProps<Row>): ReactEl
           title={words.removeTitle(asked.row.name)}
           about={words.removeWhy}
           submit={texts.sms.remove}
-          send={() => remove({ path: { id: asked.row.id }, header: { 'If-Match': `"${asked.row.revision}"` } })}
+          send={() => remove({ path: { id: asked.row.id }, header: ifMatch(asked.row) })}
           onDone={({ operation }) => follow(operation)}
           onClose={close}
         />

@@ -61,7 +61,7 @@ function RouteForm({ present, onClose }: { present: Route | null; onClose: () =>
       present={present}
       spec={wanted}
       isFit={chosen.length > 0}
-      create={(body) => answerOf(api.POST('/api/v1/sms/routes', { body }))}
+      create={(request) => answerOf(api.POST('/api/v1/sms/routes', request))}
       patch={(request) => answerOf(api.PATCH('/api/v1/sms/routes/{id}', { ...request }))}
       onClose={onClose}
       more={

@@ -8,7 +8,7 @@ import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { PemField } from '../../ui/dialogs/pem-field.js';
 
 type Settings = Schemas['SmsSettingsView'];
@@ -30,16 +30,15 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
     ...{ validityMinutes: Number(validity), keepDays: Number(keep), doubt },
     certificate: chain.trim() === '' ? null : { chain, key: key.trim() === '' ? null : key },
   };
-  const { dialog, patchOf } = useTwoEditors(settings, { spec: wanted });
+  const { dialog, onlyPatchOf } = useTwoEditors(settings, { spec: wanted });
+  const save = (attempt: Attempt) => answerOf(api.PATCH('/api/v1/sms/settings', onlyPatchOf(attempt)));
   return (
     <FormDialog
       {...dialog}
       title={t.title}
       submit={texts.sms.save}
-      send={(_isMeant, over) => {
-        const { params, body } = patchOf(over);
-        return answerOf(api.PATCH('/api/v1/sms/settings', { params: { header: params.header }, body }));
-      }}
+      send={save}
+      trial={save}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >

@@ -2,9 +2,12 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { MoveDialog } from '../sites/moves/move-dialog.js';
@@ -21,15 +24,21 @@ export interface AskedStore {
 
 /** What can be done with a store that is there. */
 export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClose: () => void }): ReactElement {
-  const { id, name, revision, spec } = asked.store;
+  const { id, name, spec } = asked.store;
   const [sizeGib, setSizeGib] = useState(String(Math.ceil((spec.sizeBytes ?? 0) / GIB)));
   const sizeBytes = bytesIn(sizeGib);
   const queries = useQueryClient();
   const { follow } = useToasts();
-  const params = { path: { id }, header: { 'If-Match': `"${revision}"` } };
-  const patch = (change: Schemas['StoreSpecPatch']) =>
-    answerOf(api.PATCH('/api/v1/stores/{id}', { params, body: { spec: change } }));
+  const { dialog, seenIn } = useOtherEditor(asked.store);
+  const paramsOf = (attempt: Attempt) => ({
+    path: { id },
+    header: ifMatch(seenIn(attempt)),
+    query: { dryRun: attempt.dryRun },
+  });
+  const patch = (change: Schemas['StoreSpecPatch']) => (attempt: Attempt) =>
+    answerOf(api.PATCH('/api/v1/stores/{id}', { params: paramsOf(attempt), body: { spec: change } }));
   const common = {
+    ...dialog,
     onClose,
     onDone: ({ operation }: { operation: Parameters<typeof follow>[0] }) => {
       follow(operation);
@@ -44,7 +53,7 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           title={t.growTitle(name)}
           submit={t.save}
           isFit={sizeBytes !== null}
-          send={() => patch({ sizeBytes: sizeBytes ?? 0 })}
+          send={patch({ sizeBytes: sizeBytes ?? 0 })}
         >
           <TextField
             label={t.sizeGib}
@@ -65,11 +74,11 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           title={t.defaultTitle(name)}
           about={t.defaultWhy}
           submit={t.makeDefault}
-          send={() => patch({ isDefault: true })}
+          send={patch({ isDefault: true })}
         />
       );
     case 'replicate':
-      return <ReplicaDialog {...common} store={asked.store} />;
+      return <ReplicaDialog onDone={common.onDone} onClose={onClose} store={asked.store} />;
     case 'unreplicate':
       return (
         <ConfirmDialog
@@ -78,7 +87,7 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           title={t.replica.removeTitle(name)}
           about={t.replica.removeWhy}
           submit={t.replica.remove}
-          send={() => patch({ replica: null })}
+          send={patch({ replica: null })}
         />
       );
     case 'move':
@@ -107,7 +116,8 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
           about={t.removeWhy}
           submit={t.remove}
           typeName={name}
-          send={() => answerOf(api.DELETE('/api/v1/stores/{id}', { params }))}
+          insist={{ ...dialog.insist, text: t.remove }}
+          send={(attempt) => answerOf(api.DELETE('/api/v1/stores/{id}', { params: paramsOf(attempt) }))}
         />
       );
   }

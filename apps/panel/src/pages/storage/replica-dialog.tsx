@@ -4,10 +4,11 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 
 const t = texts.storage.replica;
@@ -33,12 +34,10 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
     ...{ nodeId: draft.nodeId, address: draft.address.trim(), device: isOnDevice ? draft.device.trim() : null },
     ...(linkAddress === '' ? {} : { linkAddress }),
   };
-  const params = { path: { id: store.id }, header: { 'If-Match': `"${store.revision}"` } };
-  const send = (dryRun: boolean) =>
-    answerOf(
-      api.PATCH('/api/v1/stores/{id}', { params: { ...params, query: { dryRun } }, body: { spec: { replica } } }),
-    );
-  const trial = useMutation({ mutationFn: () => send(true) });
+  const { dialog, patchOf } = useTwoEditors(store, { spec: { replica } });
+  const save = (attempt: Attempt) =>
+    answerOf(api.PATCH('/api/v1/stores/{id}', { ...patchOf(attempt), body: { spec: { replica } } }));
+  const trial = useMutation({ mutationFn: () => save(TRIED) });
   const field = (name: keyof typeof draft) => ({
     value: draft[name],
     pointer: `/spec/replica/${name}`,
@@ -50,11 +49,13 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
   const isFit = !Object.values(replica).includes('');
   return (
     <FormDialog
+      {...dialog}
       title={t.addTitle(store.name)}
       about={t.addWhy}
       submit={t.add}
       isFit={isFit}
-      send={() => send(false)}
+      send={save}
+      trial={save}
       extra={
         <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
           {preflight}

@@ -5,7 +5,7 @@ import { answerOf, api } from '../../api/client.js';
 import { nodesQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { FilerExamination } from './filer-examination.js';
@@ -50,12 +50,15 @@ export function StoreDialog({ isFirst, onClose }: { isFirst: boolean; onClose: (
     kind === 'external'
       ? servers.trim() !== '' && path.trim() !== '' && isFsid
       : nodeId !== '' && (disk !== '' || sizeBytes !== null);
+  const save = ({ dryRun }: Attempt) =>
+    answerOf(api.POST('/api/v1/stores', { params: { query: { dryRun } }, body: { name: name.trim(), spec } }));
   return (
     <FormDialog
       title={t.addTitle}
       submit={t.save}
       isFit={name.trim() !== '' && isFit}
-      send={() => answerOf(api.POST('/api/v1/stores', { body: { name: name.trim(), spec } }))}
+      send={save}
+      trial={save}
       onDone={({ operation }) => {
         follow(operation);
         void queries.invalidateQueries({ queryKey: ['stores'] });

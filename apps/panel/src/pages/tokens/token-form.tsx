@@ -68,15 +68,26 @@ export function AddToken({ onClose, onMade }: AddTokenProps): ReactElement {
     if (next !== 'custom') setChosen(presetScopes(next, held));
   };
   const ends = new Date(Date.now() + days * DAY_MS);
-  const send = async (): Promise<NewToken> => {
+  const add = (dryRun: boolean): Promise<NewToken> => {
     const spec = { scopes: [...chosen], expiresAt: ends.toISOString(), allowedNetworks: networksOf(networks) };
-    const made = await answerOf(api.POST('/api/v1/tokens', { body: { name, spec } }));
+    return answerOf(api.POST('/api/v1/tokens', { params: { query: { dryRun } }, body: { name, spec } }));
+  };
+  const send = async (): Promise<NewToken> => {
+    const made = await add(false);
     await queries.invalidateQueries({ queryKey: ['tokens'] });
     return made;
   };
   const isFit = name !== '' && chosen.length > 0;
   return (
-    <FormDialog title={t.add} submit={t.create} isFit={isFit} send={send} onClose={onClose} onDone={onMade}>
+    <FormDialog
+      title={t.add}
+      submit={t.create}
+      isFit={isFit}
+      send={send}
+      trial={() => add(true)}
+      onClose={onClose}
+      onDone={onMade}
+    >
       <TextField
         label={t.name}
         help={t.nameHelp}

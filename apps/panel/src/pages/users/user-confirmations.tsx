@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Loaded } from '../../ui/page.js';
@@ -11,7 +12,7 @@ import type { HandedOver } from './user-form.js';
 type User = Schemas['UserView'];
 const t = texts.users;
 const ofUser = ({ id, revision }: User) =>
-  ({ path: { id }, header: { 'If-Match': `"${revision}"` } }) as const; // prettier-ignore
+  ({ path: { id }, header: ifMatch({ revision }) }) as const; // prettier-ignore
 
 interface Props {
   readonly user: User;

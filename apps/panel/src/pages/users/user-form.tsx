@@ -3,9 +3,10 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { oneTimePassword } from '../../ui/secret/one-time-password.js';
 
 type User = Schemas['UserView'];
@@ -47,14 +48,29 @@ export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
   const [name, setName] = useState('');
   const [displayName, setDisplayName] = useState('');
   const [role, setRole] = useState<Role>('viewer');
+  const add = (password: string, dryRun: boolean): Promise<unknown> =>
+    answerOf(
+      api.POST('/api/v1/users', {
+        params: { query: { dryRun } },
+        body: { name, password, spec: { role, displayName } },
+      }),
+    );
   const send = async (): Promise<HandedOver> => {
     const password = oneTimePassword();
-    await answerOf(api.POST('/api/v1/users', { body: { name, password, spec: { role, displayName } } }));
+    await add(password, false);
     await queries.invalidateQueries({ queryKey: ['users'] });
     return { name, password };
   };
   return (
-    <FormDialog title={t.add} submit={t.create} isFit={name !== ''} send={send} onClose={onClose} onDone={onMade}>
+    <FormDialog
+      title={t.add}
+      submit={t.create}
+      isFit={name !== ''}
+      send={send}
+      trial={() => add(oneTimePassword(), true)}
+      onClose={onClose}
+      onDone={onMade}
+    >
       <TextField
         label={t.name}
         help={t.nameHelp}
@@ -79,15 +95,17 @@ interface EditUserProps {
 export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElement {
   const [displayName, setDisplayName] = useState(user.spec.displayName);
   const [role, setRole] = useState<Role>(user.spec.role);
-  const send = (): Promise<User> =>
-    answerOf(
-      api.PATCH('/api/v1/users/{id}', {
-        params: { path: { id: user.id }, header: { 'If-Match': `"${user.revision}"` } },
-        body: { spec: { displayName, role } },
-      }),
-    );
+  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role } });
+  const send = (attempt: Attempt): Promise<User> => answerOf(api.PATCH('/api/v1/users/{id}', { ...patchOf(attempt) }));
   return (
-    <FormDialog title={t.editTitle(user.name)} submit={t.save} send={send} onClose={onClose} onDone={onSaved}>
+    <FormDialog
+      {...dialog}
+      title={t.editTitle(user.name)}
+      submit={t.save}
+      send={send}
+      onClose={onClose}
+      onDone={onSaved}
+    >
       <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
       <RoleChoice role={role} onChange={setRole} />
     </FormDialog>

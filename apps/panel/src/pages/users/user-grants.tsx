@@ -4,9 +4,11 @@ import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api, taggedAnswerOf } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
+import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Field } from '../../ui/dialogs/field.js';
-import { FormDialog } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
 
 type Grant = Schemas['Grant'];
@@ -49,6 +51,9 @@ function useObjects(): Readonly<Record<Resource, readonly Named[]>> {
   };
 }
 
+const nameIn = (objects: ReturnType<typeof useObjects>, { resource, id }: Grant): string =>
+  objects[resource].find((one) => one.id === id)?.name ?? `${id} (${t.grantsGone})`;
+
 interface EditorProps {
   readonly grants: readonly Grant[];
   readonly onChange: (grants: readonly Grant[]) => void;
@@ -57,8 +62,7 @@ interface EditorProps {
 function Editor({ grants, onChange }: EditorProps): ReactElement {
   const objects = useObjects();
   const taken = new Set(grants.map(keyOf));
-  const nameOf = ({ resource, id }: Grant): string =>
-    objects[resource].find((one) => one.id === id)?.name ?? `${id} (${t.grantsGone})`;
+  const nameOf = (grant: Grant): string => nameIn(objects, grant);
   const toggle = (grant: Grant, scope: GrantedScope): void => {
     const has = grant.scopes.includes(scope);
     const scopes = has ? grant.scopes.filter((one) => one !== scope) : [...grant.scopes, scope];
@@ -121,21 +125,29 @@ interface UserGrantsProps {
 /** What a user may do with single services, nodes and sites. */
 export function UserGrants({ user, onClose, onSaved }: UserGrantsProps): ReactElement {
   const path = { id: user.id };
-  const [draft, setDraft] = useState<{ readonly grants: readonly Grant[]; readonly etag: string } | null>(null);
+  const [draft, setDraft] = useState<readonly Grant[] | null>(null);
   const known = useQuery({
     queryKey: ['grants', user.id],
     queryFn: () => taggedAnswerOf(api.GET('/api/v1/users/{id}/grants', { params: { path } })),
     gcTime: 0,
   });
-  // The grants are read anew while the dialog stands; what is edited belongs to those that were there when that began.
-  const { grants, etag } = draft ?? { grants: known.data?.answer.items ?? [], etag: known.data?.etag ?? '' };
+  const objects = useObjects();
+  const items = known.data?.answer.items ?? [];
+  const grants = draft ?? items;
+  const revision = Number(known.data?.etag.replaceAll(/\D/g, '') ?? 0);
+  const spec = Object.fromEntries(items.map((grant) => [`${grant.resource} ${nameIn(objects, grant)}`, grant.scopes]));
+  const { dialog, seenIn } = useOtherEditor({ id: user.id, revision, spec }, draft !== null);
   const isFit = known.data !== undefined && grants.every(({ scopes }) => scopes.length > 0);
-  const send = () => {
-    const params = { path, header: { 'If-Match': etag } };
-    return answerOf(api.PUT('/api/v1/users/{id}/grants', { params, body: { items: [...grants] } }));
+  const send = (attempt: Attempt) => {
+    const params = { path, header: ifMatch(seenIn(attempt)) };
+    return answerOf(api.PUT('/api/v1/users/{id}/grants', { params, body: { items: [...grants] } })).finally(() =>
+      known.refetch(),
+    );
   };
   return (
     <FormDialog
+      {...dialog}
+      insist={{ ...dialog.insist, text: texts.changes.mine }}
       title={t.grantsTitle(user.name)}
       about={t.grantsAbout}
       submit={t.save}
@@ -144,9 +156,7 @@ export function UserGrants({ user, onClose, onSaved }: UserGrantsProps): ReactEl
       onClose={onClose}
       onDone={onSaved}
     >
-      <Loaded query={known}>
-        {() => <Editor grants={grants} onChange={(next) => setDraft({ grants: next, etag })} />}
-      </Loaded>
+      <Loaded query={known}>{() => <Editor grants={grants} onChange={setDraft} />}</Loaded>
     </FormDialog>
   );
 }

@@ -11,10 +11,10 @@ export const changes = {
     collectedWhy: 'Nothing was applied. Review them in the bar above.',
     insist: 'Do it all the same',
     both: 'Keep both changes',
+    mine: 'Save mine instead',
     outdated: 'Somebody else changed it while you were editing',
     outdatedBy: (user: string, ago: string) => `${user} changed it ${ago}`,
-    outdatedWhy:
-      'Nothing of yours is saved yet. “Keep both changes” saves what you changed, and leaves the rest as it is now.',
+    outdatedWhy: 'Nothing of yours is saved yet. Where you both changed the same, yours will count.',
     within: 'Undo automatically unless I confirm',
     withinHelp: 'For changes that could cut you off: without your confirmation all is as before.',
     withinChoices: { 0: 'No', 60: 'Within 1 minute', 300: 'Within 5 minutes', 900: 'Within 15 minutes' },

@@ -2,6 +2,7 @@ import { FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { texts } from '../../texts/index.js';
 import { useFault } from './faults.js';
+import { useFieldCheck } from './field-checks.js';
 
 interface FieldProps {
   readonly label: string;
@@ -18,10 +19,11 @@ interface FieldProps {
 export function Field({ label, help, pointer, fault = null, isRequired = false, children }: FieldProps): ReactElement {
   const id = useId();
   const refused = useFault(pointer);
-  const wrong = fault ?? refused;
+  const tried = useFieldCheck(pointer);
+  const wrong = fault ?? refused ?? tried.fault;
   const describedBy = `${id}-help`;
   return (
-    <FormGroup label={label} fieldId={id} isRequired={isRequired}>
+    <FormGroup label={label} fieldId={id} isRequired={isRequired} onChange={tried.onChange}>
       {children({ id, describedBy, isFaulty: wrong !== null })}
       {(wrong !== null || help !== undefined) && (
         <FormHelperText id={describedBy}>

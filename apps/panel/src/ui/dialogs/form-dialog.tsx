@@ -14,6 +14,18 @@ import { ApiProblem } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../problem-card.js';
 import { FaultsContext, faultsOf } from './faults.js';
+import { TriedContext, useFieldChecks } from './field-checks.js';
+
+/** One sending of a form. */
+export interface Attempt {
+  /** The refusal that the user has overruled. */
+  readonly over: ApiProblem | null;
+  /** Only tried, to hear what is wrong. */
+  readonly dryRun: boolean;
+}
+
+export const PLAIN: Attempt = { over: null, dryRun: false };
+export const TRIED: Attempt = { over: null, dryRun: true };
 
 export interface FormDialogProps<A> {
   readonly title: string;
@@ -25,8 +37,9 @@ export interface FormDialogProps<A> {
   readonly isReady?: boolean;
   readonly isDanger?: boolean;
   readonly size?: 'small' | 'medium' | 'large';
-  /** Sends it; `isMeant` when the user insists after one of the refusals of `insist`, whose code is `over`. */
-  readonly send: (isMeant: boolean, over: string | null) => Promise<A>;
+  readonly send: (attempt: Attempt) => Promise<A>;
+  /** Tries it without changing anything; with this, a field says what is wrong as soon as it is left. */
+  readonly trial?: (attempt: Attempt) => Promise<unknown>;
   /** Refusals that the user may overrule, by code, and the text of the button that does it. */
   readonly insist?: {
     readonly codes: readonly string[];
@@ -62,13 +75,16 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     onDone,
   } = props;
   const id = useId();
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: (over: string | null) => send(over !== null, over),
+  const { mutate, reset, error, isPending } = useMutation({
+    mutationFn: (over: ApiProblem | null) => send({ over, dryRun: false }),
     onSuccess: (answer) => {
       onDone?.(answer);
       onClose();
     },
   });
+  const { trial } = props;
+  // What was refused at a field is told anew by the trial.
+  const checks = useFieldChecks(trial && (() => trial(TRIED)), () => faultsOf(error).length > 0 && reset());
   const [isTaken, setTaken] = useState(false);
   const submitForm = (event: SyntheticEvent): void => {
     event.preventDefault();
@@ -81,9 +97,12 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     if (isReady || !isFit) setTaken(false);
     if (isReady && isFit) mutate(null);
   }, [isTaken, isReady, isFit, mutate]);
-  const refusal = error instanceof ApiProblem ? error.code : null;
   const mayInsist =
     error instanceof ApiProblem && insist?.codes.includes(error.code) === true && (insist.only?.(error) ?? true);
+  const change = (): void => {
+    setTaken(false);
+    checks.onChange();
+  };
   return (
     <Modal isOpen variant={size} onClose={onClose} aria-labelledby={`${id}-title`} aria-describedby={`${id}-body`}>
       <ModalHeader
@@ -93,8 +112,10 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
         {...(isDanger ? { titleIconVariant: 'danger' as const } : {})}
       />
       <ModalBody id={`${id}-body`}>
-        <Form id={`${id}-form`} onSubmit={submitForm} onChange={() => setTaken(false)} noValidate>
-          <FaultsContext value={faultsOf(error)}>{props.children}</FaultsContext>
+        <Form id={`${id}-form`} onSubmit={submitForm} onChange={change} onBlur={checks.onBlur} noValidate>
+          <FaultsContext value={faultsOf(error)}>
+            <TriedContext value={checks.faults}>{props.children}</TriedContext>
+          </FaultsContext>
           {isTaken && (
             <HelperText role="status">
               <HelperTextItem>{texts.dialogs.waits}</HelperTextItem>
@@ -115,8 +136,8 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
           {submit}
         </Button>
         {mayInsist && (
-          <Button variant="danger" isDisabled={!isFit || !isReady || isPending} onClick={() => mutate(refusal)}>
-            {typeof insist.text === 'string' ? insist.text : insist.text(refusal ?? '')}
+          <Button variant="danger" isDisabled={!isFit || !isReady || isPending} onClick={() => mutate(error)}>
+            {typeof insist.text === 'string' ? insist.text : insist.text(error.code)}
           </Button>
         )}
         {props.extra}

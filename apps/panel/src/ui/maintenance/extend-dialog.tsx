@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
+import { ifMatch } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { FormDialog } from '../dialogs/form-dialog.js';
 import type { Maintenance } from './countdown.js';
@@ -31,7 +32,7 @@ export function ExtendDialog({
       send={() =>
         answerOf(
           api.PATCH('/api/v1/nodes/{id}/maintenance', {
-            params: { path: { id }, header: { 'If-Match': `"${revision}"` } },
+            params: { path: { id }, header: ifMatch({ revision }) },
             body: { durationSeconds: durationSeconds ?? null, atExpiry: terms.atExpiry },
           }),
         )

@@ -2,13 +2,14 @@ import { Alert, Button, TextArea } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { answerOf, api } from '../../../api/client.js';
+import { ifMatch } from '../../../api/outdated.js';
 import { texts } from '../../../texts/index.js';
 import { day } from '../../../texts/times.js';
 import { Field } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
-import { asSeen, managerQuery, type Manager } from './manager-query.js';
+import { managerQuery, type Manager } from './manager-query.js';
 import { MissingIssuer } from './missing-issuer.js';
 
 const t = texts.panelCertificate;
@@ -76,7 +77,7 @@ export function CertificateDialog({ manager, onClose }: { manager: Manager; onCl
   const put = (dryRun: boolean) =>
     answerOf(
       api.PUT('/api/v1/manager/certificate', {
-        params: { header: asSeen(manager), query: { dryRun } },
+        params: { header: ifMatch(manager), query: { dryRun } },
         body: { certificate, ...(key.trim() === '' ? {} : { key }) },
       }),
     );

@@ -9,6 +9,3 @@ export const managerQuery = queryOptions({
   queryKey: ['manager'],
   queryFn: () => answerOf(api.GET('/api/v1/manager')),
 });
-
-/** The header by which a change says what it has seen. */
-export const asSeen = ({ revision }: Manager): { 'If-Match': string } => ({ 'If-Match': `"${revision}"` });

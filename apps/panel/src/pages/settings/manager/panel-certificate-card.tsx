@@ -2,6 +2,7 @@ import { Alert, Card, CardBody, CardTitle, DescriptionList, Flex } from '@patter
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../../api/client.js';
+import { ifMatch } from '../../../api/outdated.js';
 import { texts } from '../../../texts/index.js';
 import { day } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
@@ -10,7 +11,7 @@ import { ProblemCard } from '../../../ui/problem-card.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { CertificateDialog } from './certificate-dialog.js';
 import { coveredBy, isAddress } from './covered-by.js';
-import { asSeen, managerQuery, type Manager } from './manager-query.js';
+import { managerQuery, type Manager } from './manager-query.js';
 import { MissingIssuer } from './missing-issuer.js';
 
 const t = texts.panelCertificate;
@@ -24,7 +25,7 @@ export function PanelCertificateCard({ manager }: { manager: Manager }): ReactEl
   const { say } = useToasts();
   const [isOpen, setOpen] = useState(false);
   const drop = useMutation({
-    mutationFn: () => answerOf(api.DELETE('/api/v1/manager/certificate', { params: { header: asSeen(manager) } })),
+    mutationFn: () => answerOf(api.DELETE('/api/v1/manager/certificate', { params: { header: ifMatch(manager) } })),
     onSuccess: (saved) => {
       queries.setQueryData(managerQuery.queryKey, saved);
       say(t.dropped);

@@ -2,11 +2,12 @@ import { Card, CardBody, CardTitle, Radio } from '@patternfly/react-core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId, useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../../api/client.js';
+import { ifMatch } from '../../../api/outdated.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
-import { asSeen, managerQuery, type Manager } from './manager-query.js';
+import { managerQuery, type Manager } from './manager-query.js';
 
 const t = texts.tlsLevel;
 const LEVELS = ['1.2', '1.3'] as const;
@@ -17,14 +18,16 @@ export function TlsLevelCard({ manager }: { manager: Manager }): ReactElement {
   const queries = useQueryClient();
   const { say } = useToasts();
   const present = manager.spec.minTlsVersion;
-  const [chosen, choose] = useState(present);
+  const [choice, choose] = useState<typeof present | null>(null);
+  const chosen = choice ?? present;
   const save = useMutation({
     mutationFn: () => {
-      const params = { header: asSeen(manager) };
+      const params = { header: ifMatch(manager) };
       return answerOf(api.PATCH('/api/v1/manager', { params, body: { spec: { minTlsVersion: chosen } } }));
     },
     onSuccess: (saved) => {
       queries.setQueryData(managerQuery.queryKey, saved);
+      choose(null);
       say(texts.settings.saved, t.at);
     },
   });
