@@ -390,7 +390,7 @@ describe('load balancing in the panel', () => {
     await dialog().getByLabel('Also delete 192.0.2.82').check();
     await dialog().getByLabel('Type mail to go on').fill('mail');
     await page.keyboard.press('Enter');
-    await dialog().getByText('It is done as soon as it is known').waitFor();
+    await dialog().getByText('It is done as soon as its impact is known').waitFor();
     expect((await admin.patch(`/virtual-services/${id}`, { spec: { scheduler: 'rr' } })).status).toBe(202);
     await page.getByRole('heading', { name: 'Load balancing', level: 1 }).waitFor();
     await focusAt(page, 'Load balancing');

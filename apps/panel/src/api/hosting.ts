@@ -1,6 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
+import { untilGone } from './pace.js';
 import { allOf } from './pages.js';
 import type { GrantedObject } from './right.js';
 
@@ -29,5 +30,5 @@ export const siteQuery = (id: string) =>
   queryOptions({
     queryKey: ['sites', id],
     queryFn: () => answerOf(api.GET('/api/v1/sites/{id}', { params: { path: { id } } })),
-    refetchInterval: LOOK_MS,
+    refetchInterval: ({ state }) => untilGone(state, LOOK_MS),
   });

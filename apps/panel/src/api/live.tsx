@@ -1,4 +1,4 @@
-import { useQueryClient, type InvalidateQueryFilters } from '@tanstack/react-query';
+import { useQueryClient, type InvalidateQueryFilters, type Query } from '@tanstack/react-query';
 import {
   createContext,
   useContext,
@@ -25,10 +25,12 @@ const LiveContext = createContext<Live>({ state: 'connecting', lostAt: null, isS
 const GATHER_MS = 150;
 /** What is asked of the manager again when something happened: not who is logged in, the try of a change, nor what has been. */
 const STILL = ['session', 'preview', 'turns'];
-export const FOLLOWING: InvalidateQueryFilters = { predicate: ({ queryKey }) => !STILL.includes(String(queryKey[0])) };
+const isFollowed = ({ queryKey, meta }: Query): boolean =>
+  !STILL.includes(String(queryKey[0])) && meta?.['isStill'] !== true;
+export const FOLLOWING: InvalidateQueryFilters = { predicate: isFollowed };
 /** What came, or failed, before the stream stood may be otherwise now; what is asked for since is not. */
 const KNOWN: InvalidateQueryFilters = {
-  predicate: ({ queryKey, state }) => state.status !== 'pending' && !STILL.includes(String(queryKey[0])),
+  predicate: (query) => query.state.status !== 'pending' && isFollowed(query),
 };
 /** A stream that comes back within this time was not worth a word. */
 const PATIENCE_MS = 2_500;

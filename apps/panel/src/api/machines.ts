@@ -1,9 +1,8 @@
 import { queryOptions } from '@tanstack/react-query';
+import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
+import { LOOK_MS, paceFor, untilGone } from './pace.js';
 import { allOf } from './pages.js';
-
-/** The states of machines and services are read this often; what happens in between comes by the stream. */
-const LOOK_MS = 2_000;
 
 export const nodesQuery = queryOptions({
   queryKey: ['nodes', 'all'],
@@ -15,7 +14,7 @@ export const nodeQuery = (id: string) =>
   queryOptions({
     queryKey: ['nodes', id],
     queryFn: () => answerOf(api.GET('/api/v1/nodes/{id}', { params: { path: { id } } })),
-    refetchInterval: LOOK_MS,
+    refetchInterval: ({ state }) => untilGone(state, LOOK_MS),
   });
 
 export const sizingQuery = queryOptions({
@@ -30,10 +29,11 @@ export const maintenancesQuery = queryOptions({
   refetchInterval: LOOK_MS,
 });
 
-export const servicesQuery = queryOptions({
+export const servicesQuery = queryOptions<{ items: Schemas['VirtualServiceView'][] }>({
   queryKey: ['virtual-services', 'all'],
   queryFn: allOf((query) => answerOf(api.GET('/api/v1/virtual-services', { params: { query } }))),
-  refetchInterval: LOOK_MS,
+  refetchInterval: ({ state }) =>
+    paceFor(state.data?.items.reduce((sum, { realServers }) => sum + realServers.length, 0)),
 });
 
 export const addressesQuery = queryOptions({
@@ -70,5 +70,5 @@ export const operationQuery = (id: string) =>
   queryOptions({
     queryKey: ['operations', id],
     queryFn: () => answerOf(api.GET('/api/v1/operations/{id}', { params: { path: { id } } })),
-    refetchInterval: ({ state }) => ((state.data?.finishedAt ?? null) === null ? 500 : false),
+    refetchInterval: ({ state }) => ((state.data?.finishedAt ?? null) === null ? untilGone(state, 500) : false),
   });

@@ -1,4 +1,5 @@
-import { keepPreviousData, useInfiniteQuery, type UseInfiniteQueryResult } from '@tanstack/react-query';
+import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
 
 type AskPage<Item> = (query: { limit: number; cursor?: string }) => Promise<{
   readonly items: readonly Item[];
@@ -23,18 +24,70 @@ export const allOf =
     return { items };
   };
 
-/** A log, read from its newest end, a page at a time. */
-export const usePaged = <Item>(
+/** So far back a log is searched and sorted. */
+const LOG_ROWS = 10_000;
+
+type Entry = { readonly id: string } | { readonly number: number };
+const keyOf = (entry: Entry): string | number => ('id' in entry ? entry.id : entry.number);
+
+async function readLog<Item>(ask: AskPage<Item>, signal: AbortSignal): Promise<{ items: Item[]; hasOlder: boolean }> {
+  let answer = await ask({ limit: LARGEST_PAGE });
+  const items = [...answer.items];
+  while (answer.page.next !== null && items.length < LOG_ROWS) {
+    signal.throwIfAborted();
+    answer = await ask({ limit: LARGEST_PAGE, cursor: answer.page.next });
+    items.push(...answer.items);
+  }
+  return { items, hasOlder: answer.page.next !== null };
+}
+
+export interface Log<Item> {
+  readonly data: { readonly items: Item[] } | undefined;
+  readonly error: Error | null;
+  readonly refetch: () => unknown;
+  /** Whether there are older entries than those that were read. */
+  readonly hasOlder: boolean;
+  readonly isReading: boolean;
+  /** Reads the next older ones; null when no more are read. */
+  readonly readOn: (() => void) | null;
+  /** Asks for all entries, as for a search or another order; or for the newest alone again. */
+  readonly setWhole: (isWhole: boolean) => void;
+}
+
+/** A log, read from its newest end, a page at a time. What is read of it as a whole is read once: only its newest pages follow the cluster. */
+export function usePaged<Item extends Entry>(
   queryKey: readonly unknown[],
   ask: AskPage<Item>,
   options: { readonly refetchInterval?: number; readonly enabled?: boolean } = {},
-): UseInfiniteQueryResult<{ items: Item[] }> =>
-  useInfiniteQuery({
+): Log<Item> {
+  const [isWanted, setWhole] = useState(false);
+  const newest = useInfiniteQuery({
     ...options,
     queryKey,
     queryFn: ({ pageParam: cursor }) => ask({ limit: LOG_PAGE, ...(cursor === '' ? {} : { cursor }) }),
     initialPageParam: '',
     getNextPageParam: ({ page }) => page.next,
     placeholderData: keepPreviousData,
-    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
   });
+  const isWhole = isWanted && newest.hasNextPage;
+  const whole = useQuery({
+    queryKey: [...queryKey, 'whole', isWhole],
+    queryFn: ({ signal }) => readLog(ask, signal),
+    meta: { isStill: true },
+    enabled: isWhole,
+    gcTime: 0,
+    refetchOnWindowFocus: false,
+  });
+  const data = useMemo(() => {
+    const items = newest.data?.pages.flatMap((page) => page.items);
+    const known = new Set(items?.map(keyOf));
+    return items && { items: [...items, ...(whole.data?.items.filter((item) => !known.has(keyOf(item))) ?? [])] };
+  }, [newest.data, whole.data]);
+  return {
+    ...{ data, setWhole, error: newest.error ?? whole.error },
+    refetch: () => (newest.error === null ? whole.refetch() : newest.refetch()),
+    hasOlder: whole.data?.hasOlder ?? newest.hasNextPage,
+    isReading: newest.isFetchingNextPage || whole.isLoading,
+    readOn: newest.hasNextPage && !isWhole ? () => void newest.fetchNextPage() : null,
+  };
+}

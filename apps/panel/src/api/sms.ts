@@ -1,6 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from './client.js';
+import { untilGone } from './pace.js';
 import { allOf } from './pages.js';
 
 const LOOK_MS = 3_000;
@@ -60,7 +61,7 @@ export const smsMessageQuery = (id: string) =>
   queryOptions({
     queryKey: ['sms', 'message', id],
     queryFn: () => answerOf(api.GET('/api/v1/sms/messages/{id}', { params: { path: { id } } })),
-    refetchInterval: LOOK_MS,
+    refetchInterval: ({ state }) => untilGone(state, LOOK_MS),
   });
 
 export const rebalanceSms = (): Promise<Schemas['SmsRebalanceView']> => answerOf(api.POST('/api/v1/sms/rebalances'));

@@ -117,7 +117,7 @@ function PageFrame(): ReactElement {
         <div className="masthead-end">
           <ClusterLabel />
           {isIdle && <span className="soft wide-only">{texts.shell.zone(zone())}</span>}
-          {isReadOnly && <span className="mark mark-said wide-only">{texts.shell.readOnly}</span>}
+          {isReadOnly && <span className="mark mark-said">{texts.shell.readOnly}</span>}
           <Contained>
             <PaletteHost />
           </Contained>

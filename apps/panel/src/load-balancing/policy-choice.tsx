@@ -81,6 +81,9 @@ function rank(name: Scheduler): number {
   return at === -1 ? COMMON.length : at;
 }
 
+/** 31 days, as in ipvsadm. */
+const LONGEST_SECONDS = 2_678_400;
+
 interface PersistenceChoiceProps {
   /** Seconds; 0 is off. */
   readonly value: number;
@@ -91,7 +94,8 @@ interface PersistenceChoiceProps {
 export function PersistenceChoice({ value, onChange }: PersistenceChoiceProps): ReactElement {
   const templates = useTemplates();
   const presets = templates.data?.persistencePresets ?? [];
-  const fault = useFault('/spec/persistence');
+  const refused = useFault('/spec/persistence');
+  const fault = value > LONGEST_SECONDS ? texts.dialogs.range(1, LONGEST_SECONDS) : refused;
   const [isOwn, setOwn] = useState(false);
   const isCustom = isOwn || (presets.length > 0 && !presets.some(({ seconds }) => seconds === value));
   return (
@@ -122,6 +126,8 @@ export function PersistenceChoice({ value, onChange }: PersistenceChoiceProps): 
             <TextInput
               type="number"
               min={1}
+              max={LONGEST_SECONDS}
+              validated={fault === null ? 'default' : 'error'}
               aria-label={texts.persistence.seconds}
               value={value}
               onChange={(_event, text) => onChange(Math.max(0, Math.floor(Number(text))))}

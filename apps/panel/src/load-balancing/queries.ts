@@ -1,36 +1,24 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { ApiProblem, type Schemas } from '#libs/api-client/browser';
+import { type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
-import { allOf } from '../api/pages.js';
+import { nodesQuery, servicesQuery } from '../api/machines.js';
+import { paceFor, untilGone } from '../api/pace.js';
 
 export type Service = Schemas['VirtualServiceView'];
 export type Server = Schemas['RealServerView'];
 
-const LOOK_MS = 2_000;
-/** A service of this many servers is looked at less often: its answer takes its time. */
-const MANY = 1_000;
-
-export const useServices = (): UseQueryResult<{ items: Service[] }> =>
-  useQuery<{ items: Service[] }>({
-    queryKey: ['virtual-services'],
-    queryFn: allOf((query) => answerOf(api.GET('/api/v1/virtual-services', { params: { query } }))),
-    refetchInterval: ({ state }) => paceFor(state.data?.items.flatMap(({ realServers }) => realServers).length),
-  });
+export const useServices = (): UseQueryResult<{ items: Service[] }> => useQuery(servicesQuery);
 
 export const useService = (id: string): UseQueryResult<Service> =>
   useQuery({
     queryKey: ['virtual-services', id],
     queryFn: () => answerOf(api.GET('/api/v1/virtual-services/{id}', { params: { path: { id } } })),
-    refetchInterval: ({ state }) =>
-      state.error instanceof ApiProblem && state.error.status === 404 ? false : paceFor(state.data?.realServers.length),
+    refetchInterval: ({ state }) => untilGone(state, paceFor(state.data?.realServers.length)),
   });
 
 /** Names of nodes by id. */
 export const namesOf = (nodes: readonly Schemas['NodeView'][]): ReadonlyMap<string, string> =>
   new Map(nodes.map(({ id, name }) => [id, name]));
-
-/** Two seconds, more for many servers. */
-export const paceFor = (servers = 0): number => LOOK_MS * Math.max(1, Math.ceil(servers / MANY));
 
 export const useTemplates = (): UseQueryResult<Schemas['ServiceTemplatesView']> =>
   useQuery({
@@ -49,9 +37,6 @@ export const useVirtualIps = (): UseQueryResult<{ items: Schemas['AddressView'][
   });
 
 export const useNodes = (): UseQueryResult<{ items: Schemas['NodeView'][] }> =>
-  useQuery({
-    queryKey: ['nodes'],
-    queryFn: allOf((query) => answerOf(api.GET('/api/v1/nodes', { params: { query } }))),
-  });
+  useQuery({ ...nodesQuery, refetchInterval: false });
 
 export { endpointOf } from '../ui/endpoint.js';

@@ -11,15 +11,26 @@ const t = texts.traffic;
 /** Each is asked for by itself; of more nobody compares bars. */
 const MOST = 24;
 
+interface SharesProps {
+  readonly serviceId: string;
+  readonly servers: readonly Server[];
+  readonly span: Span;
+}
+
 /** How many connections each server got in the time that is shown, and which part of all. */
-export function Shares({ servers, span }: { servers: readonly Server[]; span: Span }): ReactElement {
+export function Shares({ serviceId, servers, span }: SharesProps): ReactElement {
   const shown = servers.slice(0, MOST);
-  const counts = useQueries({
-    queries: shown.map(({ id }) => ({
-      queryKey: ['statistics', 'real-server', id, 'connections', span],
+  const rest = servers.length - shown.length;
+  const subjects = [
+    ...shown.map(({ id }) => `real-server:${id}`),
+    ...(rest > 0 ? [`virtual-service:${serviceId}`] : []),
+  ];
+  const sums = useQueries({
+    queries: subjects.map((subject) => ({
+      queryKey: ['statistics', subject, 'connections', span],
       queryFn: async () => {
         const from = startOf(span, Date.now());
-        const query = { subject: `real-server:${id}`, from, metrics: 'connections' };
+        const query = { subject, from, metrics: 'connections' };
         const { values } = await answerOf(api.GET('/api/v1/statistics', { params: { query } }));
         return (values['connections'] ?? []).reduce<number>((sum, value) => sum + (value ?? 0), 0);
       },
@@ -27,15 +38,24 @@ export function Shares({ servers, span }: { servers: readonly Server[]; span: Sp
     })),
     combine: (answers) => answers.map(({ data }) => data ?? 0),
   });
+  const own = sums.slice(0, shown.length);
+  const others = sums.slice(shown.length).map((all) =>
+    Math.max(
+      0,
+      own.reduce((left, count) => left - count, all),
+    ),
+  );
+  const counts = [...own, ...others];
+  const names = [...shown.map(endpointOf), ...others.map(() => t.others(rest))];
   const shares = sharesOf(counts);
   return (
     <Card isCompact>
       <CardTitle component="h2">{t.shares}</CardTitle>
       <CardBody>
         <ul className="shares" aria-label={t.shares}>
-          {shown.map((server, index) => (
-            <li key={server.id}>
-              <strong>{endpointOf(server)}</strong>
+          {names.map((name, index) => (
+            <li key={name}>
+              <strong>{name}</strong>
               <span className="share" aria-hidden="true">
                 <span style={{ inlineSize: `${shares[index] ?? 0}%` }} />
               </span>
@@ -43,7 +63,6 @@ export function Shares({ servers, span }: { servers: readonly Server[]; span: Sp
             </li>
           ))}
         </ul>
-        {servers.length > MOST && <p className="soft">{texts.why.more(servers.length - MOST)}</p>}
       </CardBody>
     </Card>
   );

@@ -1,11 +1,12 @@
 import { ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import { useState, type ReactElement } from 'react';
+import { type ReactElement } from 'react';
 import { answerOf, api } from '../api/client.js';
 import { texts } from '../texts/index.js';
+import { useAddressedChoice } from '../ui/addressed.js';
 import { Chart } from '../ui/chart/chart.js';
 import { short } from '../ui/chart/series.js';
-import { lookMs, type Span, SPANS, startOf } from '../ui/chart/spans.js';
+import { lookMs, SPANS, startOf } from '../ui/chart/spans.js';
 import { Loaded } from '../ui/page.js';
 import type { Service } from './queries.js';
 import { Shares } from './shares.js';
@@ -14,7 +15,8 @@ const t = texts.traffic;
 
 /** What passed through a service over time. */
 export function Traffic({ service: { id, realServers } }: { service: Service }): ReactElement {
-  const [span, setSpan] = useState<Span>('15m');
+  const [chosen, setSpan] = useAddressedChoice('span', SPANS);
+  const span = chosen ?? '15m';
   const isStraight =
     realServers.length > 0 && realServers.every(({ spec }) => spec.forwardingMethod !== 'masquerading');
   const statistics = useQuery({
@@ -38,7 +40,7 @@ export function Traffic({ service: { id, realServers } }: { service: Service }):
         ))}
       </ToggleGroup>
       {isStraight && <p className="soft">{t.straight}</p>}
-      <Shares servers={realServers} span={span} />
+      <Shares serviceId={id} servers={realServers} span={span} />
       <Loaded query={statistics}>
         {({ from, stepSeconds, values }) => {
           const begin = new Date(from).getTime();

@@ -5,6 +5,7 @@ import { useMemo, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { nodesQuery } from '../api/machines.js';
+import { paceFor } from '../api/pace.js';
 import { texts } from '../texts/index.js';
 import { Folded } from '../ui/folded.js';
 import { Loaded } from '../ui/page.js';
@@ -12,7 +13,7 @@ import { StateLabel } from '../ui/state-label.js';
 import { Ago } from '../ui/time.js';
 import { TopologyDrawing } from '../ui/topology/drawing.js';
 import { pathOf } from '../ui/topology/path.js';
-import { paceFor, type Service } from './queries.js';
+import { type Service } from './queries.js';
 
 const t = texts.why;
 

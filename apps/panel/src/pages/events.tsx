@@ -76,10 +76,10 @@ export function EventsPage(): ReactElement {
   const shown = events.data?.items ?? [];
   const pause = (): void => setPausedAt(shown[0]?.id ?? '0');
   const follow = (): void => setPausedAt(null);
-  const fetchNextPage = (): void => {
+  const readOn = (): void => {
     // Who reads older ones is not to have them jump away.
     if (pausedAt === null) pause();
-    void events.fetchNextPage();
+    events.readOn?.();
   };
   const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
@@ -112,7 +112,7 @@ export function EventsPage(): ReactElement {
               rows={shown}
               keyOf={({ id }) => id}
               find={texts.table.find}
-              older={{ ...events, fetchNextPage }}
+              older={{ ...events, readOn: events.readOn && readOn }}
             />
           )
         }

@@ -8,13 +8,14 @@ import {
   ToggleGroupItem,
 } from '@patternfly/react-core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { useState, type ReactElement } from 'react';
+import { type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { texts } from '../texts/index.js';
+import { useAddressed, useAddressedChoice } from '../ui/addressed.js';
 import { Chart } from '../ui/chart/chart.js';
 import { short } from '../ui/chart/series.js';
-import { lookMs, seriesOf, type Span, SPANS, startOf, timesOf } from '../ui/chart/spans.js';
+import { lookMs, seriesOf, SPANS, startOf, timesOf } from '../ui/chart/spans.js';
 import { Loaded, Page } from '../ui/page.js';
 import { span as spanText } from '../ui/time.js';
 import { TopTable } from './metrics/top-table.js';
@@ -89,8 +90,9 @@ function Charts({ statistics }: { statistics: Schemas['StatisticsView'] }): Reac
 }
 
 export function MetricsPage(): ReactElement {
-  const [subject, setSubject] = useState(CLUSTER);
-  const [span, setSpan] = useState<Span>('1h');
+  const [named, setSubject] = useAddressed('subject');
+  const [chosen, setSpan] = useAddressedChoice('span', SPANS);
+  const [subject, span] = [named || CLUSTER, chosen ?? '1h'];
   const statistics = useQuery({
     queryKey: ['statistics', subject, span],
     queryFn: () => {

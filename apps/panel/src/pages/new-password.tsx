@@ -17,6 +17,7 @@ export function NewPasswordPage({ session }: { session: Session }): ReactElement
   const [isKnown] = useState(currentPassword !== '');
   const [newPassword, setNew] = useState('');
   const [again, setAgain] = useState('');
+  const [isTried, setTried] = useState(false);
   const { mutate, error, isPending } = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/users/me/password', { body: { currentPassword, newPassword } })),
     onSuccess: () => queries.invalidateQueries(),
@@ -25,6 +26,7 @@ export function NewPasswordPage({ session }: { session: Session }): ReactElement
   const isFit = lacking <= 0 && newPassword === again && currentPassword !== '';
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
+    setTried(true);
     if (isFit) mutate();
   };
   return (
@@ -45,7 +47,7 @@ export function NewPasswordPage({ session }: { session: Session }): ReactElement
             )}
             <TextField
               {...{ label: texts.newPassword.next(SHORTEST), type: 'password', autoComplete: 'new-password' }}
-              fault={newPassword !== '' && lacking > 0 ? texts.newPassword.lacking(lacking) : null}
+              fault={(isTried || newPassword !== '') && lacking > 0 ? texts.newPassword.lacking(lacking) : null}
               value={newPassword}
               onChange={setNew}
               isRequired
@@ -53,13 +55,15 @@ export function NewPasswordPage({ session }: { session: Session }): ReactElement
             />
             <TextField
               {...{ label: texts.newPassword.again, type: 'password', autoComplete: 'new-password' }}
-              fault={newPassword.startsWith(again) ? null : texts.newPassword.differs}
+              fault={
+                (isTried ? newPassword === again : newPassword.startsWith(again)) ? null : texts.newPassword.differs
+              }
               value={again}
               onChange={setAgain}
               isRequired
             />
             {error !== null && <ProblemCard error={error} />}
-            <Button type="submit" isBlock isLoading={isPending} isDisabled={!isFit}>
+            <Button type="submit" isBlock isLoading={isPending}>
               {texts.newPassword.submit}
             </Button>
             <Button variant="link" isBlock onClick={() => void logOut()}>

@@ -1,6 +1,6 @@
-import { Breadcrumb, BreadcrumbItem, Label, Tab, Tabs, TabTitleText } from '@patternfly/react-core';
+import { Label, Tab, Tabs, TabTitleText } from '@patternfly/react-core';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { Link, useNavigate, useParams } from '@tanstack/react-router';
+import { useNavigate, useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
@@ -9,7 +9,7 @@ import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { MaintenanceDialog } from '../ui/maintenance/maintenance-dialog.js';
 import { MaintenancePanel } from '../ui/maintenance/maintenance-panel.js';
-import { Loaded, Page } from '../ui/page.js';
+import { ObjectPage } from '../ui/object-page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { StateLabel } from '../ui/state-label.js';
 import { useToasts } from '../ui/toasts/toasts.js';
@@ -111,20 +111,15 @@ function Content({ node }: { node: Node }): ReactElement {
 export function NodePage(): ReactElement {
   const { nodeId = '' } = useParams({ strict: false });
   const node = useQuery(nodeQuery(nodeId));
-  const { data } = node;
   return (
-    <Page title={data?.name ?? texts.nav.nodes} actions={data === undefined ? undefined : <Actions node={data} />}>
-      <Breadcrumb>
-        <BreadcrumbItem
-          render={({ className }) => (
-            <Link className={className} to="/nodes">
-              {texts.nav.nodes}
-            </Link>
-          )}
-        />
-        <BreadcrumbItem isActive>{data?.name ?? nodeId}</BreadcrumbItem>
-      </Breadcrumb>
-      <Loaded query={node}>{(present) => <Content node={present} />}</Loaded>
-    </Page>
+    <ObjectPage
+      query={node}
+      kind="node"
+      parent={{ to: '/nodes', text: texts.nav.nodes }}
+      nameOf={({ name }) => name}
+      actions={(present) => <Actions node={present} />}
+    >
+      {(present) => <Content node={present} />}
+    </ObjectPage>
   );
 }

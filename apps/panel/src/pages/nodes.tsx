@@ -19,6 +19,9 @@ import { Sizing } from './nodes/sizing.js';
 type Node = Schemas['NodeView'];
 const t = texts.nodes;
 
+const memoryOf = ({ status: { resources } }: Node): number | null =>
+  resources && Math.round(100 * (1 - resources.memoryFreeBytes / resources.memoryBytes));
+
 const columnsWith = (maintenances: readonly Maintenance[]): Column<Node>[] => [
   {
     heading: texts.common.name,
@@ -40,6 +43,19 @@ const columnsWith = (maintenances: readonly Maintenance[]): Column<Node>[] => [
   ),
   { heading: t.roles, value: ({ spec }) => spec.roles.map((role) => texts.node.roleNames[role]).join(', ') },
   { heading: t.addresses, value: ({ spec }) => spec.addresses.map(({ address }) => address).join(', ') },
+  {
+    heading: t.load,
+    value: ({ status }) => status.resources?.loadPerProcessor ?? -1,
+    cell: ({ status }) => status.resources?.loadPerProcessor?.toFixed(2) ?? '–',
+  },
+  {
+    heading: texts.node.memory,
+    value: (node) => memoryOf(node) ?? -1,
+    cell: (node) => {
+      const percent = memoryOf(node);
+      return percent === null ? '–' : texts.common.used(percent);
+    },
+  },
   { heading: t.connections, value: ({ status }) => status.connections },
   agoColumn(t.seen, ({ status }) => status.at),
 ];

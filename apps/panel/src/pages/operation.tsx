@@ -5,9 +5,9 @@ import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { operationQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
+import { ObjectPage } from '../ui/object-page.js';
 import { OperationDetail } from '../ui/operations/operation-detail.js';
 import { OperationState } from '../ui/operations/operation-state.js';
-import { Loaded, Page } from '../ui/page.js';
 import { ExactTime, span, useNow } from '../ui/time.js';
 import { Fact } from '../ui/fact.js';
 
@@ -94,39 +94,34 @@ function download({ id, title, log }: Operation): void {
 export function OperationPage(): ReactElement {
   const { operationId = '' } = useParams({ strict: false });
   const operation = useQuery(operationQuery(operationId));
-  const { data } = operation;
   return (
-    <Page
-      title={data?.title ?? t.title}
-      actions={
-        data !== undefined && (
-          <Button variant="secondary" onClick={() => download(data)}>
-            {t.download}
-          </Button>
-        )
-      }
+    <ObjectPage
+      query={operation}
+      kind="operation"
+      parent={{ to: '/operations', text: t.title }}
+      nameOf={({ title }) => title}
+      actions={(present) => (
+        <Button variant="secondary" onClick={() => download(present)}>
+          {t.download}
+        </Button>
+      )}
     >
-      <Loaded query={operation}>
-        {(present) => (
-          <div className="stack">
-            <p>
-              <Link to="/operations">{t.back}</Link>
-            </p>
-            <Card isCompact>
-              <CardTitle component="h2">{t.output}</CardTitle>
-              <CardBody>
-                <OperationDetail operation={present} />
-              </CardBody>
-            </Card>
-            <Card isCompact>
-              <CardTitle component="h2">{t.status}</CardTitle>
-              <CardBody>
-                <Status operation={present} />
-              </CardBody>
-            </Card>
-          </div>
-        )}
-      </Loaded>
-    </Page>
+      {(present) => (
+        <div className="stack">
+          <Card isCompact>
+            <CardTitle component="h2">{t.output}</CardTitle>
+            <CardBody>
+              <OperationDetail operation={present} />
+            </CardBody>
+          </Card>
+          <Card isCompact>
+            <CardTitle component="h2">{t.status}</CardTitle>
+            <CardBody>
+              <Status operation={present} />
+            </CardBody>
+          </Card>
+        </div>
+      )}
+    </ObjectPage>
   );
 }

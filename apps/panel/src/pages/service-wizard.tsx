@@ -1,6 +1,6 @@
-import { Alert, AlertActionLink, Breadcrumb, BreadcrumbItem, Button, Form, Title } from '@patternfly/react-core';
+import { Alert, AlertActionLink, Button, Form, Title } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
-import { Link, useNavigate } from '@tanstack/react-router';
+import { useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
 import { useMay, useSession } from '../api/session.js';
@@ -36,6 +36,7 @@ import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { useAddressed } from '../ui/addressed.js';
 import { inFieldWords } from '../ui/advice.js';
+import { Breadcrumbs } from '../ui/breadcrumbs.js';
 import { Closed } from '../ui/closed.js';
 import { FaultsContext, faultsOf } from '../ui/dialogs/faults.js';
 import { TextField } from '../ui/dialogs/field.js';
@@ -126,7 +127,9 @@ function ServiceForm(): ReactElement {
   const placed = withPlace(value.address === '' ? { ...value, address: asked } : value, useVirtualIps().data?.items);
   const draft = withPair(placed, useSchedulers().data?.isPaired === true);
   const [within, setWithin] = useState(0);
+  const [sent, setSent] = useState('');
   const { mutate, error, isPending } = useMutation({
+    onMutate: () => setSent(JSON.stringify(draft)),
     mutationFn: async (isEnabled: boolean) => {
       if (isCollecting && !isMany(draft)) {
         return make({ resource: 'virtual-service', action: 'create', body: serviceBody(draft, isEnabled) });
@@ -144,7 +147,8 @@ function ServiceForm(): ReactElement {
   const trial = useTrial(draft);
   const preview = usePreview(draft);
   const step = { draft, onChange: keep };
-  const refusal = error ?? preview.error;
+  // A refusal is of the draft that was sent, not of what was made of it since.
+  const refusal = (sent === JSON.stringify(draft) ? error : null) ?? preview.error;
   const faults = faultsOf(refusal);
   const isFaulty = (part: string): boolean => faults.some(({ pointer }) => pointer.includes(`/spec/${part}`));
   const plan = preview.answer?.plan ?? null;
@@ -224,17 +228,11 @@ export function ServiceWizardPage(): ReactElement {
   const may = useMay('services:write');
   const templates = useTemplates();
   return (
-    <Page title={t.title} about={t.about}>
-      <Breadcrumb className="above">
-        <BreadcrumbItem
-          render={({ className }) => (
-            <Link className={className} to="/services">
-              {texts.services.title}
-            </Link>
-          )}
-        />
-        <BreadcrumbItem isActive>{t.title}</BreadcrumbItem>
-      </Breadcrumb>
+    <Page
+      title={t.title}
+      about={t.about}
+      above={<Breadcrumbs parent={{ to: '/services', text: texts.services.title }} here={t.title} />}
+    >
       {may ? (
         <Loaded query={templates}>{() => <ServiceForm />}</Loaded>
       ) : (

@@ -1,6 +1,4 @@
 import {
-  Breadcrumb,
-  BreadcrumbItem,
   DescriptionList,
   DescriptionListDescription,
   DescriptionListGroup,
@@ -13,7 +11,6 @@ import type { IAction } from '@patternfly/react-table';
 import { useMutation } from '@tanstack/react-query';
 import { Link, useNavigate, useParams } from '@tanstack/react-router';
 import { useMemo, useState, type ReactElement } from 'react';
-import { ApiProblem } from '#libs/api-client/browser';
 import { answerOf, api } from '../api/client.js';
 import { useRight } from '../api/rights.js';
 import { useChanges, useFollow } from '../changes/changes.js';
@@ -29,12 +26,16 @@ import { Traffic } from '../load-balancing/traffic.js';
 import { Comparison, Why } from '../load-balancing/why.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
-import { Loaded, Nothing, Page } from '../ui/page.js';
+import { useAddressedChoice } from '../ui/addressed.js';
+import { ObjectPage } from '../ui/object-page.js';
+import { Nothing } from '../ui/page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { shownReason, shownState } from '../ui/shown-state.js';
 import { StateLabel } from '../ui/state-label.js';
 
 const t = texts.service;
+/** Besides the first one, which the address does not name. */
+const TABS = ['why', 'comparison', 'traffic'] as const;
 
 type Dialog =
   | { readonly kind: 'edit-service' | 'delete-service' | 'add-server' }
@@ -84,6 +85,7 @@ function Facts({ service }: { service: Service }): ReactElement {
     [texts.services.connections, String(status.activeConnections)],
     [t.poolState, status.pool === null ? texts.states.unknown : t.pools[status.pool.state]],
     [t.newPerSecond, status.traffic === null ? '–' : String(status.traffic.connectionsPerSecond)],
+    [t.counted, status.traffic === null ? '–' : status.traffic.totals.connections.toLocaleString()],
   ] as const;
   return (
     <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: '120px' }}>
@@ -132,7 +134,7 @@ function useServerActions(service: Service | undefined, open: (dialog: Dialog) =
 }
 
 function Body({ service, open }: { service: Service; open: (dialog: Dialog) => void }): ReactElement {
-  const [tab, setTab] = useState<string | number>('servers');
+  const [tab, setTab] = useAddressedChoice('tab', TABS);
   const nodes = useNodes();
   const nodeNames = useMemo(() => namesOf(nodes.data?.items ?? []), [nodes.data]);
   const { actionsOf, may, error } = useServerActions(service, open);
@@ -157,8 +159,8 @@ function Body({ service, open }: { service: Service; open: (dialog: Dialog) => v
       <RunningDrains concerns={({ servers }) => servers.some(({ virtualServiceId }) => virtualServiceId === id)} />
       <Facts service={service} />
       <Tabs
-        activeKey={tab}
-        onSelect={(_event, next) => setTab(next)}
+        activeKey={tab ?? 'servers'}
+        onSelect={(_event, next) => setTab(TABS.find((one) => one === next) ?? null)}
         aria-label={service.name}
         mountOnEnter
         unmountOnExit
@@ -173,19 +175,6 @@ function Body({ service, open }: { service: Service; open: (dialog: Dialog) => v
   );
 }
 
-/** What is left of the page of a service that was deleted while it was open, or before. */
-function Gone({ name }: { name: string | undefined }): ReactElement {
-  return (
-    <Nothing title={name === undefined ? t.unknown : t.gone(name)}>
-      <p>{name === undefined ? t.unknownWhy : t.goneWhy}</p>
-      <p className="links centred">
-        <Link to="/services">{t.toServices}</Link>
-        <Link to="/revisions">{t.toRevisions}</Link>
-      </p>
-    </Nothing>
-  );
-}
-
 export function ServicePage(): ReactElement {
   const { id } = useParams({ from: '/services/$id' });
   const service = useService(id);
@@ -196,8 +185,6 @@ export function ServicePage(): ReactElement {
     onSuccess: ({ operation }) => follow(operation),
   });
   const object = { resource: 'virtual-service', id } as const;
-  const isGone = service.error instanceof ApiProblem && service.error.code === 'not-found';
-  const isThere = service.data !== undefined && !isGone;
   const actions = (
     <>
       <ActionButton scope="services:write" object={object} onClick={() => setDialog({ kind: 'add-server' })}>
@@ -221,30 +208,21 @@ export function ServicePage(): ReactElement {
     </>
   );
   return (
-    <Page title={service.data?.name ?? t.title} {...(isThere ? { actions } : {})}>
-      <Breadcrumb>
-        <BreadcrumbItem
-          render={({ className }) => (
-            <Link className={className} to="/services">
-              {texts.services.title}
-            </Link>
-          )}
-        />
-        <BreadcrumbItem isActive>{service.data?.name ?? id}</BreadcrumbItem>
-      </Breadcrumb>
-      {zero.error !== null && <ProblemCard error={zero.error} />}
-      {isGone ? (
-        <Gone name={service.data?.name} />
-      ) : (
-        <Loaded query={service}>
-          {(data) => (
-            <>
-              <Dialogs service={data} dialog={dialog} onClose={() => setDialog(null)} />
-              <Body service={data} open={setDialog} />
-            </>
-          )}
-        </Loaded>
+    <ObjectPage
+      query={service}
+      kind="service"
+      parent={{ to: '/services', text: texts.services.title }}
+      nameOf={({ name }) => name}
+      actions={() => actions}
+      deleted={{ why: t.goneWhy, link: <Link to="/revisions">{t.toRevisions}</Link> }}
+    >
+      {(data) => (
+        <>
+          {zero.error !== null && <ProblemCard error={zero.error} />}
+          <Dialogs service={data} dialog={dialog} onClose={() => setDialog(null)} />
+          <Body service={data} open={setDialog} />
+        </>
       )}
-    </Page>
+    </ObjectPage>
   );
 }

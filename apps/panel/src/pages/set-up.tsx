@@ -18,6 +18,7 @@ import { ProblemCard } from '../ui/problem-card.js';
 import { space } from '../ui/space.js';
 import { Usage } from '../ui/usage.js';
 import { useToasts } from '../ui/toasts/toasts.js';
+import { Writable } from '../ui/writable.js';
 
 type Cluster = Schemas['ClusterView'];
 type Candidate = Schemas['QuorumIpCandidateView'];
@@ -119,33 +120,41 @@ function ClusterForm({ cluster, candidates }: { cluster: Cluster; candidates: re
         }}
       >
         <FaultsContext value={faultsOf(save.error)}>
-          <TextField label={t.name} value={name} onChange={(text) => type({ name: text })} pointer="/name" isRequired />
-          <FormGroup role="radiogroup" label={t.topology} fieldId="topology" isRequired>
-            {TOPOLOGIES.map((one) => (
-              <Radio
-                key={one}
-                id={`topology-${one}`}
-                name="topology"
-                label={t.topologies[one]}
-                description={t.topologyHelp[one]}
-                isChecked={topology === one}
-                onChange={() => type({ topology: one })}
-              />
-            ))}
-          </FormGroup>
-          <QuorumChoice
-            candidates={known}
-            topology={topology}
-            value={quorumIp}
-            onChange={(address) => type({ quorumIp: address })}
-          />
-          {status.storage !== null && <Storage storage={status.storage} />}
-          <Refusal dialog={dialog} error={save.error} onKeepBoth={save.mutate} />
-          <div>
-            <ActionButton type="submit" scope="cluster:write" blocked={blocked} isLoading={save.isPending}>
-              {status.isSetUp ? t.save : t.complete}
-            </ActionButton>
-          </div>
+          <Writable scope="cluster:write">
+            <TextField
+              label={t.name}
+              value={name}
+              onChange={(text) => type({ name: text })}
+              pointer="/name"
+              isRequired
+            />
+            <FormGroup role="radiogroup" label={t.topology} fieldId="topology" isRequired>
+              {TOPOLOGIES.map((one) => (
+                <Radio
+                  key={one}
+                  id={`topology-${one}`}
+                  name="topology"
+                  label={t.topologies[one]}
+                  description={t.topologyHelp[one]}
+                  isChecked={topology === one}
+                  onChange={() => type({ topology: one })}
+                />
+              ))}
+            </FormGroup>
+            <QuorumChoice
+              candidates={known}
+              topology={topology}
+              value={quorumIp}
+              onChange={(address) => type({ quorumIp: address })}
+            />
+            {status.storage !== null && <Storage storage={status.storage} />}
+            <Refusal dialog={dialog} error={save.error} onKeepBoth={save.mutate} />
+            <div>
+              <ActionButton type="submit" scope="cluster:write" blocked={blocked} isLoading={save.isPending}>
+                {status.isSetUp ? t.save : t.complete}
+              </ActionButton>
+            </div>
+          </Writable>
         </FaultsContext>
       </Form>
       {isAsking && (

@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle, DescriptionList, Alert } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import { Link, useParams } from '@tanstack/react-router';
+import { useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { grantedSite, siteQuery } from '../api/hosting.js';
@@ -8,7 +8,7 @@ import { texts } from '../texts/index.js';
 import { day } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { Fact } from '../ui/fact.js';
-import { Loaded, Page } from '../ui/page.js';
+import { ObjectPage } from '../ui/object-page.js';
 import type { ShownState } from '../ui/shown-state.js';
 import { space } from '../ui/space.js';
 import { StateLabel } from '../ui/state-label.js';
@@ -115,7 +115,6 @@ function Content({ site }: { site: Site }): ReactElement {
   return (
     <div className="stack">
       <p className="try-now">
-        <Link to="/sites">{t.back}</Link>
         {state === 'off' ? (
           <span className="mark mark-said">
             {status.archivedAt === null ? reason : t.deleted(day(status.archivedAt))}
@@ -160,10 +159,15 @@ function Content({ site }: { site: Site }): ReactElement {
 export function SitePage(): ReactElement {
   const { siteId = '' } = useParams({ strict: false });
   const site = useQuery(siteQuery(siteId));
-  const { data } = site;
   return (
-    <Page title={data?.title ?? t.title} actions={data === undefined ? undefined : <Actions site={data} />}>
-      <Loaded query={site}>{(present) => <Content site={present} />}</Loaded>
-    </Page>
+    <ObjectPage
+      query={site}
+      kind="site"
+      parent={{ to: '/sites', text: t.title }}
+      nameOf={({ title }) => title}
+      actions={(present) => <Actions site={present} />}
+    >
+      {(present) => <Content site={present} />}
+    </ObjectPage>
   );
 }

@@ -10,17 +10,20 @@ export const PAGE_TITLE = 'page-title';
 interface PageProps {
   readonly title: string;
   readonly about?: string;
+  /** What stands over the heading. */
+  readonly above?: ReactNode;
   readonly actions?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** One page: what it is, what can be done, and its content. */
-export function Page({ title, about, actions, children }: PageProps): ReactElement {
+export function Page({ title, about, above, actions, children }: PageProps): ReactElement {
   useTabTitle(title);
   return (
     <>
       <PageSection className="page-head">
         <div>
+          {above}
           <Title headingLevel="h1" id={PAGE_TITLE} tabIndex={-1}>
             {title}
           </Title>

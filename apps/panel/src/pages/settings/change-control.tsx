@@ -12,6 +12,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { PLAIN, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { Loaded } from '../../ui/page.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
+import { Writable } from '../../ui/writable.js';
 
 type View = Schemas['ChangeControlView'];
 type Field = keyof View['spec'];
@@ -44,18 +45,20 @@ function ChangeControlForm({ view }: { view: View }): ReactElement {
   return (
     <Form onSubmit={submit} isWidthLimited>
       <FaultsContext value={faultsOf(error)}>
-        {FIELDS.map((field) => (
-          <TextField
-            key={field}
-            label={t[field]}
-            help={t[`${field}Help`]}
-            pointer={`/spec/${field}`}
-            type="number"
-            min={0}
-            value={draft[field] ?? String(view.spec[field])}
-            onChange={(value) => setDraft({ ...draft, [field]: value })}
-          />
-        ))}
+        <Writable scope="cluster:write">
+          {FIELDS.map((field) => (
+            <TextField
+              key={field}
+              label={t[field]}
+              help={t[`${field}Help`]}
+              pointer={`/spec/${field}`}
+              type="number"
+              min={0}
+              value={draft[field] ?? String(view.spec[field])}
+              onChange={(value) => setDraft({ ...draft, [field]: value })}
+            />
+          ))}
+        </Writable>
       </FaultsContext>
       <Refusal dialog={dialog} error={error} onKeepBoth={mutate} />
       <div>

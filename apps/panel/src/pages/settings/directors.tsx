@@ -8,6 +8,7 @@ import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { Loaded } from '../../ui/page.js';
+import { Writable } from '../../ui/writable.js';
 import { Failover } from './failover.js';
 import { useChangeDirectorSettings, useDirectorSettings } from './use-director-settings.js';
 import { inKernels, useKernels } from './use-kernels.js';
@@ -43,18 +44,20 @@ function Timeouts({ view }: { view: View }): ReactElement {
         <Content component="p">{t.timeoutsWhy}</Content>
         <Form onSubmit={submit}>
           <FaultsContext value={faultsOf(error)}>
-            {TIMEOUTS.map((name) => (
-              <TextField
-                key={name}
-                label={t[name]}
-                help={t.inForce(valueOf(name))}
-                pointer={`/spec/timeouts/${name}`}
-                type="number"
-                min={1}
-                value={shown(name)}
-                onChange={(value) => setDraft({ ...draft, [name]: value })}
-              />
-            ))}
+            <Writable scope="services:write">
+              {TIMEOUTS.map((name) => (
+                <TextField
+                  key={name}
+                  label={t[name]}
+                  help={t.inForce(valueOf(name))}
+                  pointer={`/spec/timeouts/${name}`}
+                  type="number"
+                  min={1}
+                  value={shown(name)}
+                  onChange={(value) => setDraft({ ...draft, [name]: value })}
+                />
+              ))}
+            </Writable>
           </FaultsContext>
           <Refusal dialog={dialog} error={error} onKeepBoth={(attempt) => mutate({ timeouts }, attempt)} />
           <div>
@@ -136,16 +139,18 @@ function SyncDaemons({ view }: { view: View }): ReactElement {
         <Content component="p">{t.syncWhy}</Content>
         <Form onSubmit={submit}>
           <FaultsContext value={faultsOf(error)}>
-            {shown.length === 0 && <p className="soft">{view.nodeId === null ? t.syncNone : t.syncOwnNone}</p>}
-            {shown.map((daemon, index) => (
-              <DaemonFields
-                key={index}
-                daemon={daemon}
-                index={index}
-                onChange={(next) => replace(index, next)}
-                onDrop={() => replace(index, null)}
-              />
-            ))}
+            <Writable scope="services:write">
+              {shown.length === 0 && <p className="soft">{view.nodeId === null ? t.syncNone : t.syncOwnNone}</p>}
+              {shown.map((daemon, index) => (
+                <DaemonFields
+                  key={index}
+                  daemon={daemon}
+                  index={index}
+                  onChange={(next) => replace(index, next)}
+                  onDrop={() => replace(index, null)}
+                />
+              ))}
+            </Writable>
           </FaultsContext>
           <Refusal dialog={dialog} error={error} onKeepBoth={(attempt) => mutate({ sync: [...shown] }, attempt)} />
           <div className="toolbar">

@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle, DescriptionList } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Link, useParams } from '@tanstack/react-router';
+import { useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { decideSms, smsMessageQuery } from '../../api/sms.js';
@@ -8,7 +8,7 @@ import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Fact } from '../../ui/fact.js';
-import { Loaded, Page } from '../../ui/page.js';
+import { ObjectPage } from '../../ui/object-page.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import { timeColumn } from '../../ui/table/common-columns.js';
 import { ExactTime } from '../../ui/time.js';
@@ -70,49 +70,50 @@ export function SmsMessagePage(): ReactElement {
     </ActionButton>
   ));
   return (
-    <Page title={message.data === undefined ? t.title : `+${message.data.to}`} actions={actions}>
-      <p className="above">
-        <Link to="/sms/messages">{t.back}</Link>
-      </p>
-      <Loaded query={message}>
-        {(story) => (
-          <>
-            <Card isCompact className="above">
-              <CardBody>
-                <p className="above wrap">{story.text ?? <span className="soft">{t.hidden}</span>}</p>
-                <DescriptionList isCompact isHorizontal isFluid>
-                  <Fact term={t.state}>
-                    <MessageState {...story} />
-                  </Fact>
-                  <Fact term={t.from}>{story.from}</Fact>
-                  <Fact term={t.account}>{nameOf(story.account) || t.nobody}</Fact>
-                  <Fact term={t.route}>{nameOf(story.route) || texts.common.none}</Fact>
-                  <Fact term={t.link}>{nameOf(story.link) || texts.common.none}</Fact>
-                  <Fact term={t.parts}>{story.parts}</Fact>
-                  {story.providerId !== null && <Fact term={t.provider}>{story.providerId}</Fact>}
-                  <Fact term={t.expires}>
-                    <ExactTime at={story.expiresAt} />
-                  </Fact>
-                </DescriptionList>
-              </CardBody>
-            </Card>
-            <Timeline timeline={story.timeline} />
-          </>
-        )}
-      </Loaded>
-      {asked !== null && (
-        <ConfirmDialog
-          title={WORDS[asked].title}
-          about={WORDS[asked].why}
-          submit={WORDS[asked].title}
-          send={() => decideSms({ decision: asked, ids: [messageId] })}
-          onDone={({ decided }) => {
-            if (decided === 0) say(t.tooLate);
-            void queries.invalidateQueries({ queryKey: ['sms'] });
-          }}
-          onClose={() => ask(null)}
-        />
+    <ObjectPage
+      query={message}
+      kind="message"
+      parent={{ to: '/sms/messages', text: t.title }}
+      nameOf={({ to }) => `+${to}`}
+      actions={() => actions}
+    >
+      {(story) => (
+        <>
+          <Card isCompact className="above">
+            <CardBody>
+              <p className="above wrap">{story.text ?? <span className="soft">{t.hidden}</span>}</p>
+              <DescriptionList isCompact isHorizontal isFluid>
+                <Fact term={t.state}>
+                  <MessageState {...story} />
+                </Fact>
+                <Fact term={t.from}>{story.from}</Fact>
+                <Fact term={t.account}>{nameOf(story.account) || t.nobody}</Fact>
+                <Fact term={t.route}>{nameOf(story.route) || texts.common.none}</Fact>
+                <Fact term={t.link}>{nameOf(story.link) || texts.common.none}</Fact>
+                <Fact term={t.parts}>{story.parts}</Fact>
+                {story.providerId !== null && <Fact term={t.provider}>{story.providerId}</Fact>}
+                <Fact term={t.expires}>
+                  <ExactTime at={story.expiresAt} />
+                </Fact>
+              </DescriptionList>
+            </CardBody>
+          </Card>
+          <Timeline timeline={story.timeline} />
+          {asked !== null && (
+            <ConfirmDialog
+              title={WORDS[asked].title}
+              about={WORDS[asked].why}
+              submit={WORDS[asked].title}
+              send={() => decideSms({ decision: asked, ids: [messageId] })}
+              onDone={({ decided }) => {
+                if (decided === 0) say(t.tooLate);
+                void queries.invalidateQueries({ queryKey: ['sms'] });
+              }}
+              onClose={() => ask(null)}
+            />
+          )}
+        </>
       )}
-    </Page>
+    </ObjectPage>
   );
 }

@@ -28,7 +28,6 @@ export const activity = {
     },
     noLog: 'No line yet',
     download: 'Download the log',
-    back: 'All operations',
     all: 'All states',
     filter: 'State',
     find: 'Find by title',

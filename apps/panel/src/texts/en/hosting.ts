@@ -162,7 +162,6 @@ export const hosting = {
     purge: 'Purge…',
     purgeTitle: (name: string) => `Purge ${name}`,
     purgeWhy: 'Its files are gone for good, and its name is free.',
-    back: 'All sites',
     rolling: 'Rolling apply…',
     rollingTitle: 'Rolling apply',
     rollingWhy:

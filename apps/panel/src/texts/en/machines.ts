@@ -12,6 +12,7 @@ export const machines = {
     connections: 'Connections',
     kernel: 'Kernel',
     agent: 'Agent',
+    load: 'Load per processor',
     seen: 'Last report',
     tags: 'Tags',
     add: 'Add node',

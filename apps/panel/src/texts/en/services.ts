@@ -36,6 +36,7 @@ export const services = {
     title: 'Virtual service',
     edit: 'Edit',
     zero: 'Zero counters',
+    counted: 'Connections since zeroing',
     delete: 'Delete',
     addServer: 'Add real server',
     kernelKey: 'In ipvsadm',
@@ -91,11 +92,7 @@ export const services = {
       atOnce: 'Delete now',
       atOnceHelp: 'Connections that live now are cut.',
     },
-    gone: (name: string) => `${name} was deleted`,
     goneWhy: 'Its virtual service is in no director’s table any more. A revision before it brings it back.',
-    unknown: 'There is no such service',
-    unknownWhy: 'The address is wrong, or the service was deleted.',
-    toServices: 'All services',
     toRevisions: 'Revisions',
   },
   servers: {
@@ -299,6 +296,7 @@ export const services = {
   traffic: {
     straight: 'Answers go from the servers straight to the clients, so what goes out is not counted.',
     shares: 'Who got the connections',
+    others: (count: number) => (count === 1 ? '1 other' : `${count} others`),
     share: (connections: number, percent: number) => `${connections} (${percent} %)`,
     span: 'Time shown',
 

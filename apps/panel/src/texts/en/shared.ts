@@ -6,7 +6,7 @@ export const shared = {
     range: (min: number, max?: number) =>
       max === undefined ? `Write a number of at least ${min}.` : `Write a number from ${min} to ${max}.`,
     otherName: 'This is another name.',
-    waits: 'It is done as soon as it is known what it does to others. Change something to take it back.',
+    waits: 'It is done as soon as its impact is known. Change something to take it back.',
   },
   table: {
     find: 'Find in this list',
@@ -18,6 +18,18 @@ export const shared = {
     noMatch: 'Nothing matches the filter.',
     count: (shown: number, all: number, hasOlder: boolean) =>
       hasOlder ? `${shown} of the newest ${all}` : shown === all ? `${all} in all` : `${shown} of ${all} match`,
+  },
+  gone: {
+    kinds: {
+      service: { one: 'service', all: 'All services' },
+      node: { one: 'node', all: 'All nodes' },
+      site: { one: 'site', all: 'All sites' },
+      operation: { one: 'operation', all: 'All operations' },
+      message: { one: 'message', all: 'All messages' },
+    },
+    deleted: (name: string) => `${name} was deleted`,
+    unknown: (kind: string) => `There is no such ${kind}`,
+    unknownWhy: (kind: string) => `The address is wrong, or the ${kind} was deleted.`,
   },
   toasts: {
     show: 'Show the operation',

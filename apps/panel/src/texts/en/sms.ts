@@ -128,7 +128,6 @@ export const sms = {
     preview: (parts: number, free: number) =>
       `${parts === 1 ? '1 message' : `${parts} messages`}, room for ${free} more characters`,
     costly: (characters: string) => `These need more room for the whole text: ${characters}`,
-    back: 'All messages',
     route: 'Route',
     parts: 'Parts',
     provider: 'Id at the provider',

@@ -74,7 +74,7 @@ export const wizard = {
     takeOff: (name: string) => `Remove ${name}`,
     portOf: (name: string) => `Port of ${name}`,
     samePort: 'The service’s port. Only NAT (masquerading) can change it.',
-    noServers: 'No server works for it yet: clients would be refused.',
+    noServers: 'It uses no server yet: clients would be refused.',
     exact: 'Exactly this will be done',
     commands: (count: number) => (count === 1 ? '1 command' : `${count} commands`),
     unknownYet: 'shown as soon as nothing is missing',

@@ -1,6 +1,7 @@
 import { Button, Checkbox } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
-import { useId, useState, type ReactElement, type ReactNode } from 'react';
+import { useEffect, useId, useState, type ReactElement, type ReactNode } from 'react';
+import { type Log } from '../../api/pages.js';
 import { texts } from '../../texts/index.js';
 import { TableFilters } from './table-filters.js';
 import { useTableView, type TableSource } from './table-view.js';
@@ -30,11 +31,7 @@ interface ColumnTableProps<Row> extends TableSource<Row> {
       }
     | undefined;
   /** Where the older rows of a log come from. */
-  readonly older?: {
-    readonly hasNextPage: boolean;
-    readonly isFetchingNextPage: boolean;
-    readonly fetchNextPage: () => unknown;
-  };
+  readonly older?: Pick<Log<Row>, 'hasOlder' | 'isReading' | 'readOn' | 'setWhole'>;
 }
 
 /** The table of every list: it sorts, filters and searches, and keeps all three in the address. */
@@ -46,7 +43,9 @@ export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
   const [most, setMost] = useState(DRAWN);
   const [ticked, setTicked] = useState<ReadonlySet<string>>(new Set());
   const chosen = shown.filter((row) => ticked.has(keyOf(row)));
-  const hasOlder = older?.hasNextPage === true;
+  const { hasOlder = false, isReading = false, readOn = null, setWhole } = older ?? {};
+  const isNarrowed = view.find !== '' || view.state !== null || view.order !== '';
+  useEffect(() => setWhole?.(isNarrowed), [setWhole, isNarrowed]);
   const actions = buttons ?? menu;
   const tick = (name: string, key: string, some: readonly Row[]): ReactElement => {
     const keys = new Set(some.map(keyOf));
@@ -65,13 +64,18 @@ export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
     );
   };
   const showMore = (): void => {
-    if (shown.length <= most) older?.fetchNextPage();
+    if (shown.length <= most) readOn?.();
     setMost(most + DRAWN);
   };
   return (
     <div className="column-table">
       {find !== undefined && (
         <TableFilters label={find} view={view} count={t.count(shown.length, rows.length, hasOlder)} />
+      )}
+      {find === undefined && isNarrowed && hasOlder && (
+        <p className="soft" role="status">
+          {t.count(shown.length, rows.length, true)}
+        </p>
       )}
       <Table aria-label={label} variant="compact" gridBreakPoint={columns.length > FEW_COLUMNS ? 'grid-lg' : 'grid-md'}>
         <Thead>
@@ -106,9 +110,9 @@ export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
           ))}
         </Tbody>
       </Table>
-      {shown.length === 0 && <p className="soft below">{t.noMatch}</p>}
-      {(shown.length > most || hasOlder) && (
-        <Button variant="link" isLoading={older?.isFetchingNextPage === true} onClick={showMore}>
+      {shown.length === 0 && !isReading && <p className="soft below">{t.noMatch}</p>}
+      {(shown.length > most || readOn !== null || isReading) && (
+        <Button variant="link" isLoading={isReading} onClick={showMore}>
           {texts.common.more}
         </Button>
       )}

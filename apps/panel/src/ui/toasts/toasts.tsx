@@ -1,3 +1,4 @@
+import { useQueryClient } from '@tanstack/react-query';
 import {
   createContext,
   lazy,
@@ -26,17 +27,28 @@ interface Toasts {
 }
 
 const ToastsContext = createContext<Toasts | null>(null);
-/** Older ones make room; all are on the page of operations. */
+/** Older ones that went well make room; what failed, or still may, stays. */
 const AT_ONCE = 4;
 let serial = 0;
 
 /** Stands around all pages, so that a toast outlives the page that it began on. */
 export function ToastsProvider({ children }: { children: ReactNode }): ReactElement {
   const isIdle = useIdle();
+  const queries = useQueryClient();
   const [shown, setShown] = useState<readonly Toast[]>([]);
-  const add = useCallback((toast: Toast) => {
-    setShown((before) => [toast, ...before.filter((other) => keyOf(other) !== keyOf(toast))].slice(0, AT_ONCE));
-  }, []);
+  const add = useCallback(
+    (toast: Toast) => {
+      const isWell = (one: Toast): boolean =>
+        !('operation' in one) ||
+        queries.getQueryData<Operation>(['operations', one.operation.id])?.state === 'succeeded';
+      setShown((before) =>
+        [toast, ...before.filter((other) => keyOf(other) !== keyOf(toast))].filter(
+          (one, place) => place < AT_ONCE || !isWell(one),
+        ),
+      );
+    },
+    [queries],
+  );
   const close = useCallback((key: string) => {
     setShown((before) => before.filter((toast) => keyOf(toast) !== key));
   }, []);

@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId, useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../../api/client.js';
 import { ifMatch } from '../../../api/outdated.js';
+import { useMay } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
@@ -17,6 +18,7 @@ export function TlsLevelCard({ manager }: { manager: Manager }): ReactElement {
   const id = useId();
   const queries = useQueryClient();
   const { say } = useToasts();
+  const may = useMay('cluster:write');
   const present = manager.spec.minTlsVersion;
   const [choice, choose] = useState<typeof present | null>(null);
   const chosen = choice ?? present;
@@ -43,6 +45,7 @@ export function TlsLevelCard({ manager }: { manager: Manager }): ReactElement {
               name={id}
               label={t.levels[level]}
               description={t.levelsWhy[level]}
+              isDisabled={!may}
               isChecked={chosen === level}
               onChange={() => choose(level)}
             />
