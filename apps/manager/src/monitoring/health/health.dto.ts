@@ -47,6 +47,7 @@ export class HealthView {
   /** Virtual services that are enabled. */
   virtualServices!: ServiceTallyView;
 
+  /** The queue; and `storage`, `sites`, `sms` and `redundancy` while clients feel an outage of them. */
   @ApiProperty({ type: [PartView] })
   parts!: PartView[];
 

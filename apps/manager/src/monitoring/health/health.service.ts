@@ -7,7 +7,7 @@ import { CurrentObservations } from '../../fleet/observations/current-observatio
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { HealthView } from './health.dto.js';
-import { queuePart, tallyOf, worstOf } from './roll-up.js';
+import { outageParts, queuePart, tallyOf, worstOf } from './roll-up.js';
 
 @Injectable()
 export class HealthService {
@@ -22,8 +22,13 @@ export class HealthService {
 
   /** How the whole cluster is. */
   async now(): Promise<HealthView> {
-    const [nodes, services, openAlarms] = await Promise.all([this.nodes(), this.services(), this.alarms.countOpen()]);
-    const parts = [queuePart(this.runs.isReady, this.watchdog.silentForMs)];
+    const [nodes, services, openAlarms, errors] = await Promise.all([
+      this.nodes(),
+      this.services(),
+      this.alarms.countOpen(),
+      this.alarms.errors(),
+    ]);
+    const parts = [queuePart(this.runs.isReady, this.watchdog.silentForMs), ...outageParts(errors)];
     const settled = services.filter(({ isApplying }) => !isApplying);
     const { state, reason } = worstOf([...parts, ...nodes, ...settled]);
     return {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { queuePart, tallyOf, worstOf } from './roll-up.js';
+import { outageParts, queuePart, tallyOf, worstOf } from './roll-up.js';
 
 describe(worstOf.name, () => {
   it.each([
@@ -36,5 +36,16 @@ describe(queuePart.name, () => {
   it('names the silence of Redis before that of the nodes, which it causes', () => {
     const node = { state: 'unknown', reason: 'node-1 has not reported for 12 s.' } as const;
     expect(worstOf([queuePart(true, 12_000), node]).reason).toMatch(/^Redis does not answer/);
+  });
+});
+
+describe(outageParts.name, () => {
+  it('has a part for what clients feel, and none for what only needs an admin', () => {
+    const parts = outageParts([
+      { code: 'store-state', severity: 'error', message: 'main is down.' },
+      { code: 'site-state', severity: 'warning', message: 'node-2 serves no site.' },
+      { code: 'role-drill', severity: 'error', message: 'The drill failed.' },
+    ]);
+    expect(parts).toEqual([{ name: 'storage', state: 'down', reason: 'main is down.' }]);
   });
 });

@@ -111,6 +111,15 @@ export class AlarmRepository {
     return row?.count ?? 0;
   }
 
+  /** The oldest raised error of each code. */
+  async errors(): Promise<Alarm[]> {
+    const rows = await preparedRows<AlarmRow>(
+      this.transactor.reader,
+      `SELECT DISTINCT ON (code) * FROM alarm WHERE cleared_at IS NULL AND severity = 'error' ORDER BY code, id`,
+    );
+    return rows.map(toAlarm);
+  }
+
   /** Alarms before an id, newest first; `raised` leaves the cleared ones out. */
   async list(before: string | null, limit: number, state: 'raised' | 'all'): Promise<Alarm[]> {
     const rows = await preparedRows<AlarmRow>(
