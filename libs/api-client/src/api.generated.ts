@@ -8196,6 +8196,7 @@ export interface components {
             state: components["schemas"]["ObservedState"];
             /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             reason: string;
+            /** @description The queue; and `storage`, `sites`, `sms` and `redundancy` while clients feel an outage of them. */
             parts: components["schemas"]["PartView"][];
             /** @description Alarms that nobody has acknowledged. */
             openAlarms: number;
@@ -8606,7 +8607,7 @@ export interface components {
         ReadinessView: {
             /** @description `safe`: it can be rebooted now. `never`: its services stop with it. */
             stage: components["schemas"]["ReadinessStage"];
-            /** @example 3 connections are established, 1 is closing, 0 clients are bound to it. */
+            /** @example 3 connections are established, 1 is closing, 0 persistent clients are left. */
             reason: string;
             activeConnections: number;
             closingConnections: number;

@@ -14,7 +14,7 @@ export interface Placement {
 }
 
 const DRAIN_TEXTS: Readonly<Record<DrainMode, string>> = {
-  graceful: 'Drains gracefully: no new clients, and those bound to it stay until they end.',
+  graceful: 'Drains gracefully: no new clients, and persistent ones stay until they end.',
   firm: 'Drains firmly: no new connections, persistent clients move with their next one.',
   immediate: 'Drains at once: taken out of the table, its connections are cut.',
 };

@@ -130,7 +130,7 @@ describe('a drain', () => {
     const ended = await operation(operationId);
     expect(ended.state).toBe('succeeded');
     const lines = ended.log.map(({ line }) => line).join('\n');
-    expect(lines).toContain('7 connections are established, 0 are closing, 3 clients are bound.');
+    expect(lines).toContain('7 connections are established, 0 are closing, 3 persistent clients are left.');
     expect(lines).toContain('is empty.');
   });
 

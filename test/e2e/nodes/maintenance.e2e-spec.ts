@@ -82,7 +82,7 @@ describe('maintenance', () => {
     await until('connections are counted', (m) => m?.readiness.stage === 'emptying');
     expect((await now())?.readiness).toMatchObject({ activeConnections: 3 });
     seen = { [ADDRESS]: { active: 0, pinned: 1 } };
-    await until('the bound client is seen', (m) => /1 client is bound/.test(m?.readiness.reason ?? ''));
+    await until('the bound client is seen', (m) => /1 persistent client is left/.test(m?.readiness.reason ?? ''));
     expect((await now())?.readiness.stage).toBe('emptying');
     seen = { [ADDRESS]: {} };
     await until('it is safe', (m) => m?.readiness.stage === 'safe');

@@ -73,7 +73,11 @@ function readConnection(scope: Scope, { address, port }: CheckerSurroundings): D
   }
   const other = scope.value(['connect_port'], ([word]) => portOf(word), 'a port');
   const source = scope.value(['bindto'], ([word]) => addressOf(word ?? ''), 'an address');
-  scope.leave(['bind_if', 'bind_port'], 'The kernel chooses device and port', 'Give sourceAddress to choose the way.');
+  scope.leave(
+    ['bind_if', 'bind_port'],
+    'The kernel chooses device and port',
+    'The source address of the check chooses the way.',
+  );
   const own = "Checks carry no mark of the admin's choice; the director uses marks of its own for path checks";
   scope.leave(['fwmark'], own, 'Give path virtual-service to a check that shall go through IPVS.');
   return {
@@ -100,7 +104,11 @@ export function readChecker(
   const scope = new Scope(record, statement.block);
   scope.leave(['log_all_failures'], 'Every result is kept with its reason', null);
   const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(['alpha'], initial, 'Set health.initialState to down after the takeover if it shall be so.');
+  scope.leave(
+    ['alpha'],
+    initial,
+    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
+  );
   const connection = kind.connects === false ? {} : readConnection(scope, surroundings);
   const timing = checkTiming(readTiming(scope, surroundings.timing, kind.retryNames), kind.defaults);
   const wishes = kind.read(scope, surroundings);

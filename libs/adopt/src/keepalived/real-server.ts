@@ -64,7 +64,11 @@ export function readRealServer(
   scope.leave(NOTICES, NOTICE_WHY, NOTICE_INSTEAD);
   scope.leave(['snmp_name'], 'There is no SNMP here', 'Read /metrics, or the statistics of the API.');
   const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(['alpha'], initial, 'Set health.initialState to down after the takeover if it shall be so.');
+  scope.leave(
+    ['alpha'],
+    initial,
+    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
+  );
   const blocks = scope.all(...CHECKERS);
   const checkers = blocks.flatMap((block) => {
     const read = readChecker(record, block, { timing, address, port, virtualHost });

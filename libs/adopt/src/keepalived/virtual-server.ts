@@ -109,7 +109,7 @@ function readQuorum(scope: Scope): { weight: number; hysteresis: number } | null
   if (weight === 1 && hysteresis === 0) return null;
   if (scope.all('sorry_server').length > 0) return { weight, hysteresis };
   const why = 'Without a sorry server it starts scripts only; here a pool without quorum stops serving';
-  scope.leave(['quorum', 'hysteresis'], why, 'Add a sorry server to the pool, then set pool.quorum.');
+  scope.leave(['quorum', 'hysteresis'], why, 'Add a sorry server to the pool, then set its quorum.');
   return null;
 }
 
@@ -162,7 +162,11 @@ function readServers(
 function leaveTheRest(scope: Scope): void {
   scope.leave(NOTICES, NOTICE_WHY, NOTICE_INSTEAD);
   const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(['alpha'], initial, 'Set health.initialState to down after the takeover if it shall be so.');
+  scope.leave(
+    ['alpha'],
+    initial,
+    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
+  );
   scope.leave(['omega'], 'Nothing is done at the end of the agent: the kernel goes on balancing', null);
   scope.leave(['ha_suspend'], 'Every director checks its services, so that it can take over at once', null);
 }

@@ -20,9 +20,9 @@ describe(leftOver.name, () => {
 
   it('is told in whole sentences, of one server and of several', () => {
     const one = leftOver(usage(1), 'tcp', 'graceful');
-    expect(leftOverText(one)).toBe('1 connection is established, 0 are closing, 0 clients are bound');
+    expect(leftOverText(one)).toBe('1 connection is established, 0 are closing, 0 persistent clients are left');
     const sum = sumOfLeftOvers([one, leftOver(usage(1, 1, 1), 'tcp', 'graceful')]);
-    expect(leftOverText(sum)).toBe('2 connections are established, 1 is closing, 1 client is bound');
+    expect(leftOverText(sum)).toBe('2 connections are established, 1 is closing, 1 persistent client is left');
     expect(sum.isEmpty).toBe(false);
     expect(sumOfLeftOvers([]).isEmpty).toBe(true);
   });

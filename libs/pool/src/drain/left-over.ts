@@ -43,12 +43,12 @@ export function sumOfLeftOvers(all: readonly LeftOver[]): LeftOver {
   };
 }
 
-/** `2 connections are established, 1 is closing, 3 clients are bound`. */
+/** `2 connections are established, 1 is closing, 3 persistent clients are left`. */
 export function leftOverText({ connections, closing, clients }: LeftOver): string {
   const are = (count: number): string => (count === 1 ? 'is' : 'are');
   return [
     `${counted(connections, 'connection')} ${are(connections)} established`,
     `${closing} ${are(closing)} closing`,
-    `${counted(clients, 'client')} ${are(clients)} bound`,
+    `${counted(clients, 'persistent client')} ${are(clients)} left`,
   ].join(', ');
 }

@@ -81,7 +81,7 @@ export class DrainWatch extends BackgroundLoop {
     const ends = progress.map(({ emptyInSeconds }) => emptyInSeconds).filter((seconds) => seconds !== null);
     const minutes = Math.ceil(Math.max(0, ...ends) / 60);
     const estimate =
-      ends.length === 0 ? '' : ` By the curve it takes ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`;
+      minutes === 0 ? '' : ` It will take about ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`;
     return `${leftOverText(left)}.${estimate}`;
   }
 }

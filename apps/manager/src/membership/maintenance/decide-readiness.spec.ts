@@ -38,7 +38,7 @@ describe(decideReadiness.name, () => {
     const other = { ...quiet, ...counting(0, 2), emptyInSeconds: 90 };
     expect(decideReadiness([one, other], null)).toMatchObject({
       ...{ activeConnections: 3, closingConnections: 2, pinnedClients: 1, emptyInSeconds: 90 },
-      reason: '3 connections are established, 2 are closing, 1 client is bound to it.',
+      reason: '3 connections are established, 2 are closing, 1 persistent client is left.',
     });
   });
 });

@@ -48,7 +48,7 @@ export function decideReadiness(
     return say('stopping', 'The directors are told to send it no new connections.');
   }
   // A client that closed its half may still be receiving: with direct routing the director cannot see that, a reboot would cut it.
-  if (!left.isEmpty || left.closing > 0) return say('emptying', `${leftOverText(left)} to it.`);
+  if (!left.isEmpty || left.closing > 0) return say('emptying', `${leftOverText(left)}.`);
   return direction === null ? say('safe', SAFE) : directorReadiness(direction, say);
 }
 

@@ -37,7 +37,7 @@ export class ReadinessView {
   @ApiProperty({ enum: READINESS_STAGES, enumName: 'ReadinessStage' })
   stage!: ReadinessStage;
 
-  @ApiProperty({ example: '3 connections are established, 1 is closing, 0 clients are bound to it.' })
+  @ApiProperty({ example: '3 connections are established, 1 is closing, 0 persistent clients are left.' })
   reason!: string;
 
   @ApiProperty({ type: 'integer' })
