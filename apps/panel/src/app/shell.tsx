@@ -17,7 +17,7 @@ import {
 } from '@patternfly/react-core';
 import { BarsIcon } from '@patternfly/react-icons';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
-import { lazy, Suspense, useContext, useState, type ReactElement } from 'react';
+import { lazy, Suspense, useContext, useEffect, useState, type ReactElement } from 'react';
 import { LiveProvider, useLive } from '../api/live.js';
 import { useReadOnly } from '../api/rights.js';
 import { texts } from '../texts/index.js';
@@ -45,11 +45,20 @@ const OperationsDrawer = lazy(async () => ({ default: (await import('./operation
 const isAt = (path: string, { to, views = [] }: Entry): boolean =>
   path === to || views.some((view) => isAt(path, view)) || (to !== '/' && path.startsWith(`${to}/`));
 
+/** The navigation is longer than most windows are high. Not by `scrollIntoView`, after which Tab would pass the first link over. */
+function showCurrent(): void {
+  const link = document.querySelector('.pf-v6-c-nav__link.pf-m-current');
+  const bar = link?.closest('.pf-v6-c-page__sidebar');
+  const top = link?.getBoundingClientRect().top ?? 0;
+  if (top > window.innerHeight * 0.9) bar?.scrollBy(0, top - window.innerHeight / 2);
+}
+
 /** Its links are plain elements: an item of PatternFly measures itself and prepares a flyout, thirty times before the first page stands. */
 function Navigation(): ReactElement {
   const path = useRouterState({ select: ({ location }) => location.pathname });
   const { isSidebarOpen, isMobile, onSidebarToggle } = useContext(PageContext);
   const groups = useNavigation();
+  useEffect(showCurrent, [path]);
   return (
     <Nav aria-label={texts.shell.navigation}>
       {groups.map(({ text, entries }) => (
@@ -60,9 +69,9 @@ function Navigation(): ReactElement {
                 to={entry.to}
                 className={isAt(path, entry) ? 'pf-v6-c-nav__link pf-m-current' : 'pf-v6-c-nav__link'}
                 aria-current={isAt(path, entry) ? 'page' : undefined}
-                tabIndex={isSidebarOpen === true ? undefined : -1}
+                tabIndex={isSidebarOpen ? undefined : -1}
                 // On a phone the navigation lies over the page that was asked for.
-                onClick={isMobile === true ? onSidebarToggle : undefined}
+                onClick={isMobile ? onSidebarToggle : undefined}
               >
                 {entry.text}
               </Link>
@@ -146,6 +155,7 @@ function PageFrame(): ReactElement {
       masthead={masthead}
       sidebar={sidebar}
       isManagedSidebar
+      isContentFilled
       mainContainerId={CONTENT}
       skipToContent={<SkipToContent href={`#${CONTENT}`}>{texts.shell.skip}</SkipToContent>}
     >

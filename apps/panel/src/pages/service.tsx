@@ -88,7 +88,7 @@ function Facts({ service }: { service: Service }): ReactElement {
     [t.counted, status.traffic === null ? '–' : status.traffic.totals.connections.toLocaleString()],
   ] as const;
   return (
-    <DescriptionList isCompact isAutoFit autoFitMinModifier={{ default: '120px' }}>
+    <DescriptionList isCompact className="facts">
       {facts.map(([term, description]) => (
         <DescriptionListGroup key={term}>
           <DescriptionListTerm>{term}</DescriptionListTerm>

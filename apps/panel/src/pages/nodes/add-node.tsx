@@ -7,6 +7,7 @@ import { answerOf, api } from '../../api/client.js';
 import { useMay } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
+import { Breadcrumbs } from '../../ui/breadcrumbs.js';
 import { Closed } from '../../ui/closed.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
@@ -200,7 +201,11 @@ export function AddNodePage(): ReactElement {
     );
   }
   return (
-    <Page title={t.title} about={t.about}>
+    <Page
+      title={t.title}
+      about={t.about}
+      above={<Breadcrumbs parent={{ to: '/nodes', text: texts.nav.nodes }} here={t.title} />}
+    >
       <Card isCompact className="narrow-card">
         <CardBody className="stack">
           {request === undefined ? <Ways /> : <Requested key={request} id={request} />}

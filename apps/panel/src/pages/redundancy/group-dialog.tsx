@@ -9,6 +9,7 @@ import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { Revealed } from '../../ui/dialogs/revealed.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { bodyOf, draftOf, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
 import { MemberFields, RuleFields } from './group-fields.js';
@@ -17,8 +18,6 @@ import { Preflight } from './preflight.js';
 type Group = Schemas['RedundancyGroupView'];
 const t = texts.redundancyGroups;
 const IN_USE = 'address-in-use';
-
-const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** The form of a group; `present` null: of a new one. */
 export function GroupDialog({ present, onClose }: { present: Group | null; onClose: () => void }): ReactElement {
@@ -78,14 +77,14 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
         />
       </MoreSettings>
       {trial.error !== null && (
-        <div ref={reveal}>
+        <Revealed>
           <ProblemCard error={trial.error} />
-        </div>
+        </Revealed>
       )}
       {checks !== undefined && (
-        <div ref={reveal} role="status">
+        <Revealed>
           <Preflight checks={checks} />
-        </div>
+        </Revealed>
       )}
     </FormDialog>
   );

@@ -12,6 +12,7 @@ import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { Revealed } from '../../ui/dialogs/revealed.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 
 type Spec = Required<Schemas['ManagerPairSpec']>;
@@ -99,11 +100,17 @@ export function PairDialog({
           />
         )}
       </div>
-      {trial.error !== null && <ProblemCard error={trial.error} />}
+      {trial.error !== null && (
+        <Revealed>
+          <ProblemCard error={trial.error} />
+        </Revealed>
+      )}
       {trial.isSuccess && (
-        <Alert isInline isLiveRegion component="h2" variant="success" title={t.fit}>
-          {trial.data.hint}
-        </Alert>
+        <Revealed>
+          <Alert isInline component="h2" variant="success" title={t.fit}>
+            {trial.data.hint}
+          </Alert>
+        </Revealed>
       )}
     </FormDialog>
   );

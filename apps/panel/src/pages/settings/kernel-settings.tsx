@@ -104,7 +104,7 @@ function Row({ setting, settings, lacking, found, onEdit }: RowProps): ReactElem
       </Td>
       <Td dataLabel={t.hosting}>{hosting ?? t.asFound}</Td>
       <Td dataLabel={t.fresh}>{kernelDefault ?? t.worksOut}</Td>
-      <Td isActionCell>
+      <Td isActionCell className="own-line">
         <ActionButton
           scope="services:write"
           size="sm"

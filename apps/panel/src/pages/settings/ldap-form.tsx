@@ -67,8 +67,8 @@ export function LdapForm({ view }: { view: SourcesView }): ReactElement {
           isChecked={draft.enabled}
           onChange={(_event, enabled) => setDraft({ ...draft, enabled })}
         />
-        <div>
-          {t.presets}{' '}
+        <div className="links">
+          {t.presets}
           {PRESET_NAMES.map((name) => (
             <Button key={name} variant="link" isInline onClick={() => setFields(PRESETS[name])}>
               {t.presetNames[name]}

@@ -11,6 +11,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
+import { Revealed } from '../../ui/dialogs/revealed.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 
 type Verdict = Schemas['FilerVerdict'];
@@ -60,15 +61,21 @@ export function FilerExamination({ servers, path, fsid = null }: Schemas['Examin
           {t.examine}
         </ActionButton>
       </div>
-      {error !== null && <ProblemCard error={error} />}
+      {error !== null && (
+        <Revealed>
+          <ProblemCard error={error} />
+        </Revealed>
+      )}
       {data !== undefined && (
-        <Alert isInline variant={VARIANTS[data.verdict]} title={t.examined[data.verdict]}>
-          <List isPlain>
-            {data.nodes.map((node) => (
-              <Told key={node.nodeId} node={node} />
-            ))}
-          </List>
-        </Alert>
+        <Revealed>
+          <Alert isInline variant={VARIANTS[data.verdict]} title={t.examined[data.verdict]}>
+            <List isPlain>
+              {data.nodes.map((node) => (
+                <Told key={node.nodeId} node={node} />
+              ))}
+            </List>
+          </Alert>
+        </Revealed>
       )}
     </>
   );

@@ -9,6 +9,7 @@ import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { Revealed } from '../../ui/dialogs/revealed.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 
 const t = texts.storage.replica;
@@ -68,8 +69,16 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
       {isOnDevice && <TextField label={t.device} help={t.deviceHelp} isRequired {...field('device')} />}
       <TextField label={t.address} help={t.addressHelp} isRequired {...field('address')} />
       <TextField label={t.link} help={t.linkHelp} {...field('linkAddress')} />
-      {trial.error !== null && <ProblemCard error={trial.error} />}
-      {trial.isSuccess && <Alert isInline isLiveRegion component="h2" variant="success" title={t.fit} />}
+      {trial.error !== null && (
+        <Revealed>
+          <ProblemCard error={trial.error} />
+        </Revealed>
+      )}
+      {trial.isSuccess && (
+        <Revealed>
+          <Alert isInline component="h2" variant="success" title={t.fit} />
+        </Revealed>
+      )}
     </FormDialog>
   );
 }

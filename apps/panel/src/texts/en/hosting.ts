@@ -1,3 +1,5 @@
+import { counted } from '../counted.js';
+
 /** English: shared storage, and the sites on it. */
 export const hosting = {
   storage: {
@@ -119,7 +121,7 @@ export const hosting = {
     archived: 'Show deleted ones',
     site: 'Site',
     nodes: 'Served by',
-    served: (served: number, all: number) => `${served} of ${all} nodes`,
+    served: (served: number, all: number) => `${served} of ${counted(all, 'node')}`,
     used: 'Used',
     of: (used: string, quota: string) => `${used} of ${quota}`,
     virtualIp: 'Virtual IP',
@@ -173,7 +175,7 @@ export const hosting = {
     prove: 'Fetch it from every node',
     fetching: 'A director fetches it from every node…',
     fetched: (answering: number, nodes: number, director: string) =>
-      `${director} got it from ${answering} of ${nodes} nodes, as visitors do.`,
+      `${director} got it from ${answering} of ${counted(nodes, 'node')}, as visitors do.`,
     serving: {
       serving: 'serves it',
       suspended: 'suspended',

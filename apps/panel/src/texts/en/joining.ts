@@ -1,4 +1,4 @@
-const times = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`;
+import { counted } from '../counted.js';
 
 /** English: nodes that ask to join by a command, and what is compared before they may. */
 export const joining = {
@@ -23,7 +23,7 @@ export const joining = {
       'For a phone or a console server that types it into the machine for you. Whoever sees the picture can read the token.',
     pinned: 'The machine sends its token to nobody but this manager: the command names the manager’s certificate.',
     waiting: 'As soon as it was run, the machine appears below.',
-    title: (count: number) => `${times(count, 'machine waits', 'machines wait')} for approval`,
+    title: (count: number) => `${counted(count, 'machine waits', 'machines wait')} for approval`,
     table: 'Machines that asked to join',
     host: 'Host name',
     from: 'Asked from',

@@ -1,4 +1,4 @@
-const times = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`;
+import { counted } from '../counted.js';
 
 /** English: the machines, how they join, rest and leave. */
 export const machines = {
@@ -22,8 +22,7 @@ export const machines = {
       'A node does the work behind your virtual services. Run “directorate-agent setup” on the machine, copy the key that it shows, and paste it here. Do this before the machine holds any hosting account.',
     selectAll: 'Select all nodes',
     select: (name: string) => `Select ${name}`,
-    withSelected: (count: number) =>
-      count === 0 ? 'Choose nodes first' : `With ${times(count, 'selected node', 'selected nodes')}`,
+    withSelected: (count: number) => (count === 0 ? 'Choose nodes first' : `With ${counted(count, 'selected node')}`),
     maintenance: 'Maintenance…',
     endMaintenance: 'End maintenance',
     remove: 'Delete…',
@@ -92,7 +91,7 @@ export const machines = {
     submit: 'Remove',
     phrase: (count: number) => `delete ${count} nodes`,
     impact: 'Impact',
-    connections: (count: number) => `${times(count, 'connection is', 'connections are')} open or closing there.`,
+    connections: (count: number) => `${counted(count, 'connection is', 'connections are')} open or closing there.`,
     leaves: (service: string, left: number) =>
       left === 0 ? `${service} has no healthy server left.` : `${service} has only one healthy server left.`,
     harmless: 'No virtual service is short of healthy servers without it.',
@@ -141,7 +140,7 @@ export const machines = {
     forecast: (span: string) => `About ${span} more.`,
     progress: 'Progress of the maintenance',
     loses: (services: string, connections: number) =>
-      `Takes new connections away from ${services}; ${times(connections, 'connection lives', 'connections live')} there now.`,
+      `Takes new connections away from ${services}; ${counted(connections, 'connection lives', 'connections live')} there now.`,
     harmless: 'Nothing of it takes new connections now.',
   },
   join: {

@@ -1,3 +1,5 @@
+import { counted } from '../counted.js';
+
 interface KernelEntry {
   readonly weight: number;
   readonly forwardingMethod: string;
@@ -82,7 +84,7 @@ export const services = {
     alsoAddress: (addresses: string) => `Also delete ${addresses}: nothing else uses it`,
     addressLeft: (addresses: string) => `${addresses} stays as a free virtual IP; it can be deleted under Addresses.`,
     addressStays: (address: string) => `${address} was not deleted`,
-    pinned: (count: number) => `${count} clients stay with its servers by persistence.`,
+    pinned: (count: number) => `Persistence keeps ${counted(count, 'client')} with its servers.`,
     deletion: {
       submit: 'Delete',
       drainSubmit: 'Drain, then delete',
@@ -100,7 +102,7 @@ export const services = {
     server: 'Server',
     service: 'Service',
     filter: 'Find by address, node, state or method',
-    shown: (shown: number, all: number) => (shown === all ? `${all} servers` : `${shown} of ${all} servers`),
+    shown: (shown: number, all: number) => `${shown === all ? '' : `${shown} of `}${counted(all, 'server')}`,
     wanted: 'Set to',
     states: { enabled: 'Enabled', drain: 'Draining', disabled: 'Disabled' },
     method: 'Method',
@@ -296,7 +298,7 @@ export const services = {
   traffic: {
     straight: 'Answers go from the servers straight to the clients, so what goes out is not counted.',
     shares: 'Who got the connections',
-    others: (count: number) => (count === 1 ? '1 other' : `${count} others`),
+    others: (count: number) => counted(count, 'other'),
     share: (connections: number, percent: number) => `${connections} (${percent} %)`,
     span: 'Time shown',
 

@@ -1,3 +1,5 @@
+import { counted } from '../counted.js';
+
 /** English: settings of the cluster, webhooks and policies. */
 export const settings = {
   settings: {
@@ -181,6 +183,6 @@ export const settings = {
     createTitle: 'Create a policy',
     lacks: (names: string) => `lacking on ${names}`,
     touches: (count: number) =>
-      count === 0 ? 'No service follows it yet.' : `${count} services follow it and change with it.`,
+      count === 0 ? 'No service follows it yet.' : `A change of it also changes ${counted(count, 'service')}.`,
   },
 } as const;

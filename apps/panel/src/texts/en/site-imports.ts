@@ -1,3 +1,5 @@
+import { counted } from '../counted.js';
+
 /** English: pages that another panel exported. */
 export const siteImports = {
   siteImports: {
@@ -14,11 +16,11 @@ export const siteImports = {
     pagesHelp: 'There are several: say which ones are meant.',
     all: 'All of it',
     taken: 'Is taken',
-    takenIs: (files: number, size: string) => `${files} files, ${size}`,
+    takenIs: (files: number, size: string) => `${counted(files, 'file')}, ${size}`,
     from: 'From',
     leftOut: 'Is not taken',
     leftOutNone: 'Nothing is left out.',
-    one: (files: number, size: string) => `${files} files, ${size}`,
+    one: (files: number, size: string) => `${counted(files, 'file')}, ${size}`,
     others: (count: number) => `and ${count} more`,
     tooLarge: (room: string) => `The site may grow by ${room} only. Give it more first.`,
     kept: 'The present pages are kept in a folder beside the new ones. Databases and mail have to be brought along by hand.',

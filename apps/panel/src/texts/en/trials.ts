@@ -1,4 +1,6 @@
-const servers = (count: number): string => (count === 1 ? '1 server' : `${count} servers`);
+import { counted } from '../counted.js';
+
+const servers = (count: number): string => counted(count, 'server');
 
 /** English: checks that are tried before their service is there. */
 export const trials = {

@@ -21,14 +21,16 @@ export function ConfirmDialog<A>(props: ConfirmDialogProps<A>): ReactElement {
       {impact}
       {dialog.children}
       {typeName !== undefined && (
-        <TextField
-          label={texts.dialogs.typeName(typeName)}
-          value={typed}
-          onChange={setTyped}
-          isRequired
-          autoFocus={isAsked}
-          fault={typed !== '' && !typeName.startsWith(typed) ? texts.dialogs.otherName : null}
-        />
+        <div className="in-sight">
+          <TextField
+            label={texts.dialogs.typeName(typeName)}
+            value={typed}
+            onChange={setTyped}
+            isRequired
+            autoFocus={isAsked}
+            fault={typed !== '' && !typeName.startsWith(typed) ? texts.dialogs.otherName : null}
+          />
+        </div>
       )}
     </FormDialog>
   );

@@ -11,6 +11,7 @@ import {
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useId, useState, type ReactElement, type ReactNode, type SyntheticEvent } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
+import { Outdated } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../problem-card.js';
 import { FaultsContext, faultsOf } from './faults.js';
@@ -99,6 +100,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
   }, [isTaken, isReady, isFit, mutate]);
   const mayInsist =
     error instanceof ApiProblem && insist?.codes.includes(error.code) === true && (insist.only?.(error) ?? true);
+  const isOvertaken = mayInsist && error instanceof Outdated;
   const change = (): void => {
     setTaken(false);
     checks.onChange();
@@ -126,17 +128,25 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
       {/* Beside what was pressed: at the end of a long form nobody would see it. */}
       {error !== null && <div className="dialog-error">{props.explain?.(error) ?? <ProblemCard error={error} />}</div>}
       <ModalFooter>
-        <Button
-          type="submit"
-          form={`${id}-form`}
-          variant={isDanger ? 'danger' : 'primary'}
-          isLoading={isPending || isTaken}
-          isDisabled={!isFit || isPending}
-        >
-          {submit}
-        </Button>
+        {/* After somebody else's change, saving again would only be refused again. */}
+        {!isOvertaken && (
+          <Button
+            type="submit"
+            form={`${id}-form`}
+            variant={isDanger ? 'danger' : 'primary'}
+            isLoading={isPending || isTaken}
+            isDisabled={!isFit || isPending}
+          >
+            {submit}
+          </Button>
+        )}
         {mayInsist && (
-          <Button variant="danger" isDisabled={!isFit || !isReady || isPending} onClick={() => mutate(error)}>
+          <Button
+            variant={isOvertaken && !isDanger ? 'primary' : 'danger'}
+            autoFocus={isOvertaken}
+            isDisabled={!isFit || !isReady || isPending}
+            onClick={() => mutate(error)}
+          >
             {typeof insist.text === 'string' ? insist.text : insist.text(error.code)}
           </Button>
         )}

@@ -45,7 +45,9 @@ export function ColumnTable<Row>(props: ColumnTableProps<Row>): ReactElement {
   const chosen = shown.filter((row) => ticked.has(keyOf(row)));
   const { hasOlder = false, isReading = false, readOn = null, setWhole } = older ?? {};
   const isNarrowed = view.find !== '' || view.state !== null || view.order !== '';
-  useEffect(() => setWhole?.(isNarrowed), [setWhole, isNarrowed]);
+  useEffect(() => {
+    setWhole?.(isNarrowed);
+  }, [setWhole, isNarrowed]);
   const actions = buttons ?? menu;
   const tick = (name: string, key: string, some: readonly Row[]): ReactElement => {
     const keys = new Set(some.map(keyOf));
