@@ -127,11 +127,14 @@ describe('a user', () => {
     await row(page, 'ada').getByText('One-time password').waitFor();
     await inOwnBrowser(async (own) => {
       await logInAs(own, 'ada', oneTime);
-      await own.getByLabel('New password, at least 12 characters').fill('too short');
+      await own.getByLabel('New password, at least 12 characters').and(own.locator(':focus')).fill('too short');
       await own.getByText('Too short by 3 characters.').waitFor();
       await own.getByLabel('New password again').fill('another');
       await own.getByText('This is not the same password.').waitFor();
       await own.getByLabel('New password, at least 12 characters').fill(OWN);
+      await own.getByLabel('New password again').fill(OWN.slice(0, -1));
+      await own.getByRole('button', { name: 'Set the password' }).click();
+      await own.getByText('This is not the same password.').waitFor();
       await own.getByLabel('New password again').fill(OWN);
       await own.getByRole('button', { name: 'Set the password' }).click();
       await own.getByRole('heading', { name: 'Dashboard' }).waitFor();
@@ -191,6 +194,8 @@ describe('a user', () => {
       expect(await own.getByRole('main').getByRole('button').allInnerTexts()).toEqual([]);
       expect(await own.getByRole('link', { name: 'Users' }).count()).toBe(0);
       await takePicture(own, 'viewer');
+      await own.goto('/panel/settings');
+      expect(await own.getByLabel('Services at once').isDisabled()).toBe(true);
       await own.goto('/panel/services/new');
       await own.getByText('This is for operators and admins.').waitFor();
       for (const path of ['settings?tab=webhooks', 'users']) {
@@ -245,6 +250,22 @@ describe('a second factor', () => {
   });
 });
 
+describe('the way back from a change', () => {
+  it('is offered for half a minute', async () => {
+    await inOwnBrowser(async (own) => {
+      await own.clock.install();
+      await logInAs(own, 'admin', 'a password for tests only');
+      await own.getByRole('link', { name: 'Addresses' }).click();
+      await own.getByRole('button', { name: 'Add address' }).click();
+      await own.getByRole('textbox', { name: /^Address/ }).fill('192.0.2.77');
+      await own.keyboard.press('Enter');
+      await own.getByRole('button', { name: 'Undo' }).waitFor();
+      await own.clock.fastForward('00:31');
+      await own.getByRole('button', { name: 'Undo' }).waitFor({ state: 'detached', timeout: 20_000 });
+    });
+  });
+});
+
 describe('a page that nobody uses', () => {
   it('warns, stays when asked to, and logs out when nobody answers', async () => {
     await inOwnBrowser(async (own) => {
@@ -278,6 +299,8 @@ describe('events that come while somebody reads', () => {
     await page.getByText('Somebody looked at it.').waitFor();
     await page.getByLabel('Kind').selectOption('foreign-found');
     await page.getByText('No event like this').waitFor();
+    await page.reload();
+    await page.getByText('No event like this').waitFor();
   });
 });
 
@@ -293,6 +316,7 @@ describe('settings', () => {
     await page.getByLabel('Services at once').fill('-1');
     await page.getByRole('button', { name: 'Save', exact: true }).click();
     await page.getByText('must not be less than').first().waitFor();
+    await page.locator('.pf-m-toast').getByText('Saved').waitFor({ state: 'detached' });
   });
 
   it('of the kernel say what the kernel lacks, by the name of the director', async () => {

@@ -37,13 +37,19 @@ export const printed = async (command: string): Promise<string> =>
   (await promisify(execFile)('bash', ['-c', command])).stdout.trim();
 
 /** What axe finds on the page as it is, however small: WCAG 2.2 A and AA, and the rules with `moreTags`. */
-export async function axeFaults(page: Page, moreTags: readonly string[] = []): Promise<string[]> {
+export const axeFaults = (page: Page, moreTags: readonly string[] = []): Promise<string[]> =>
+  faultsBy(page, [...WCAG, ...moreTags]);
+
+/** The rules that another theme can break, of a page that has passed all. */
+export const colourFaults = (page: Page): Promise<string[]> => faultsBy(page, ['color-contrast', 'link-in-text-block']);
+
+async function faultsBy(page: Page, tagsOrRules: readonly string[]): Promise<string[]> {
   if (await page.evaluate<boolean>(`typeof axe === 'undefined'`)) {
     await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   }
   // `resultTypes`: else axe describes each element that passed, too, which takes much of its time.
   const violations = await page.evaluate<AxeViolation[]>(
-    `axe.run(document, { runOnly: ${JSON.stringify([...WCAG, ...moreTags])}, resultTypes: ['violations'] }).then((found) => found.violations)`,
+    `axe.run(document, { runOnly: ${JSON.stringify(tagsOrRules)}, resultTypes: ['violations'] }).then((found) => found.violations)`,
   );
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`);
 }
@@ -74,5 +80,5 @@ export async function takePicture(page: Page, name: string): Promise<void> {
   const folder = process.env['DIRECTORATE_SCREENSHOTS'];
   if (folder === undefined) return;
   await mkdir(folder, { recursive: true });
-  await page.screenshot({ path: join(folder, `${name.replaceAll(/\W+/g, '-')}.png`) });
+  await page.screenshot({ path: join(folder, `${name.replaceAll(/\W+/g, '-')}.png`), animations: 'disabled' });
 }

@@ -131,7 +131,8 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const heading = (name: string) => page.getByRole('heading', { name, level: 1 }).waitFor();
-const open = (name: string) => page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+const open = (name: string) =>
+  page.getByRole('navigation', { name: 'Main navigation' }).getByRole('link', { name, exact: true }).click();
 const watch = () => manager.app.get(StorageWatch, { strict: false }).work();
 const firstSite = async () =>
   ((await admin.get('/sites')).body as { items: [{ id: string; spec: object; status: object }] }).items[0];
@@ -178,6 +179,24 @@ describe('storage', () => {
     await page.getByText('All 2 nodes that serve sites').waitFor();
     await expectFit(page, 'storage');
   });
+
+  it('says at the field that a name is taken, and shows who grew a store meanwhile', async () => {
+    await button('Add store').click();
+    await page.getByRole('textbox', { name: 'Name' }).fill('main');
+    await page.keyboard.press('Tab');
+    await page.getByRole('dialog').getByText('Is taken').waitFor();
+    await button('Cancel').click();
+    await button('Actions: main').click();
+    await page.getByRole('menuitem', { name: 'Grow…' }).click();
+    const [{ id }] = ((await admin.get('/stores')).body as { items: [{ id: string }] }).items;
+    await admin.patch(`/stores/${id}`, { spec: { sizeBytes: 30 * GIB } });
+    await page.getByRole('dialog').getByRole('textbox').fill('40');
+    await button('Save').click();
+    await page.getByText(/^Size bytes: /).waitFor();
+    await button('Keep both changes').click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect((await admin.get(`/stores/${id}`)).body).toMatchObject({ spec: { sizeBytes: 40 * GIB } });
+  });
 });
 
 describe('a filer outside', () => {
@@ -193,6 +212,11 @@ describe('a filer outside', () => {
     expect((await asked).postDataJSON()).toMatchObject({ fsid: 7 });
     await page.getByText('Sites cannot be there yet').waitFor();
     await page.getByText('The server refuses this address. Add it to the clients of the export.').waitFor();
+    const [answer, save] = await Promise.all([
+      page.getByText('Sites cannot be there yet').boundingBox(),
+      button('Save').boundingBox(),
+    ]);
+    expect(answer?.y).toBeLessThan((save?.y ?? 0) - 40);
     await expectFit(page, 'filer-asked');
     await button('Cancel').click();
   });
@@ -219,7 +243,7 @@ describe('a site', () => {
     await page.getByText('director-1 got it from 1 of 2 nodes, as visitors do.').waitFor();
     await page.getByText('shop.example through 192.0.2.80, from the manager').waitFor();
     await expectFit(page, 'site');
-    await page.getByRole('link', { name: 'All sites' }).click();
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
     await page.getByText('2 of 2 nodes').waitFor();
     await expectFit(page, 'sites');
     await button('Rolling apply…').click();
@@ -259,6 +283,8 @@ describe('a site', () => {
     await page.getByRole('heading', { name: /^Danger.*nginx does not run/ }).waitFor();
     await page.getByTitle('The site shop.example is down').getByLabel('The cluster is down').waitFor();
     await expect.poll(() => page.title()).toMatch(/^● \d+ down – Sites/);
+    const { state, parts } = (await admin.get('/health')).body as { state: string; parts: object[] };
+    expect([state, parts.at(-1)]).toMatchObject(['down', { name: 'sites', state: 'down' }]);
     webFault = '';
     await tell();
     await expect.poll(firstSite).toMatchObject({ status: { state: 'up' } });
@@ -302,7 +328,7 @@ describe('a site', () => {
     await page.getByText('shop.example stays on main').waitFor();
     await page.getByRole('heading', { name: 'Its move to fast' }).waitFor({ state: 'detached' });
 
-    await page.getByRole('link', { name: 'All sites' }).click();
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
     await page.getByLabel('Choose shop.example').check();
     copying = 'near';
     await button('Move…').click();

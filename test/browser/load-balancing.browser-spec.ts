@@ -1,15 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import type { ApiClient } from '../e2e/harness/api-client.js';
 import { eventually } from '../e2e/harness/hand-machine.js';
-import { TestManager } from '../e2e/harness/manager.js';
-import { queueTls } from '../e2e/harness/queue-tls.js';
-import { Stores } from '../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from './browser.js';
+import type { Stores } from '../e2e/harness/stores.js';
+import { PATIENCE_MS, takePicture, tellPageOnFailure } from './browser.js';
 import { expectFit, focusAt, manyServers, outdated, slowly, TRIED } from './looks.js';
-import { addNodes, makeServices, PlayedDirector } from './played-director.js';
-
-const PASSWORD = 'a password for tests only';
+import { playCluster } from './played-cluster.js';
+import { addNodes, type PlayedDirector } from './played-director.js';
 
 interface Service {
   readonly id: string;
@@ -18,15 +15,14 @@ interface Service {
   readonly spec: { readonly scheduler: string };
   readonly realServers: readonly {
     readonly id: string;
-    readonly spec: { readonly address: string; readonly weight: number };
+    readonly spec: { readonly address: string; readonly port: number; readonly weight: number };
   }[];
 }
 
 let stores: Stores;
-let manager: TestManager;
 let admin: ApiClient;
 let director: PlayedDirector;
-let browser: Browser;
+let stop: () => Promise<void>;
 let page: Page;
 const faults: string[] = [];
 
@@ -57,31 +53,17 @@ async function open(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  director = await PlayedDirector.join(manager, stores);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
-  await makeServices(admin, { shop: '192.0.2.80', blog: '192.0.2.81', mail: '192.0.2.82' });
-  browser = await openBrowser();
-  const context = await browser.newContext({
-    ...{ viewport: { width: 1280, height: 800 }, baseURL: originOf(manager.server), reducedMotion: 'reduce' },
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', PASSWORD);
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  ({ stores, admin, director, page, stop } = await playCluster({
+    shop: '192.0.2.80',
+    blog: '192.0.2.81',
+    mail: '192.0.2.82',
+  }));
   page.on('console', (message) => {
     if (message.type() === 'error') faults.push(message.text());
   });
   page.on('pageerror', ({ message }) => faults.push(message));
 });
-afterAll(async () => {
-  await browser.close();
-  await director.leave();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => stop());
 beforeEach(() => {
   tellPageOnFailure(page);
   faults.length = 0;
@@ -95,14 +77,27 @@ describe('load balancing in the panel', () => {
     await page.getByText('Still missing: a name.').waitFor();
     await page.getByRole('radio', { name: 'HTTPS', exact: true }).check();
     await page.getByRole('textbox', { name: /^Name/ }).fill('portal');
+    await page.getByRole('spinbutton', { name: /^Port/ }).fill('70000');
+    await page.getByText('A port is a number from 1 to 65535.').first().waitFor();
+    await page.getByRole('spinbutton', { name: /^Port/ }).fill('443');
+    await page.getByRole('textbox', { name: /^New virtual IP/ }).fill('10.77.0.1');
+    await page
+      .getByText(/is the quorum IP/i)
+      .first()
+      .waitFor();
     await page.getByRole('textbox', { name: /^New virtual IP/ }).fill('2001:db8::443/64');
     await page.getByRole('button', { name: /^Scheduler and persistence: wlc/ }).click();
     await pick(page, /^Maglev hashing/);
+    await page.locator('#persistence-custom').check();
+    await page.getByLabel('Seconds', { exact: true }).fill('99999999');
+    await page.getByText('Write a number from 1 to 2678400.').waitFor();
     await page.getByLabel('30 minutes').check();
     await page.getByRole('button', { name: /^Health check: HTTPS/ }).click();
     await page.getByText('the virtual IP when empty').waitFor();
     await page.getByLabel('Path').fill('healthz');
     await page.getByText(/^Must begin with/).waitFor();
+    expect(await button('Create').getAttribute('aria-disabled')).toBe('true');
+    expect(await page.getByText('Trace').count()).toBe(0);
     await takePicture(page, 'wizard-fault');
     await page.getByLabel('Path').fill('/healthz');
     await page.getByLabel('Fall').fill('5');
@@ -147,7 +142,7 @@ describe('load balancing in the panel', () => {
       },
       realServers: [{ spec: { address: '2001:db8::31', weight: 3 } }],
     });
-    expect(faults.filter((fault) => !fault.includes('400'))).toEqual([]);
+    expect(faults.filter((fault) => !/status of 40[09]/.test(fault))).toEqual([]);
   });
 
   it('tells why a service is as it is, compares it with the kernel, and runs its check', async () => {
@@ -156,12 +151,21 @@ describe('load balancing in the panel', () => {
     await expectFit(page, 'service');
     await page.getByRole('tab', { name: 'Why?' }).click();
     await page.getByRole('group', { name: 'The way of the packets' }).getByText('10.77.0.21:80').waitFor();
-    await page.getByRole('button', { name: 'Servers that are well: 2 of 2' }).click();
+    await page.reload();
+    const well = page.getByRole('button', { name: 'Servers that are well: 2 of 2' });
+    await well.waitFor();
+    expect(await page.locator('.chain').count()).toBe(0);
+    await well.click();
     await page.getByText('TCP to 10.77.0.21 connected in 1 ms.').waitFor();
     await page.getByRole('tab', { name: 'Set to and is now' }).click();
     await page.getByText('The kernel has what is set').waitFor();
+    await page.route(/statistics.*real-server/, (route) =>
+      route.fulfill({ json: { values: { connections: [60, 8] } } }),
+    );
     await page.getByRole('tab', { name: 'Traffic' }).click();
-    await page.getByRole('list', { name: 'Who got the connections' }).getByText('10.77.0.21:80').waitFor();
+    const shares = page.getByRole('list', { name: 'Who got the connections' });
+    await shares.getByRole('listitem').filter({ hasText: '10.77.0.21:80' }).getByText('68 (50 %)').waitFor();
+    await page.getByText('Answers go from the servers straight to the clients').waitFor();
     const bytes = page.getByRole('figure', { name: 'Bytes' });
     await bytes.getByText('from clients').waitFor();
     expect(await bytes.getByText('to clients').count()).toBe(0);
@@ -363,11 +367,19 @@ describe('load balancing in the panel', () => {
       await button('Cancel, do not delete').click();
       await card.waitFor({ state: 'hidden' });
       const closeWarning = page.getByRole('button', { name: /^Close Warning/ });
+      await closeWarning.first().waitFor();
+      // What went well would have left by then.
+      await page.waitForTimeout(5_000);
       await closeWarning.first().click();
       await button('Delete').click();
       await dialog().getByText('Nobody answers any more for old.').waitFor();
       expect(await dialog().getByLabel('Drain first, then delete').isChecked()).toBe(true);
       await dialog().getByText('192.0.2.83 stays as a free virtual IP').waitFor();
+      const [typed, submit] = await Promise.all([
+        dialog().getByLabel('Type old to go on').boundingBox(),
+        inDialog('Drain, then delete').boundingBox(),
+      ]);
+      expect((typed?.y ?? Infinity) + (typed?.height ?? 0)).toBeLessThan(submit?.y ?? 0);
       await expectFit(page, 'delete');
       expect(await inDialog('Drain, then delete').isDisabled()).toBe(true);
       await dialog().getByLabel('Type old to go on').fill('old');
@@ -376,6 +388,10 @@ describe('load balancing in the panel', () => {
       director.connections.set('10.77.0.31', 0);
       await page.getByRole('heading', { name: 'old was deleted' }).waitFor();
       expect((await services()).map(({ name }) => name)).not.toContain('old');
+      const [list, revisions] = await Promise.all(
+        ['All services', 'Revisions'].map((name) => page.getByRole('main').getByRole('link', { name }).boundingBox()),
+      );
+      expect((revisions?.x ?? 0) - (list?.x ?? 0) - (list?.width ?? 0)).toBeGreaterThan(8);
       await focusAt(page, 'old');
     });
   });
@@ -433,7 +449,7 @@ describe('load balancing in the panel', () => {
     const newest = page.getByRole('button', { name: /^Actions for revision/ }).first();
     await newest.click();
     await page.getByRole('menuitem', { name: 'Show what it changed' }).click();
-    await page
+    await dialog()
       .getByRole('grid', { name: /^What differs from revision/ })
       .getByText('removed')
       .first()
@@ -522,13 +538,19 @@ describe('load balancing in the panel', () => {
     for (const node of ['node-41', 'node-42']) await flip(node);
     await page.reload();
     await page.getByText('This is your draft from before.').waitFor();
+    await page.goBack();
+    await page.getByRole('heading', { name: 'Load balancing', level: 1 }).waitFor();
+    await page.goForward();
+    await page.getByText('This is your draft from before.').waitFor();
     await takePicture(page, 'wizard-draft');
+    await page.getByLabel('Method of node-41').selectOption({ label: 'NAT (masquerading)' });
+    await page.getByLabel('Port of node-41').fill('8080');
     await flip('node-43');
     await page.getByText(/^http at 192\.0\.2\.\d+ port 80: 3 servers\.$/).waitFor();
     expect((await button('Create').boundingBox())?.y).toBeLessThan(800);
     await button('Create').click();
     await page.getByRole('heading', { name: 'http', exact: true, level: 1 }).waitFor();
-    expect((await serviceOf('http')).realServers.length).toBe(3);
+    expect((await serviceOf('http')).realServers.map(({ spec }) => spec.port).sort()).toEqual([80, 80, 8080]);
     await page.goto('/panel/services/new');
     await page.getByText('Still missing: a name.').waitFor();
   });

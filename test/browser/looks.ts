@@ -1,7 +1,7 @@
 import type { Page, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import { eventually } from '../e2e/harness/hand-machine.js';
-import { overflow, axeFaults, takePicture } from './browser.js';
+import { axeFaults, colourFaults, overflow, takePicture } from './browser.js';
 
 /** axe at every width doubles the time of the browser's specs. */
 const IS_THOROUGH = process.env['DIRECTORATE_AXE_WIDTHS'] === 'all';
@@ -21,30 +21,54 @@ export async function manyServers(route: Route): Promise<void> {
   await route.fulfill({ response: answer, json: list });
 }
 
-/** What axe finds once the page's colours have come to rest. */
-export async function settledFaults(page: Page, moreTags?: readonly string[]): Promise<string[]> {
-  for (const waitMs of [400, 800, 1600]) {
+/** Ends what fades or slides, as soon as the page has begun it. */
+const AT_REST = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => {
+  for (const one of document.getAnimations()) if (Number.isFinite(one.effect.getComputedTiming().endTime)) one.finish();
+  done();
+})))`;
+
+/** What a look finds once the page's colours have come to rest. */
+export async function settledFaults(
+  page: Page,
+  look: (page: Page) => Promise<string[]> = axeFaults,
+): Promise<string[]> {
+  let found: string[] = [];
+  for (const waitMs of [0, 800, 1600]) {
     await page.waitForTimeout(waitMs);
-    const found = await axeFaults(page, moreTags);
-    if (found.length === 0 || waitMs === 1600) return found;
+    await page.evaluate(AT_REST);
+    found = await look(page);
+    if (found.length === 0) break;
   }
-  return [];
+  return found;
 }
 
 /** What stands on the page is fit for everybody: by axe in light and dark, and from 360 to 2560 pixels. */
 export async function expectFit(page: Page, name: string, moreTags?: readonly string[]): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect.soft(await settledFaults(page, moreTags), `${name}, ${colorScheme}`).toEqual([]);
-    await takePicture(page, `${name}-${colorScheme}`);
-  }
+  const inBothThemes = async (where: string, picture?: string): Promise<void> => {
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      const look = colorScheme === 'dark' ? colourFaults : (on: Page) => axeFaults(on, moreTags);
+      expect.soft(await settledFaults(page, look), `${where}, ${colorScheme}`).toEqual([]);
+      if (picture !== undefined) await takePicture(page, `${picture}-${colorScheme}`);
+    }
+  };
+  await loaded(page);
+  await inBothThemes(name, name);
   for (const width of [2560, 768, 360]) {
     await resize(page, width, 740);
     await eventually(`${name} to fit ${width} pixels`, 10_000, async () => (await overflow(page)) <= 0);
-    if (IS_THOROUGH) expect.soft(await settledFaults(page, moreTags), `${name}, ${width} pixels`).toEqual([]);
+    if (IS_THOROUGH) await inBothThemes(`${name}, ${width} pixels`);
   }
   await takePicture(page, `${name}-narrow`);
   await resize(page, 1280, 800);
+}
+
+/** A page that is still loading has nothing that could be unfit. */
+async function loaded(page: Page): Promise<void> {
+  const waiting = page
+    .locator('.pf-v6-l-bullseye > [role=progressbar]')
+    .or(page.getByText('Loading', { exact: true }).and(page.locator(':not(.topology-waiting)')));
+  await expect.poll(() => waiting.count()).toBe(0);
 }
 
 /** A click before the page has its new size would go to where nothing is any more. */

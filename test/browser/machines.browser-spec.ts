@@ -16,6 +16,7 @@ import {
   takePicture,
   tellPageOnFailure,
 } from './browser.js';
+import { expectFit } from './looks.js';
 
 /** Those that are looked at nowhere else. */
 const PAGES = ['', 'set-up', 'nodes/add', 'addresses', 'commands'] as const;
@@ -38,6 +39,13 @@ function reportOf(state: MachineState | null): Partial<MachineReport> {
   return {
     appliedRevision: state?.revision ?? 0,
     schedulers: ['rr', 'wlc'],
+    addresses: (state?.addresses ?? []).map(({ address, prefixLength }) => ({
+      address,
+      prefixLength,
+      device: 'eth0',
+      mac: null,
+      managed: true,
+    })),
     virtualServices: (state?.director?.virtualServices ?? []).map(({ id, key: serviceKey, config, realServers }) => ({
       ...{ id, key: serviceKey, config, presence: 'ours', counters: null, pool: null },
       realServers: realServers.map((server): ObservedRealServer => {
@@ -364,6 +372,12 @@ describe('addresses', () => {
     await dialog().getByRole('textbox', { name: 'Address' }).fill('192.0.2.81/24');
     await dialog().getByRole('button', { name: 'Save' }).click();
     await page.getByRole('row', { name: /192\.0\.2\.81/ }).waitFor();
+    await page.getByRole('columnheader', { name: 'Carried by' }).waitFor();
+    await page.getByRole('row', { name: /192\.0\.2\.80.*director-\d/ }).waitFor();
+    await page
+      .getByRole('row', { name: /192\.0\.2\.81/ })
+      .getByText('Add service')
+      .waitFor();
     await page.getByRole('button', { name: 'Delete… 192.0.2.80' }).click();
     await dialog().getByText('shop answers at it.').waitFor();
     expect(await dialog().getByRole('button', { name: 'Delete' }).isDisabled()).toBe(true);
@@ -375,22 +389,12 @@ describe('addresses', () => {
 });
 
 describe('looks', () => {
-  it.each(PAGES)('page "%s" has no fault of accessibility, and fits 360 pixels', async (path) => {
+  it.each(PAGES)('page "%s" has no fault of accessibility, and fits every window', async (path) => {
     errors.length = 0;
     const name = path === '' ? 'dashboard' : path.replace('/', '-');
-    for (const scheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme: scheme });
-      await page.goto(`/panel/${path}`);
-      await page.locator('#page-title').waitFor();
-      await page.waitForTimeout(300);
-      expect(await axeFaults(page)).toEqual([]);
-      await takePicture(page, `${name}-${scheme}`);
-    }
-    await page.setViewportSize({ width: 360, height: 740 });
-    await eventually(`no overflow, now ${await overflow(page)} pixels`, 3_000, async () => (await overflow(page)) <= 0);
-    await takePicture(page, `${name}-narrow`);
-    await page.setViewportSize({ width: 1280, height: 900 });
-    await page.emulateMedia({ colorScheme: 'light' });
+    await page.goto(`/panel/${path}`);
+    await page.locator('#page-title').waitFor();
+    await expectFit(page, name, ['best-practice']);
     expect(errors).toEqual([]);
   });
 });

@@ -101,6 +101,8 @@ afterAll(async () => {
 
 describe('the panel', () => {
   it('says why a log-in is refused, and lets the right one in without a reload', async () => {
+    await page.goto('/');
+    expect(await page.getByRole('button', { name: 'Log in' }).isEnabled()).toBe(true);
     await logInAs(page, 'admin', 'wrong');
     await page.getByText('The user name or the password is wrong.').waitFor();
     await takePicture(page, 'login');
@@ -164,6 +166,7 @@ describe('the panel', () => {
     await page.getByRole('tab', { name: 'Real servers' }).click();
     await page.getByText('connection refused').first().waitFor();
     expect(await page.locator('tbody tr').first().innerText()).toContain(deadServer);
+    expect((await page.locator('tbody .mark-down').boundingBox())?.height).toBeLessThan(30);
     await page.getByLabel('Show only').selectOption('Down (1)');
     await page.reload();
     await page.getByText('1 of 2 servers').waitFor();
@@ -209,6 +212,7 @@ describe('the panel', () => {
     expect(await page.evaluate(`getComputedStyle(document.querySelector('input[type=text]')).outlineOffset`)).toBe(
       '0px',
     );
+    await page.getByText(/\d+ % used/).waitFor();
     await page.getByLabel('One network').check();
     await page.locator('[name=quorum-ip]:enabled:not(:checked)').first().click();
     await save.click();
@@ -288,6 +292,11 @@ describe('the panel', () => {
     line.freeze();
     await behind.getByText('The connection to the manager is lost').first().waitFor({ timeout: 30_000 });
     expect(await behind.getByText('Live', { exact: true }).count()).toBe(0);
+    expect(
+      await behind.evaluate(
+        `getComputedStyle(document.querySelector('.tiles').closest('.pf-v6-c-page__main-section')).filter`,
+      ),
+    ).toBe('grayscale(1)');
     await behind.getByRole('heading', { name: 'Dashboard' }).waitFor();
     await behind.getByRole('heading', { name: 'Topology' }).scrollIntoViewIfNeeded();
     expect((await behind.getByText(/No news since \d\d:\d\d:\d\d/).boundingBox())?.y).toBeGreaterThan(0);

@@ -1,21 +1,16 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../e2e/harness/api-client.js';
-import { TestManager } from '../e2e/harness/manager.js';
-import { queueTls } from '../e2e/harness/queue-tls.js';
-import { Stores } from '../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from './browser.js';
+import { tellPageOnFailure } from './browser.js';
 import { expectFit } from './looks.js';
-import { makeServices, PlayedDirector } from './played-director.js';
+import { playCluster } from './played-cluster.js';
+import type { PlayedDirector } from './played-director.js';
 
-const PASSWORD = 'a password for tests only';
 const MAC = '52:54:00:12:34:56';
 
-let stores: Stores;
-let manager: TestManager;
 let admin: ApiClient;
 let director: PlayedDirector;
-let browser: Browser;
+let stop: () => Promise<void>;
 let page: Page;
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -25,31 +20,13 @@ const services = async (): Promise<{ name: string; key: string; spec: object }[]
   ((await admin.get('/virtual-services')).body as { items: { name: string; key: string; spec: object }[] }).items;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  director = await PlayedDirector.join(manager, stores);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
-  await makeServices(admin, { shop: '192.0.2.80' });
+  ({ admin, director, page, stop } = await playCluster({ shop: '192.0.2.80' }));
   await admin.post('/addresses', { spec: { address: '192.0.2.82' } });
-  browser = await openBrowser();
-  const context = await browser.newContext({
-    ...{ viewport: { width: 1280, height: 800 }, baseURL: originOf(manager.server), reducedMotion: 'reduce' },
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', PASSWORD);
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
 });
 beforeEach(() => {
   tellPageOnFailure(page);
 });
-afterAll(async () => {
-  await browser.close();
-  await director.leave();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => stop());
 
 describe('where a service is', () => {
   it('can be several ports of several virtual IPs, in words that people write', async () => {
@@ -130,6 +107,9 @@ describe('a service that is just being applied', () => {
     await page.goto('/panel/');
     await page.locator('.service-tile', { hasText: 'fresh' }).locator(applying).waitFor();
     expect(await page.locator('.lines', { hasText: 'fresh' }).locator('.mark').count()).toBe(0);
+    const directors = page.locator('.tiles > *', { has: page.getByRole('heading', { name: 'Directors' }) });
+    await directors.locator('.mark-up').waitFor();
+    await directors.getByText('1 of 1').waitFor();
     await expectFit(page, 'applying-dashboard');
     director.isBusy = false;
     await page.locator('.service-tile', { hasText: 'fresh' }).locator('.mark-up').waitFor();

@@ -173,7 +173,7 @@ describe('SMS dispatch', () => {
     await button('Send again').click();
     await dialog().getByRole('button', { name: 'Send again' }).click();
     await page.getByText('admin wants it sent again').first().waitFor();
-    await page.getByRole('link', { name: 'All messages' }).click();
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
     await page.getByPlaceholder('Number').fill('900123');
     await page.getByText('Your code is 1234 ✓').waitFor();
     await expectFit(page, 'sms-messages');

@@ -1,0 +1,172 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { tellPageOnFailure } from './browser.js';
+import { expectFit, manyServers } from './looks.js';
+import { playCluster, type PlayedCluster } from './played-cluster.js';
+import { addNodes } from './played-director.js';
+
+const NOBODY = '01JXYZ00000000000000000000';
+
+let cluster: PlayedCluster;
+let page: PlayedCluster['page'];
+
+const heading = (name: string) => page.getByRole('heading', { name }).first().waitFor();
+const happen = (count: number, message: string) =>
+  cluster.manager.query(
+    `INSERT INTO event (at, type, severity, subject_type, subject_id, subject_name, message)
+     SELECT now(), 'service-changed', 'info', 'virtual-service', '${NOBODY}', 'old', '${message}' FROM generate_series(1, ${count})`,
+  );
+
+beforeAll(async () => {
+  const services = Object.fromEntries(Array.from({ length: 14 }, (_, at) => [`web-${at + 1}`, `192.0.2.${at + 80}`]));
+  cluster = await playCluster(services, { timezoneId: 'Asia/Kolkata', locale: 'en-US' });
+  ({ page } = cluster);
+});
+beforeEach(() => {
+  tellPageOnFailure(page);
+});
+afterAll(() => cluster.stop());
+
+describe('the dashboard of a large cluster', () => {
+  it('folds services that are well', async () => {
+    await page.getByRole('button', { name: 'Up: 2 more' }).waitFor();
+    expect(await page.locator('.service-tile').count()).toBe(12);
+    await page.getByText('No alarms.').waitFor();
+  });
+
+  it('gives a rack that is silent one line, and names all of it when asked to', async () => {
+    await addNodes(
+      cluster.stores,
+      Array.from({ length: 12 }, (_, at) => `10.77.1.${at + 1}`),
+    );
+    const line = page.locator('.attention li');
+    await line.getByText(/^node-1 has not reported yet\.The same with: node-2, .* 5 more$/).waitFor();
+    expect(await line.count()).toBe(1);
+    await expectFit(page, 'dashboard-rack');
+    await line.getByRole('button', { name: '5 more' }).click();
+    await line.getByRole('link', { name: 'node-12' }).click();
+    await heading('node-12');
+  });
+});
+
+describe('a log', () => {
+  it('is searched and sorted far beyond its first page', async () => {
+    await happen(1, 'A needle.');
+    await happen(1200, 'Hay.');
+    await page.goto('/panel/events');
+    await page.getByText('100 of the newest 100').waitFor();
+    await page.getByLabel('Find in this list').fill('needle');
+    await page.getByText('A needle.').waitFor();
+    await page.goto('/panel/events?sort=message');
+    await page.locator('tbody tr').first().getByText('A needle.').waitFor();
+  });
+
+  it('of the audit is searched by subject and by user', async () => {
+    await page.goto('/panel/audit');
+    await page.getByLabel('Find by subject').fill('web-13');
+    await expect
+      .poll(async () => (await page.locator('tbody tr').allInnerTexts()).every((row) => row.includes('web-13')))
+      .toBe(true);
+    await page.reload();
+    await page
+      .getByRole('row', { name: /web-13/ })
+      .first()
+      .waitFor();
+    await page.getByLabel('User name').fill('nobody');
+    await page.getByText('Nothing matches the filter.').waitFor();
+  });
+
+  it('of operations has no bars for what is finished', async () => {
+    await page.goto('/panel/operations?state=succeeded');
+    const row = page.getByRole('row', { name: /web-14/ });
+    await row.waitFor();
+    expect(await row.getByRole('progressbar').count()).toBe(0);
+  });
+});
+
+describe('a time', () => {
+  it('stands in the viewer’s zone and in 24 hours, also inside of a sentence', async () => {
+    await happen(1, 'Locked until 2026-03-01 14:30 UTC, silent since 14:30:10 UTC.');
+    await page.goto('/panel/events');
+    await page.getByText('Locked until Mar 1, 2026, 20:00:00, silent since 20:00:10.').waitFor();
+    await page
+      .getByRole('banner')
+      .getByText(/^Times: Asia\/(Kolkata|Calcutta)$/)
+      .waitFor();
+    expect(await page.getByRole('main').innerText()).not.toMatch(/\b[AP]M\b|UTC/);
+  });
+});
+
+describe('an object that is not there', () => {
+  it.each([
+    ['nodes', 'node'],
+    ['sites', 'site'],
+    ['operations', 'operation'],
+    ['sms/messages', 'message'],
+  ])('is told so, with the way back: %s', async (path, kind) => {
+    await page.goto(`/panel/${path}/${NOBODY}`);
+    await heading(`There is no such ${kind}`);
+    await page.getByRole('link', { name: `All ${kind}s` }).click();
+    await page.waitForURL(`**/panel/${path}`);
+  });
+
+  it('leaves no state and no button on its page, and is not asked for on and on', async () => {
+    const { items } = (await cluster.admin.get('/nodes?q=node-12')).body as { items: [{ id: string }] };
+    const path = `/nodes/${items[0].id}`;
+    await page.goto(`/panel${path}`);
+    await heading('node-12');
+    await cluster.manager.query(`DELETE FROM machine WHERE id = '${items[0].id}'`);
+    await heading('node-12 was deleted');
+    expect(await page.getByRole('main').getByRole('button').count()).toBe(0);
+    await expectFit(page, 'node-gone');
+    // Without a stream no event has the page read anew.
+    await page.route('**/events/stream*', (route) => route.abort());
+    await page.reload();
+    await heading('There is no such node');
+    await expect(page.waitForRequest(`**/api/v1${path}`, { timeout: 5_000 })).rejects.toThrow('Timeout');
+    await page.unroute('**/events/stream*');
+  });
+});
+
+describe('what somebody has chosen to see', () => {
+  it('is in the address of the metrics', async () => {
+    await page.goto('/panel/metrics');
+    await page.getByRole('main').getByRole('combobox').first().selectOption({ label: 'web-3' });
+    await page.reload();
+    await page.locator('option:checked', { hasText: 'web-3' }).waitFor({ state: 'attached' });
+  });
+
+  it('is found by the word for it', async () => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('scheduler web-3');
+    await page.getByRole('option', { name: /web-3/ }).first().waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  it('is marked in the navigation, however far down that is', async () => {
+    await page.goto('/panel/tokens');
+    const current = page.getByRole('navigation', { name: 'Main navigation' }).locator('[aria-current=page]');
+    await expect.poll(async () => (await current.boundingBox())?.y).toBeLessThan(760);
+  });
+
+  it('is not covered by the navigation on a phone', async () => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto('/panel/');
+    await page.getByRole('button', { name: 'Main navigation' }).click();
+    await page.getByRole('link', { name: 'Nodes', exact: true }).click();
+    await page.getByRole('navigation', { name: 'Main navigation' }).waitFor({ state: 'hidden' });
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.getByRole('columnheader', { name: 'Load per processor' }).waitFor();
+  });
+
+  it('stands after a fling through ten thousand servers on a slow machine', async () => {
+    await page.route('**/api/v1/virtual-services?*', manyServers);
+    await page.goto('/panel/services?list=servers&servers-find=10.99.');
+    await page.getByText(/^10000 of /).waitFor();
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('Emulation.setCPUThrottlingRate', { rate: 10 });
+    await page.evaluate(`(async (list) => {
+      while (list.scrollTop < 44_000) await new Promise((next) => requestAnimationFrame(() => next((list.scrollTop += 1100))));
+    })(document.querySelector('.long-table'))`);
+    await page.locator('[aria-rowindex="1002"]').getByText('10.99.3.232:').waitFor();
+  });
+});

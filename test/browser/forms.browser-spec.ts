@@ -1,0 +1,141 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { tellPageOnFailure } from './browser.js';
+import { expectFit } from './looks.js';
+import { playCluster, type PlayedCluster } from './played-cluster.js';
+
+let admin: PlayedCluster['admin'];
+let page: PlayedCluster['page'];
+let stop: PlayedCluster['stop'];
+
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+const dialog = () => page.getByRole('dialog');
+const field = (name: string | RegExp) => page.getByRole('textbox', { name });
+const firstOf = async (path: string) => ((await admin.get(path)).body as { items: [{ id: string }] }).items[0].id;
+
+beforeAll(async () => {
+  ({ admin, page, stop } = await playCluster({ shop: '192.0.2.80' }));
+});
+beforeEach(() => {
+  tellPageOnFailure(page);
+});
+afterAll(() => stop());
+
+/** Somebody else changes the object, and the page reads it anew. */
+async function meanwhile(method: 'patch' | 'put', path: string, body: object): Promise<void> {
+  expect((await admin[method](path, body)).status).toBeLessThan(300);
+  const read = page.waitForResponse((answer) => answer.url().includes('/api/v1/health'));
+  await admin.patch(`/virtual-services/${await firstOf('/virtual-services')}`, { tags: [`t${Date.now()}`] });
+  await read;
+}
+
+async function keepBoth(theirs: string, save = button('Save'), look?: () => Promise<void>): Promise<void> {
+  await save.click();
+  await page.getByRole('listitem').getByText(theirs).waitFor();
+  await look?.();
+  const saved = page.waitForResponse(
+    (answer) => answer.request().method() !== 'GET' && !answer.url().includes('dryRun=true'),
+  );
+  await button('Keep both changes').click();
+  expect((await saved).ok()).toBe(true);
+}
+
+describe('two people who edit one thing see each other’s change, and keep both', () => {
+  it('of a node', async () => {
+    const path = `/nodes/${await firstOf('/nodes')}`;
+    await page.goto(`/panel${path}`);
+    await page.getByRole('button', { name: /^Edit/ }).click();
+    await field('Tags').fill('rack-1');
+    await meanwhile('patch', path, { name: 'front' });
+    await page.getByRole('heading', { name: 'Edit front' }).waitFor();
+    await keepBoth('Name: director-1 → front', button('Save'), () => expectFit(page, 'conflict-node'));
+    expect((await admin.get(path)).body).toMatchObject({ name: 'front', tags: ['rack-1'] });
+  });
+
+  it('of a user', async () => {
+    await admin.post('/users', { name: 'night', password: 'good for one log-in', spec: { role: 'viewer' } });
+    const path = `/users/${await firstOf('/users?q=night')}`;
+    await page.goto('/panel/users');
+    await button('Actions: night').click();
+    await page.getByRole('menuitem', { name: 'Edit' }).click();
+    await field('Full name').fill('Night shift');
+    await meanwhile('patch', path, { spec: { role: 'operator' } });
+    await keepBoth('Role: viewer → operator');
+    expect((await admin.get(path)).body).toMatchObject({ spec: { role: 'operator', displayName: 'Night shift' } });
+  });
+
+  it('of who is told of alarms', async () => {
+    await page.goto('/panel/alarms');
+    await page.getByRole('button', { name: 'Notifications' }).click();
+    await dialog()
+      .getByLabel(/^Sender/)
+      .fill('NOC');
+    await meanwhile('patch', '/alarms/notification', { spec: { phones: ['+447700900123'] } });
+    await keepBoth('447700900123');
+    expect((await admin.get('/alarms/notification')).body).toMatchObject({
+      spec: { sender: 'NOC', phones: ['447700900123'] },
+    });
+  });
+
+  it('of change control', async () => {
+    await page.goto('/panel/settings');
+    await page.getByLabel('Services at once').fill('7');
+    await meanwhile('patch', '/change-control', { spec: { maxServices: 9, maxServers: 99 } });
+    await keepBoth('→ 99');
+    expect((await admin.get('/change-control')).body).toMatchObject({ spec: { maxServices: 7, maxServers: 99 } });
+  });
+
+  it('of a source of users', async () => {
+    await page.goto('/panel/settings?tab=users');
+    const form = page.getByRole('form').first();
+    await form.getByRole('textbox').nth(2).fill('cn=reader,dc=example');
+    await meanwhile('patch', '/user-sources', { spec: { ldap: { baseDn: 'dc=example' } } });
+    await keepBoth('→ dc=example', form.getByRole('button', { name: 'Save' }));
+    expect((await admin.get('/user-sources')).body).toMatchObject({
+      spec: { ldap: { bindDn: 'cn=reader,dc=example', baseDn: 'dc=example' } },
+    });
+  });
+
+  it('of the set-up', async () => {
+    await page.goto('/panel/set-up');
+    await field(/name/i).fill('shops');
+    const spec = { topology: 'two-nic', quorumIp: '10.77.0.1', minHealthyNodes: 2 };
+    await meanwhile('put', '/cluster', { name: 'main', spec });
+    await keepBoth('Min healthy nodes: – → 2');
+    expect((await admin.get('/cluster')).body).toMatchObject({ name: 'shops', spec });
+  });
+});
+
+describe('a field that is left', () => {
+  it.each([
+    ['sms/accounts', /^Add/, /^Name/, 'No Name!', /^Must/],
+    ['users', 'Add a user', 'User name', 'admin', 'Is taken'],
+    ['policies', /^(Add|Create|New)/, /^Name/, 'default', 'Is taken'],
+    ['addresses', 'Add address', /^Address/, '192.0.2.999', /^Must be an IP/],
+  ])('says at once what is wrong, until it is changed: %s', async (path, opener, name, wrong, fault) => {
+    const before = (await admin.get('/audit')).text;
+    await page.goto(`/panel/${path}`);
+    await page.getByRole('main').getByRole('button', { name: opener }).first().click();
+    await field(name).fill(wrong);
+    await page.keyboard.press('Tab');
+    await dialog().getByText(fault).waitFor();
+    expect(await dialog().locator('[aria-invalid=true]').count()).toBe(1);
+    await field(name).fill('other');
+    await dialog().getByText(fault).waitFor({ state: 'detached' });
+    expect((await admin.get('/audit')).text).toBe(before);
+  });
+});
+
+describe('what was refused in the wizard', () => {
+  it('goes when the draft is changed', async () => {
+    await page.goto('/panel/services/new?address=192.0.2.80');
+    await field(/^Name/).fill('late');
+    await page.getByRole('spinbutton', { name: /^Port/ }).fill('81');
+    await page.getByText(/^late at 192/).waitFor();
+    await admin.post('/virtual-services', { name: 'late', spec: { protocol: 'tcp', address: '192.0.2.80', port: 82 } });
+    await button('Create').click();
+    await page.getByText('Is taken').waitFor();
+    await field(/^Name/).fill('later');
+    await page.getByText(/^later at 192/).waitFor();
+    expect(await page.getByText('Is taken').count()).toBe(0);
+  });
+});
