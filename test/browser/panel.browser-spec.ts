@@ -319,6 +319,8 @@ describe('the panel', () => {
     await typing.getByRole('heading', { name: 'Your session ended' }).waitFor();
     await takePicture(typing, 'session-ended');
     expect(await axeFaults(typing)).toEqual([]);
+    // The dialog behind it has been drawn again meanwhile.
+    expect(await typing.getByRole('button', { name: 'Log in' }).count()).toBe(1);
     await typing.getByLabel(/^Password/).fill('a password for tests only');
     await typing.keyboard.press('Enter');
     await typing.getByRole('heading', { name: 'Your session ended' }).waitFor({ state: 'detached' });

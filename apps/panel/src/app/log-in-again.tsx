@@ -3,6 +3,14 @@ import type { ReactElement } from 'react';
 import { LogInForm } from '../pages/login/log-in-form.js';
 import { texts } from '../texts/index.js';
 
+/** A dialog of PatternFly hides all others from screen readers each time it is drawn, also one that lies behind this one. */
+function stayHeard(inside: HTMLElement | null): () => void {
+  const cover = inside?.closest('.cover') ?? null;
+  const observer = new MutationObserver(() => cover?.removeAttribute('aria-hidden'));
+  if (cover !== null) observer.observe(cover, { attributeFilter: ['aria-hidden'] });
+  return () => observer.disconnect();
+}
+
 /** Covers the page of somebody whose session ended; what they typed is behind it. */
 export function LogInAgain({ userName }: { userName: string }): ReactElement {
   return (
@@ -16,7 +24,9 @@ export function LogInAgain({ userName }: { userName: string }): ReactElement {
     >
       <ModalHeader title={texts.login.again} description={texts.login.againWhy} labelId="again-title" />
       <ModalBody id="again-body">
-        <LogInForm userName={userName} />
+        <div ref={stayHeard}>
+          <LogInForm userName={userName} />
+        </div>
       </ModalBody>
     </Modal>
   );

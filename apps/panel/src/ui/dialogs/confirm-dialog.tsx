@@ -16,22 +16,20 @@ export function ConfirmDialog<A>(props: ConfirmDialogProps<A>): ReactElement {
   const [typed, setTyped] = useState('');
   // A field that comes later, with a choice, does not take the focus from that choice.
   const [isAsked] = useState(typeName !== undefined);
+  const last = typeName !== undefined && (
+    <TextField
+      label={texts.dialogs.typeName(typeName)}
+      value={typed}
+      onChange={setTyped}
+      isRequired
+      autoFocus={isAsked}
+      fault={typed !== '' && !typeName.startsWith(typed) ? texts.dialogs.otherName : null}
+    />
+  );
   return (
-    <FormDialog size="small" {...dialog} isFit={isFit && (typeName === undefined || typed === typeName)}>
+    <FormDialog size="small" {...dialog} last={last} isFit={isFit && (typeName === undefined || typed === typeName)}>
       {impact}
       {dialog.children}
-      {typeName !== undefined && (
-        <div className="in-sight">
-          <TextField
-            label={texts.dialogs.typeName(typeName)}
-            value={typed}
-            onChange={setTyped}
-            isRequired
-            autoFocus={isAsked}
-            fault={typed !== '' && !typeName.startsWith(typed) ? texts.dialogs.otherName : null}
-          />
-        </div>
-      )}
     </FormDialog>
   );
 }

@@ -10,6 +10,8 @@ export const TriedContext = createContext<Faults>([]);
 interface FieldChecks {
   readonly faults: Faults;
   readonly onChange: () => void;
+  /** The form is sent in earnest, which tells as much as a trial. */
+  readonly onSubmit: () => void;
   readonly onBlur: (event: FocusEvent) => void;
 }
 
@@ -29,6 +31,9 @@ export function useFieldChecks(trial: (() => Promise<unknown>) | undefined, onTr
     faults,
     onChange: () => {
       changes.current.made += 1;
+    },
+    onSubmit: () => {
+      changes.current.tried = changes.current.made;
     },
     onBlur: ({ relatedTarget }) => {
       // Who presses a button of the dialog gets its answer.

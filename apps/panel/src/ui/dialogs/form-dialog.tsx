@@ -54,6 +54,8 @@ export interface FormDialogProps<A> {
   readonly onClose: () => void;
   readonly onDone?: (answer: A) => void;
   readonly extra?: ReactNode;
+  /** The field that the button waits for: it stays in sight, however long the rest is. */
+  readonly last?: ReactElement | false;
   readonly children?: ReactNode;
 }
 
@@ -70,6 +72,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     isReady = true,
     isDanger = false,
     size = 'medium',
+    last = false,
     send,
     insist,
     onClose,
@@ -90,6 +93,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
   const submitForm = (event: SyntheticEvent): void => {
     event.preventDefault();
     if (!isFit || isPending) return;
+    checks.onSubmit();
     if (isReady) mutate(null);
     else setTaken(true);
   };
@@ -118,13 +122,18 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
           <FaultsContext value={faultsOf(error)}>
             <TriedContext value={checks.faults}>{props.children}</TriedContext>
           </FaultsContext>
+        </Form>
+      </ModalBody>
+      {(last !== false || isTaken) && (
+        <Form className="dialog-last" onSubmit={submitForm} onChange={change} noValidate>
+          {last}
           {isTaken && (
             <HelperText role="status">
               <HelperTextItem>{texts.dialogs.waits}</HelperTextItem>
             </HelperText>
           )}
         </Form>
-      </ModalBody>
+      )}
       {/* Beside what was pressed: at the end of a long form nobody would see it. */}
       {error !== null && <div className="dialog-error">{props.explain?.(error) ?? <ProblemCard error={error} />}</div>}
       <ModalFooter>
