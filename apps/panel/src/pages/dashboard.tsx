@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactElement, ReactNode } from 'react';
+import { lazy, Suspense, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import {
   clusterQuery,
@@ -19,13 +19,11 @@ import { span, useNow } from '../ui/time.js';
 import { AttentionList } from './dashboard/attention-list.js';
 import { directorsNow } from './dashboard/directors.js';
 import { FirstRun } from './dashboard/first-run.js';
-import { LatestEvents } from './dashboard/latest-events.js';
-import { ServiceGrid } from './dashboard/service-grid.js';
-import { TopologyCard } from '../load-balancing/topology/topology-card.js';
 import './dashboard/dashboard.css';
 
 type Tally = Schemas['TallyView'];
 const t = texts.dashboard;
+const FurtherCards = lazy(async () => ({ default: (await import('./dashboard/further-cards.js')).FurtherCards }));
 
 const total = ({ up, degraded, unknown, down }: Tally): number => up + degraded + unknown + down;
 const worst = ({ degraded, unknown, down }: Tally): ObservedState =>
@@ -140,13 +138,7 @@ export function DashboardPage(): ReactElement {
           <>
             <AttentionList />
             <Numbers />
-            {isTopPainted && (
-              <>
-                <ServiceGrid />
-                <LatestEvents />
-                <TopologyCard />
-              </>
-            )}
+            <Suspense>{isTopPainted && <FurtherCards />}</Suspense>
           </>
         )}
       </div>

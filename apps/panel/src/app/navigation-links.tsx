@@ -1,0 +1,83 @@
+import { Nav, NavGroup, PageContext } from '@patternfly/react-core';
+import { Link, useRouter, useRouterState } from '@tanstack/react-router';
+import { memo, useContext, useEffect, type MouseEvent, type ReactElement } from 'react';
+import { texts } from '../texts/index.js';
+import { type Entry, useNavigation } from './navigation.js';
+
+const usePath = (): string => useRouterState({ select: ({ location }) => location.pathname });
+
+/** A page below another belongs to it in the navigation. */
+const isAt = (path: string, { to, views = [] }: Entry): boolean =>
+  path === to || views.some((view) => isAt(path, view)) || (to !== '/' && path.startsWith(`${to}/`));
+
+/** The navigation is longer than most windows are high. Not by `scrollIntoView`, after which Tab would pass the first link over. */
+function showCurrent(): void {
+  const link = document.querySelector('.pf-v6-c-nav__link.pf-m-current');
+  const bar = link?.closest('.pf-v6-c-page__sidebar');
+  const top = link?.getBoundingClientRect().top ?? 0;
+  if (top > window.innerHeight * 0.9) bar?.scrollBy(0, top - window.innerHeight / 2);
+}
+
+interface LinksProps {
+  readonly isOpen: boolean;
+  /** On a phone the navigation lies over the page that was asked for. */
+  readonly onChosen: (() => void) | null;
+}
+
+/** Plain elements: thirty items of PatternFly around links of the router would hold the first page up. */
+const Links = memo(function Links({ isOpen, onChosen }: LinksProps): ReactElement {
+  const path = usePath();
+  const router = useRouter();
+  useEffect(showCurrent, [path]);
+  const follow = (event: MouseEvent, { to }: Entry): void => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    onChosen?.();
+    void router.navigate({ to });
+  };
+  return (
+    <Nav aria-label={texts.shell.navigation}>
+      {useNavigation().map(({ text, entries }) => (
+        <NavGroup key={text} {...(text === null ? { 'aria-label': texts.shell.start } : { title: text })}>
+          {entries.map((entry) => (
+            <li key={entry.to} className="pf-v6-c-nav__item">
+              <a
+                href={`${router.basepath}${entry.to}`}
+                className={isAt(path, entry) ? 'pf-v6-c-nav__link pf-m-current' : 'pf-v6-c-nav__link'}
+                aria-current={isAt(path, entry) ? 'page' : undefined}
+                tabIndex={isOpen ? undefined : -1}
+                onPointerEnter={() => void router.preloadRoute({ to: entry.to })}
+                onClick={(event) => follow(event, entry)}
+              >
+                {entry.text}
+              </a>
+            </li>
+          ))}
+        </NavGroup>
+      ))}
+    </Nav>
+  );
+});
+
+export function MainNavigation(): ReactElement {
+  const { isSidebarOpen, isMobile, onSidebarToggle } = useContext(PageContext);
+  return <Links isOpen={isSidebarOpen} onChosen={isMobile ? onSidebarToggle : null} />;
+}
+
+/** The pages of one entry of the navigation, side by side. */
+export function Views(): ReactElement | null {
+  const path = usePath();
+  const entry = useNavigation()
+    .flatMap(({ entries }) => entries)
+    .find((one) => isAt(path, one));
+  if (entry?.views === undefined) return null;
+  return (
+    <nav className="views" aria-label={entry.text}>
+      {entry.views.map(({ to, text }) => (
+        <Link key={to} to={to}>
+          {text}
+        </Link>
+      ))}
+    </nav>
+  );
+}
