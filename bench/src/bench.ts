@@ -35,9 +35,9 @@ export const againstBar = (
 /** Rounds of each measurement; medians of them are compared. */
 export const ROUNDS = 5;
 
-export async function inRounds<T>(measure: () => Promise<T>): Promise<T[]> {
+export async function inRounds<T>(measure: () => Promise<T>, rounds = ROUNDS): Promise<T[]> {
   const found: T[] = [];
-  while (found.length < ROUNDS) found.push(await measure());
+  while (found.length < rounds) found.push(await measure());
   return found;
 }
 

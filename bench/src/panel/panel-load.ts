@@ -9,6 +9,8 @@ import { PlainTab } from './plain-tab.js';
 /** 400 kbit/s, in bytes, with the round trip of a poor mobile line. */
 const SLOW_LINE = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
 const QUIET_MS = 3000;
+/** On shared cores one load takes twice as long as the next. */
+const LOADS = 15;
 
 /** The page answers when its heading is there, and a task that was queued then has run and been painted. */
 const ANSWERS = `const painted = (selector) => new Promise((resolve) => {
@@ -74,7 +76,7 @@ async function watchLoad(tab: PlainTab): Promise<Load> {
 
 async function measure(visit: Visit, say: BenchPlace['say']): Promise<Comparison[]> {
   await onDashboard(visit, null, watchLoad);
-  const loads = await inRounds(() => onDashboard(visit, null, watchLoad));
+  const loads = await inRounds(() => onDashboard(visit, null, watchLoad), LOADS);
   const words = await inRounds(() => onDashboard(visit, SLOW_LINE, (tab) => tab.evaluate<number>(FIRST_WORDS)));
   const all = (figure: keyof Load): number[] => loads.map((load) => load[figure]);
   say(`The cluster's state is on the page after ${median(all('figuresMs')).toFixed(0)} ms`);
