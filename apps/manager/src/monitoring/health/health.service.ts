@@ -22,13 +22,8 @@ export class HealthService {
 
   /** How the whole cluster is. */
   async now(): Promise<HealthView> {
-    const [nodes, services, openAlarms, errors] = await Promise.all([
-      this.nodes(),
-      this.services(),
-      this.alarms.countOpen(),
-      this.alarms.errors(),
-    ]);
-    const parts = [queuePart(this.runs.isReady, this.watchdog.silentForMs), ...outageParts(errors)];
+    const [nodes, services, alarms] = await Promise.all([this.nodes(), this.services(), this.alarms.summary()]);
+    const parts = [queuePart(this.runs.isReady, this.watchdog.silentForMs), ...outageParts(alarms.oldest)];
     const settled = services.filter(({ isApplying }) => !isApplying);
     const { state, reason } = worstOf([...parts, ...nodes, ...settled]);
     return {
@@ -38,7 +33,7 @@ export class HealthService {
       at: this.clock.now(),
       nodes: tallyOf(nodes),
       virtualServices: { ...tallyOf(settled), applying: services.length - settled.length },
-      openAlarms,
+      openAlarms: alarms.open,
     };
   }
 

@@ -102,22 +102,14 @@ export class AlarmRepository {
     return new Map(rows.map((row) => [row.subject_id, toAlarm(row)]));
   }
 
-  /** How many are raised and not acknowledged. */
-  async countOpen(): Promise<number> {
-    const [row] = await preparedRows<{ count: number }>(
+  /** The oldest raised alarm of each code and severity, and how many of all are not acknowledged. */
+  async summary(): Promise<{ readonly oldest: Alarm[]; readonly open: number }> {
+    const rows = await preparedRows<AlarmRow & { readonly open: number }>(
       this.transactor.reader,
-      'SELECT count(*)::int AS count FROM alarm WHERE cleared_at IS NULL AND acknowledged_at IS NULL',
+      `SELECT DISTINCT ON (code, severity) *, (count(*) FILTER (WHERE acknowledged_at IS NULL) OVER ())::int AS open
+       FROM alarm WHERE cleared_at IS NULL ORDER BY code, severity, id`,
     );
-    return row?.count ?? 0;
-  }
-
-  /** The oldest raised error of each code. */
-  async errors(): Promise<Alarm[]> {
-    const rows = await preparedRows<AlarmRow>(
-      this.transactor.reader,
-      `SELECT DISTINCT ON (code) * FROM alarm WHERE cleared_at IS NULL AND severity = 'error' ORDER BY code, id`,
-    );
-    return rows.map(toAlarm);
+    return { oldest: rows.map(toAlarm), open: rows[0]?.open ?? 0 };
   }
 
   /** Alarms before an id, newest first; `raised` leaves the cleared ones out. */
