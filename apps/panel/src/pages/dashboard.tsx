@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import { lazy, Suspense, type ReactElement, type ReactNode } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import {
   clusterQuery,
@@ -10,6 +10,7 @@ import {
   servicesQuery,
   alarmsQuery,
 } from '../api/machines.js';
+import { TopologyCard } from '../load-balancing/topology/topology-card.js';
 import { texts } from '../texts/index.js';
 import { useGathering, usePainted } from '../ui/later.js';
 import { Loaded, Page } from '../ui/page.js';
@@ -20,10 +21,11 @@ import { AttentionList } from './dashboard/attention-list.js';
 import { directorsNow } from './dashboard/directors.js';
 import { FirstRun } from './dashboard/first-run.js';
 import './dashboard/dashboard.css';
+import { LatestEvents } from './dashboard/latest-events.js';
+import { ServiceGrid } from './dashboard/service-grid.js';
 
 type Tally = Schemas['TallyView'];
 const t = texts.dashboard;
-const FurtherCards = lazy(async () => ({ default: (await import('./dashboard/further-cards.js')).FurtherCards }));
 
 const total = ({ up, degraded, unknown, down }: Tally): number => up + degraded + unknown + down;
 const worst = ({ degraded, unknown, down }: Tally): ObservedState =>
@@ -138,7 +140,13 @@ export function DashboardPage(): ReactElement {
           <>
             <AttentionList />
             <Numbers />
-            <Suspense>{isTopPainted && <FurtherCards />}</Suspense>
+            {isTopPainted && (
+              <>
+                <ServiceGrid />
+                <LatestEvents />
+                <TopologyCard />
+              </>
+            )}
           </>
         )}
       </div>

@@ -152,7 +152,6 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
         {mayInsist && (
           <Button
             variant={isOvertaken && !isDanger ? 'primary' : 'danger'}
-            autoFocus={isOvertaken}
             isDisabled={!isFit || !isReady || isPending}
             onClick={() => mutate(error)}
           >
