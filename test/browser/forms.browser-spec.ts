@@ -105,6 +105,46 @@ describe('two people who edit one thing see each other’s change, and keep both
   });
 });
 
+describe('grants, which are saved whole,', () => {
+  it('are not saved over somebody else’s unseen', async () => {
+    const path = `/users/${await firstOf('/users?q=night')}/grants`;
+    await page.goto('/panel/users');
+    await button('Actions: night').click();
+    await page.getByRole('menuitem', { name: 'Grants' }).click();
+    await page.getByLabel('Add a service, a node or a site').selectOption({ label: 'shop' });
+    await admin.put(path, { items: [{ resource: 'node', id: await firstOf('/nodes'), scopes: ['nodes:write'] }] });
+    await button('Save').click();
+    await page.getByText('Node front: – → nodes:write').waitFor();
+    await button('Save mine instead').click();
+    await dialog().waitFor({ state: 'detached' });
+    expect((await admin.get(path)).body).toMatchObject({ items: [{ resource: 'virtual-service' }] });
+  });
+});
+
+describe('a change that failed', () => {
+  it('stays on the screen, however many follow it', async () => {
+    const error = { code: 'apply-failed', message: 'The director refused it.' };
+    await page.goto('/panel/addresses');
+    await page.route(
+      '**/api/v1/addresses?dryRun=false*',
+      async (route) => {
+        const { operation } = (await (await route.fetch()).json()) as { operation: { id: string } };
+        const failed = { ...operation, state: 'failed', error, finishedAt: new Date().toISOString() };
+        await page.route(`**/operations/${operation.id}`, (again) => again.fulfill({ json: failed }));
+        await route.fulfill({ status: 202, json: { operation: failed } });
+      },
+      { times: 1 },
+    );
+    for (const last of [11, 12, 13, 14, 15]) {
+      await button('Add address').click();
+      await field(/^Address/).fill(`192.0.2.1${last}`);
+      await page.keyboard.press('Enter');
+      await page.getByRole('row', { name: `192.0.2.1${last}` }).waitFor();
+    }
+    expect(await page.getByText(error.message).count()).toBe(1);
+  });
+});
+
 describe('a field that is left', () => {
   it.each([
     ['sms/accounts', /^Add/, /^Name/, 'No Name!', /^Must/],

@@ -113,7 +113,11 @@ describe('redundancy in the panel', () => {
     await dialog().getByLabel('User name').fill('fence');
     await dialog().getByLabel('Password').fill('board secret');
     await expectFit(page, 'redundancy-fence-dialog');
-    await submit('Save');
+    const theirs = { kind: 'redfish', host: '192.0.2.102', userName: 'other', password: 'theirs' };
+    await (await manager.logIn()).put(`/redundancy/fence-devices/${regular.machine.id}`, theirs);
+    await press('Save');
+    await dialog().getByText('Host: – → 192.0.2.102').waitFor();
+    await submit('Save mine instead');
     await expect.poll(() => standby.state?.sections?.partnership?.fence?.password).toBe('board secret');
     await expect.poll(() => regular.state?.sections?.partnership).toEqual({ fence: null, canBeFenced: true });
     for (const table of ['redundancy_settings', 'machine_state', 'command', 'audit_entry']) {
@@ -257,8 +261,14 @@ describe('redundancy in the panel', () => {
     await submit('Save');
     await press('Edit');
     await dialog().getByLabel('Fallback').selectOption('automatic');
-    await submit('Save');
+    const other = await manager.logIn();
+    const { spec } = (await other.get('/manager-pair')).body as { spec: object };
+    await other.put('/manager-pair', { spec: { ...spec, stableSeconds: 600 } });
+    await press('Save');
+    await dialog().getByText('Stable seconds: 300 → 600').waitFor();
+    await submit('Keep both changes');
     await page.getByText('Automatic', { exact: true }).waitFor();
+    expect((await other.get('/manager-pair')).body).toMatchObject({ spec: { stableSeconds: 600 } });
     await expectFit(page, 'manager-pair');
     await press('Remove');
     await submit('Remove');
