@@ -103,7 +103,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
 function joinChecks({ config, host, identity }: JoinParts): JoinCheck[] {
   const device = (): string => segmentDevice(config.device, config.addresses);
   return [
-    reachManagerCheck,
+    reachManagerCheck(),
     kernelModulesCheck(host.modules),
     directRoutingCheck(host.network),
     tunnelingCheck(host.network, host.modules),

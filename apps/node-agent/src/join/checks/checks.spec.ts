@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { JoinTestRequest } from '#libs/contracts';
 import { FakeHost, FakeModules } from '#libs/host-testing';
 import { createCa, createSelfSigned, fingerprintOf, issueServerCertificate, managerServerName } from '#libs/pki';
@@ -149,17 +149,39 @@ describe('reaching the manager', () => {
     const dnsNames = [managerServerName(CLUSTER)] as const;
     const { keyPem, certificatePem } = await issueServerCertificate({ ...ca, dnsNames, now, days: 1 });
     const endpoints = await listen(keyPem, certificatePem + ca.caPem);
-    expect(await findingOf(reachManagerCheck, { endpoints, caFingerprint: fingerprintOf(ca.caPem) })).toMatch(/^pass/);
-    expect(await findingOf(reachManagerCheck, { endpoints })).toMatch(/^fail: .*not of the cluster's authority/);
+    expect(await findingOf(reachManagerCheck(), { endpoints, caFingerprint: fingerprintOf(ca.caPem) })).toMatch(
+      /^pass/,
+    );
+    expect(await findingOf(reachManagerCheck(), { endpoints })).toMatch(/^fail: .*not of the cluster's authority/);
     const second = { ...endpoints, addresses: ['127.0.0.1', '127.0.0.2'] };
-    expect(await findingOf(reachManagerCheck, { endpoints: second, caFingerprint: fingerprintOf(ca.caPem) })).toMatch(
+    expect(await findingOf(reachManagerCheck(), { endpoints: second, caFingerprint: fingerprintOf(ca.caPem) })).toMatch(
       /^warn: .*127\.0\.0\.2 port \d+: ECONNREFUSED/,
     );
+  });
+
+  it('does not blame the network for the time in which this node stood still', async () => {
+    const now = new Date();
+    const ca = await createCa({ clusterId: CLUSTER, now, years: 1 });
+    const dnsNames = [managerServerName(CLUSTER)] as const;
+    const { keyPem, certificatePem } = await issueServerCertificate({ ...ca, dnsNames, now, days: 1 });
+    const endpoints = await listen(keyPem, certificatePem);
+    const finding = findingOf(reachManagerCheck([20, 30_000]), { endpoints });
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+    expect(await finding).toMatch(/^pass/);
+  });
+
+  it('fails when the manager stays silent, after it was asked twice', async () => {
+    const silent = createServer((socket) => socket.on('error', () => undefined).resume());
+    await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => void silent.close());
+    const { port } = silent.address() as { port: number };
+    const endpoints = { addresses: ['127.0.0.1'], apiPort: port, redisPort: port, sequence: 1 };
+    expect(await findingOf(reachManagerCheck([20, 40]), { endpoints })).toMatch(/^fail: .*: no answer in 40 ms/);
   });
 
   it('fails when somebody else answers', async () => {
     const { keyPem, certificatePem } = await createSelfSigned({ commonName: 'x', now: new Date(), days: 1 });
     const endpoints = await listen(keyPem, certificatePem);
-    expect(await findingOf(reachManagerCheck, { endpoints })).toMatch(/^fail: .*another server answers/);
+    expect(await findingOf(reachManagerCheck(), { endpoints })).toMatch(/^fail: .*another server answers/);
   });
 });

@@ -3,33 +3,47 @@ import type { JoinTestRequest } from '#libs/contracts';
 import { managerServerName } from '#libs/pki';
 import { fail, pass, warn, type JoinCheck, type CheckFinding } from './check.js';
 
-const TIMEOUT_MS = 5000;
+/** For the first try and for the second: a node that has much to do takes seconds for a handshake. */
+const LIMITS_MS = [5000, 15_000] as const;
 
 interface Answer {
-  readonly target: string;
+  readonly address: string;
+  readonly port: number;
   readonly fault: string | null;
+  readonly isSilent: boolean;
   readonly ms: number;
 }
 
-/** TLS to every address of the manager, on the API's and the queue's port, as this node will need it. */
-export const reachManagerCheck: JoinCheck = {
-  check: 'reach-manager',
-  title: 'The node reaches the manager',
-  async run(request): Promise<CheckFinding> {
-    const { addresses, apiPort, redisPort } = request.endpoints;
-    const answers = await Promise.all(
-      addresses.flatMap((address) => [apiPort, redisPort].map((port) => reach(address, port, request))),
-    );
-    const told = answers.map(({ target, fault, ms }) => `${target}: ${fault ?? `${ms.toFixed(0)} ms`}`).join('; ');
-    const isWhole = (address: string): boolean =>
-      answers.every(({ target, fault }) => fault === null || !target.startsWith(`${address} `));
-    const fix = `Open TCP ports ${apiPort} and ${redisPort} of the manager for this node, and check the route to it (ip route get).`;
-    if (answers.every(({ fault }) => fault === null)) return pass(told);
-    return addresses.some(isWhole) ? warn(told, fix) : fail(told, fix);
-  },
-};
+/**
+ * TLS to every address of the manager, on the API's and the queue's port, as this node will need it. Silence alone refuses no node
+ * before it was met twice.
+ */
+export function reachManagerCheck([firstMs, secondMs]: readonly [number, number] = LIMITS_MS): JoinCheck {
+  return {
+    check: 'reach-manager',
+    title: 'The node reaches the manager',
+    async run(request): Promise<CheckFinding> {
+      const { addresses, apiPort, redisPort } = request.endpoints;
+      const first = await Promise.all(
+        addresses.flatMap((address) => [apiPort, redisPort].map((port) => reach(address, port, request, firstMs))),
+      );
+      const again = async (answer: Answer): Promise<Answer> =>
+        answer.isSilent ? reach(answer.address, answer.port, request, secondMs) : answer;
+      const answers = hasWholeAddress(first) ? first : await Promise.all(first.map(again));
+      const told = answers
+        .map(({ address, port, fault, ms }) => `${address} port ${port}: ${fault ?? `${ms.toFixed(0)} ms`}`)
+        .join('; ');
+      const fix = `Open TCP ports ${apiPort} and ${redisPort} of the manager for this node, and check the route to it (ip route get).`;
+      if (answers.every(({ fault }) => fault === null)) return pass(told);
+      return hasWholeAddress(answers) ? warn(told, fix) : fail(told, fix);
+    },
+  };
+}
 
-function reach(address: string, port: number, request: JoinTestRequest): Promise<Answer> {
+const hasWholeAddress = (answers: readonly Answer[]): boolean =>
+  answers.some((one) => answers.every(({ address, fault }) => fault === null || address !== one.address));
+
+function reach(address: string, port: number, request: JoinTestRequest, limitMs: number): Promise<Answer> {
   const startedMs = performance.now();
   return new Promise((resolve) => {
     const socket = connect({
@@ -39,12 +53,12 @@ function reach(address: string, port: number, request: JoinTestRequest): Promise
       // Nobody vouches for the authority before the node is enrolled; the fingerprint does.
       rejectUnauthorized: false,
     });
-    const finish = (fault: string | null): void => {
+    const finish = (fault: string | null, isSilent = false): void => {
       clearTimeout(timer);
       socket.destroy();
-      resolve({ target: `${address} port ${port}`, fault, ms: performance.now() - startedMs });
+      resolve({ address, port, fault, isSilent, ms: performance.now() - startedMs });
     };
-    const timer = setTimeout(() => finish(`no answer in ${TIMEOUT_MS} ms`), TIMEOUT_MS);
+    const timer = setTimeout(() => finish(`no answer in ${limitMs} ms`, true), limitMs);
     socket.once('secureConnect', () => finish(faultOf(socket.getPeerCertificate(true), request)));
     socket.once('error', (error: NodeJS.ErrnoException) => finish(error.code ?? error.message));
   });
