@@ -9,6 +9,9 @@ export interface PinnedEndpoint {
   readonly fingerprint: string;
 }
 
+/** A kernel takes a connection at once; for the handshake a busy program has so many times as long. */
+const HANDSHAKE_PATIENCE = 4;
+
 /** The machine that answers has another certificate than the pinned one. */
 export class OtherCertificate extends Error {}
 
@@ -22,11 +25,11 @@ export async function connectPinned(
 ): Promise<TLSSocket> {
   const socket = connect({ host, port, rejectUnauthorized: false, minVersion: 'TLSv1.2' });
   try {
-    await once(socket, 'secureConnect', { signal: AbortSignal.timeout(patienceMs) });
+    await until(socket, 'connect', patienceMs);
+    await until(socket, 'secureConnect', HANDSHAKE_PATIENCE * patienceMs);
   } catch (error) {
     socket.destroy();
-    const isLate = error instanceof Error && error.name === 'AbortError';
-    throw isLate ? new Error(`no answer within ${patienceMs / 1000} s`, { cause: error }) : error;
+    throw error;
   }
   socket.on('error', () => undefined);
   const seen = createHash('sha256').update(socket.getPeerCertificate().raw).digest();
@@ -34,4 +37,13 @@ export async function connectPinned(
   if (seen.length === pinned.length && timingSafeEqual(seen, pinned)) return socket;
   socket.destroy();
   throw new OtherCertificate('The machine has another certificate than the pinned one');
+}
+
+async function until(socket: TLSSocket, event: 'connect' | 'secureConnect', limitMs: number): Promise<void> {
+  try {
+    await once(socket, event, { signal: AbortSignal.timeout(limitMs) });
+  } catch (error) {
+    const isLate = error instanceof Error && error.name === 'AbortError';
+    throw isLate ? new Error(`no answer within ${limitMs / 1000} s`, { cause: error }) : error;
+  }
 }

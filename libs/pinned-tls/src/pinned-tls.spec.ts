@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:https';
-import type { AddressInfo } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { createServer as createTcpServer, type AddressInfo } from 'node:net';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createSelfSigned, fingerprintOf } from '#libs/pki';
 import { connectPinned, exchange, OtherCertificate, type PinnedEndpoint } from './index.js';
 
@@ -32,6 +32,17 @@ describe(connectPinned.name, () => {
     const socket = await connectPinned(endpoint, 1000);
     expect(await exchange(socket, { ...QUESTION, limitMs: 1000 })).toMatchObject({ status: 200, text: 'good' });
     expect(seen).toEqual(['{"a":1}']);
+  });
+
+  it('waits longer for the handshake of a busy program than for its kernel', async () => {
+    const busy = createTcpServer({ pauseOnConnect: true }, (socket) => {
+      setTimeout(() => server.emit('connection', socket), 1100);
+    });
+    await new Promise<void>((resolve) => busy.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => void busy.close());
+    const socket = await connectPinned({ ...endpoint, port: (busy.address() as AddressInfo).port }, 1000);
+    expect(socket.getProtocol()).toMatch(/^TLS/);
+    socket.destroy();
   });
 
   it.each(['ab'.repeat(32), 'ab', ''])('leaves a machine whose certificate is not "%s"', async (fingerprint) => {
