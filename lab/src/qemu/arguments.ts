@@ -27,8 +27,12 @@ const KERNEL_ARGUMENTS = [
   'nokaslr norandmaps',
 ].join(' ');
 
-/** `-erms`: else the kernel copies and clears memory by single bytes, which are translated one by one. */
-const TRANSLATED = ['-accel', 'tcg,thread=multi', '-cpu', 'max,-erms'];
+/**
+ * Not `max`: what a newer processor has is dear to translate. With `erms` the kernel copies and clears memory by single bytes; AVX and
+ * protection keys make every change of task slower. `rdrand` fills the pool of random numbers at boot.
+ */
+const PLAIN_PROCESSOR = 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+cx16,+rdrand,+aes,+pclmulqdq,+rdtscp,+arat';
+const TRANSLATED = ['-accel', 'tcg,thread=multi', '-cpu', PLAIN_PROCESSOR];
 
 /** QEMU's argv without any device (qemu-system-x86_64(1)). */
 export function bareGuestArgv(hardware: GuestHardware): string[] {
