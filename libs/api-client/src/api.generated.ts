@@ -8156,6 +8156,8 @@ export interface components {
             /** @description How often it was found since it was raised. */
             occurrences: number;
             acknowledgedBy: components["schemas"]["ActorView"] | null;
+            /** @description Clients of a store, a site, SMS or a writer role are not served: `/health` is down while this is raised, acknowledged or not. */
+            isOutage: boolean;
             subject: components["schemas"]["SubjectView"];
             /** @description What you can do. */
             hint: string;
@@ -8198,6 +8200,8 @@ export interface components {
             reason: string;
             /** @description The queue; and `storage`, `sites`, `sms` and `redundancy` while clients feel an outage of them. */
             parts: components["schemas"]["PartView"][];
+            /** @description How many stores, sites, SMS services and writer roles serve no client: the alarms with `isOutage`. */
+            outages: number;
             /** @description Alarms that nobody has acknowledged. */
             openAlarms: number;
             /** Format: date-time */

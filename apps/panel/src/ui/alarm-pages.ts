@@ -14,7 +14,3 @@ export type AlarmPage = (typeof PAGES)[number][1];
 /** The page on which an alarm of storage, sites, SMS or redundancy is dealt with. */
 export const pageOfAlarm = (code: Schemas['AlarmCode']): AlarmPage | undefined =>
   PAGES.find(([prefix]) => code.startsWith(prefix))?.[1];
-
-/** Clients feel it like a dead service, whether or not somebody has acknowledged it. */
-export const isOutage = ({ code, severity }: Pick<Schemas['AlarmView'], 'code' | 'severity'>): boolean =>
-  severity === 'error' && pageOfAlarm(code) !== undefined;

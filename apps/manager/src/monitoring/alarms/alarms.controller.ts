@@ -11,7 +11,7 @@ import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { RUNBOOKS } from '../../records/alarms/runbooks.js';
-import type { Alarm } from '../../records/alarms/alarm.js';
+import { isOutage, type Alarm } from '../../records/alarms/alarm.js';
 import { AlarmsQuery, AlarmView } from '../../records/alarms/alarm.dto.js';
 import { AlarmRepository } from '../../records/alarms/alarm.repository.js';
 
@@ -82,6 +82,7 @@ function toAlarmView(alarm: Alarm): AlarmView {
     revision,
     code,
     severity,
+    isOutage: isOutage(alarm),
     message,
     hint,
     runbook: { meaning, effect, steps: [...steps] },

@@ -51,6 +51,10 @@ export class HealthView {
   @ApiProperty({ type: [PartView] })
   parts!: PartView[];
 
+  /** How many stores, sites, SMS services and writer roles serve no client: the alarms with `isOutage`. */
+  @ApiProperty({ type: 'integer' })
+  outages!: number;
+
   /** Alarms that nobody has acknowledged. */
   @ApiProperty({ type: 'integer' })
   openAlarms!: number;

@@ -33,6 +33,7 @@ export class HealthService {
       at: this.clock.now(),
       nodes: tallyOf(nodes),
       virtualServices: { ...tallyOf(settled), applying: services.length - settled.length },
+      outages: alarms.outages,
       openAlarms: alarms.open,
     };
   }

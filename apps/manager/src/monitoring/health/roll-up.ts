@@ -1,7 +1,7 @@
 import type { ObservedState } from '#libs/domain';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { PAUSE_MS } from '../../platform/redis/answer-record.js';
-import type { Alarm, AlarmCode } from '../../records/alarms/alarm.js';
+import { isOutage, OUTAGE_PARTS, type Alarm } from '../../records/alarms/alarm.js';
 import type { PartView } from './health.dto.js';
 
 /** From the best to the worst; what is unknown is worse than what is known to be degraded. */
@@ -35,18 +35,10 @@ export function queuePart(isConnected: boolean, silentForMs: number): PartView {
   return { name, state: 'degraded', reason: 'Redis cannot be reached; the machines go on as they are.' };
 }
 
-/** Alarms that say that clients are not served, by the part that they are of. */
-const OUTAGES: Partial<Record<AlarmCode, string>> = {
-  'store-state': 'storage',
-  'site-state': 'sites',
-  'sms-gateways': 'sms',
-  'role-unserved': 'redundancy',
-};
-
 /** The parts beside load balancing that are down, whether or not somebody has acknowledged that. */
 export function outageParts(raised: readonly Pick<Alarm, 'code' | 'severity' | 'message'>[]): PartView[] {
-  return Object.entries(OUTAGES).flatMap(([code, name]) => {
-    const alarm = raised.find((one) => one.code === code && one.severity === 'error');
+  return Object.entries(OUTAGE_PARTS).flatMap(([code, name]) => {
+    const alarm = raised.find((one) => one.code === code && isOutage(one));
     return alarm === undefined ? [] : [{ name, state: 'down', reason: alarm.message }];
   });
 }

@@ -36,6 +36,9 @@ export class AlarmView extends ObjectView {
   @ApiProperty({ enum: ['warning', 'error'] })
   severity!: string;
 
+  /** Clients of a store, a site, SMS or a writer role are not served: `/health` is down while this is raised, acknowledged or not. */
+  isOutage!: boolean;
+
   subject!: SubjectView;
 
   @ApiProperty({ example: 'node-1 is unknown: node-1 has been silent for 11 s.' })

@@ -7,7 +7,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { EventSubject } from '../events/event.js';
 import type { OperationActor } from '../../platform/actor/actor.js';
-import type { Alarm, AlarmCode, NewAlarm } from './alarm.js';
+import { isOutage, type Alarm, type AlarmCode, type NewAlarm } from './alarm.js';
 
 interface AlarmRow {
   readonly id: string;
@@ -102,14 +102,16 @@ export class AlarmRepository {
     return new Map(rows.map((row) => [row.subject_id, toAlarm(row)]));
   }
 
-  /** The oldest raised alarm of each code and severity, and how many of all are not acknowledged. */
-  async summary(): Promise<{ readonly oldest: Alarm[]; readonly open: number }> {
-    const rows = await preparedRows<AlarmRow & { readonly open: number }>(
+  /** The oldest raised alarm of each code and severity, how many of all are not acknowledged, and how many are outages. */
+  async summary(): Promise<{ readonly oldest: Alarm[]; readonly open: number; readonly outages: number }> {
+    const rows = await preparedRows<AlarmRow & { readonly open: number; readonly alike: number }>(
       this.transactor.reader,
-      `SELECT DISTINCT ON (code, severity) *, (count(*) FILTER (WHERE acknowledged_at IS NULL) OVER ())::int AS open
+      `SELECT DISTINCT ON (code, severity) *, (count(*) FILTER (WHERE acknowledged_at IS NULL) OVER ())::int AS open,
+              (count(*) OVER (PARTITION BY code, severity))::int AS alike
        FROM alarm WHERE cleared_at IS NULL ORDER BY code, severity, id`,
     );
-    return { oldest: rows.map(toAlarm), open: rows[0]?.open ?? 0 };
+    const outages = rows.filter(isOutage).reduce((sum, { alike }) => sum + alike, 0);
+    return { oldest: rows.map(toAlarm), open: rows[0]?.open ?? 0, outages };
   }
 
   /** Alarms before an id, newest first; `raised` leaves the cleared ones out. */

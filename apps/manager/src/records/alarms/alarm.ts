@@ -37,6 +37,17 @@ export const ALARM_CODES = [
 ] as const;
 export type AlarmCode = (typeof ALARM_CODES)[number];
 
+/** Alarms that, as errors, say that clients are not served; by the part of the cluster that they are of. */
+export const OUTAGE_PARTS: Partial<Record<AlarmCode, string>> = {
+  'store-state': 'storage',
+  'site-state': 'sites',
+  'sms-gateways': 'sms',
+  'role-unserved': 'redundancy',
+};
+
+export const isOutage = ({ code, severity }: Pick<NewAlarm, 'code' | 'severity'>): boolean =>
+  severity === 'error' && code in OUTAGE_PARTS;
+
 export interface NewAlarm {
   readonly code: AlarmCode;
   readonly severity: 'warning' | 'error';

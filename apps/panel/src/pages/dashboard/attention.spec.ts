@@ -27,6 +27,7 @@ const node = (
 const alarm = (name: string, subject: string): Watched['alarms'][number] => ({
   ...{ id: name, code: 'node-state', message: name, severity: 'warning', createdAt: '', acknowledgedAt: null },
   subject: { type: 'node', id: subject, name: subject },
+  isOutage: false,
 });
 const names = (watched: Partial<Watched>): string[] =>
   attentionOf({ services: [], nodes: [], alarms: [], ...watched }).map(({ id }) => id);
@@ -55,7 +56,13 @@ describe(attentionOf.name, () => {
   });
 
   it('puts a dead store above what is only degraded, even when its alarm is acknowledged', () => {
-    const dead = { ...alarm('store', 'main'), code: 'store-state', severity: 'error', acknowledgedAt: '' } as const;
+    const dead = {
+      ...alarm('store', 'main'),
+      code: 'store-state',
+      severity: 'error',
+      isOutage: true,
+      acknowledgedAt: '',
+    } as const;
     expect(names({ services: [service('slow', status('degraded'))], alarms: [dead] })).toEqual(['store', 'slow']);
   });
 

@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client/browser';
-import { isOutage, pageOfAlarm, type AlarmPage } from '../../ui/alarm-pages.js';
+import { pageOfAlarm, type AlarmPage } from '../../ui/alarm-pages.js';
 import { type ObservedState, shownState } from '../../ui/shown-state.js';
 import { inOrder } from '../../ui/sorting.js';
 
@@ -41,7 +41,7 @@ type Node = Pick<Schemas['NodeView'], 'id' | 'name'> & {
 };
 type Alarm = Pick<
   Schemas['AlarmView'],
-  'id' | 'code' | 'message' | 'subject' | 'severity' | 'createdAt' | 'acknowledgedAt'
+  'id' | 'code' | 'message' | 'subject' | 'severity' | 'isOutage' | 'createdAt' | 'acknowledgedAt'
 >;
 
 export interface Watched {
@@ -136,14 +136,13 @@ export function attentionOf({ services, nodes, alarms }: Watched): Ailing[] {
     rate({ id, name, kind: 'node', state: shown(status), reason, since }, weight, connections);
   }
   const told = new Set(rated.map(({ ailing }) => ailing.id));
-  for (const { id, code, message, subject, severity, createdAt, acknowledgedAt } of alarms) {
+  for (const { id, code, message, subject, severity, isOutage, createdAt, acknowledgedAt } of alarms) {
     const page = pageOfAlarm(code);
-    const isFelt = isOutage({ code, severity });
-    if ((acknowledgedAt !== null && !isFelt) || told.has(subject.id)) continue;
+    if ((acknowledgedAt !== null && !isOutage) || told.has(subject.id)) continue;
     const state = severity === 'error' ? 'down' : 'degraded';
     rate(
       { id, name: subject.name, kind: 'alarm', page, state, reason: message, since: createdAt },
-      isFelt ? KIND.service : KIND.alarm,
+      isOutage ? KIND.service : KIND.alarm,
       0,
     );
   }
