@@ -1,5 +1,3 @@
-import { Button } from '@patternfly/react-core';
-import { useMutation } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
@@ -7,10 +5,9 @@ import { useFollow } from '../../changes/changes.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
-import { Revealed } from '../../ui/dialogs/revealed.js';
-import { ProblemCard } from '../../ui/problem-card.js';
+import { usePreflight } from '../../ui/dialogs/preflight.js';
 import { bodyOf, draftOf, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
 import { MemberFields, RuleFields } from './group-fields.js';
 import { Preflight } from './preflight.js';
@@ -30,14 +27,13 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
     const { params, body } = patchOf(attempt);
     return answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params: { ...params, query }, body }));
   };
-  const trial = useMutation({ mutationFn: () => save(TRIED) });
+  const isFit = isComplete(draft);
+  const preflight = usePreflight(save, isFit, ({ object }) => <Preflight checks={object?.status.checks ?? []} />);
   const follow = useFollow();
   const change = (part: Partial<GroupDraft>): void => {
     setDraft({ ...draft, ...part });
-    trial.reset();
+    preflight.forget();
   };
-  const checks = trial.data?.object?.status.checks;
-  const isFit = isComplete(draft);
   return (
     <FormDialog
       title={present === null ? t.add : t.editTitle(present.name)}
@@ -50,11 +46,7 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
       }}
       send={save}
       trial={save}
-      extra={
-        <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
-          {t.preflight}
-        </Button>
-      }
+      extra={preflight.button}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >
@@ -76,16 +68,7 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
           pointer="/spec/description"
         />
       </MoreSettings>
-      {trial.error !== null && (
-        <Revealed>
-          <ProblemCard error={trial.error} />
-        </Revealed>
-      )}
-      {checks !== undefined && (
-        <Revealed>
-          <Preflight checks={checks} />
-        </Revealed>
-      )}
+      {preflight.answer}
     </FormDialog>
   );
 }

@@ -1,5 +1,5 @@
-import { Alert, Button } from '@patternfly/react-core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
@@ -11,13 +11,12 @@ import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
-import { Revealed } from '../../ui/dialogs/revealed.js';
-import { ProblemCard } from '../../ui/problem-card.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { usePreflight } from '../../ui/dialogs/preflight.js';
 
 type Spec = Required<Schemas['ManagerPairSpec']>;
 const t = texts.managerPair;
-const { choose, fallback, fallbacks, preflight, stable } = texts.redundancyGroups;
+const { choose, fallback, fallbacks, stable } = texts.redundancyGroups;
 const FALLBACKS = (['manual', 'automatic'] as const).map((one) => [one, fallbacks[one]] as const);
 const NEW_PAIR: Spec = { primaryNodeId: '', secondaryNodeId: '', quorumIp: '', fallback: 'manual', stableSeconds: 300 };
 
@@ -50,16 +49,20 @@ export function PairDialog({
     const body = { spec: { ...spec, ...seen.spec, ...changedOf(first, spec) } };
     return answerOf(api.PUT('/api/v1/manager-pair', { params, body }));
   };
-  const trial = useMutation({ mutationFn: () => save(TRIED) });
+  const isFit = ![spec.primaryNodeId, spec.secondaryNodeId, spec.quorumIp].includes('');
+  const preflight = usePreflight(save, isFit, ({ hint }) => (
+    <Alert isInline component="h2" variant="success" title={t.fit}>
+      {hint}
+    </Alert>
+  ));
   const field = <Name extends keyof Spec>(name: Name) => ({
     value: draft[name],
     pointer: `/spec/${name}`,
     onChange: (value: string) => {
       setDraft({ ...draft, [name]: value });
-      trial.reset();
+      preflight.forget();
     },
   });
-  const isFit = ![spec.primaryNodeId, spec.secondaryNodeId, spec.quorumIp].includes('');
   return (
     <FormDialog
       title={isNew ? t.setUp : t.title}
@@ -69,13 +72,7 @@ export function PairDialog({
       isFit={isFit}
       send={save}
       trial={save}
-      extra={
-        isNew && (
-          <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
-            {preflight}
-          </Button>
-        )
-      }
+      extra={isNew && preflight.button}
       onDone={({ operation }) => follow(operation)}
       onClose={onClose}
     >
@@ -100,18 +97,7 @@ export function PairDialog({
           />
         )}
       </div>
-      {trial.error !== null && (
-        <Revealed>
-          <ProblemCard error={trial.error} />
-        </Revealed>
-      )}
-      {trial.isSuccess && (
-        <Revealed>
-          <Alert isInline component="h2" variant="success" title={t.fit}>
-            {trial.data.hint}
-          </Alert>
-        </Revealed>
-      )}
+      {preflight.answer}
     </FormDialog>
   );
 }

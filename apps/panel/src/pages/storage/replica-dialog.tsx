@@ -1,5 +1,5 @@
-import { Alert, Button } from '@patternfly/react-core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
@@ -8,12 +8,11 @@ import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { FormDialog, TRIED, type Attempt } from '../../ui/dialogs/form-dialog.js';
-import { Revealed } from '../../ui/dialogs/revealed.js';
-import { ProblemCard } from '../../ui/problem-card.js';
+import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { usePreflight } from '../../ui/dialogs/preflight.js';
 
 const t = texts.storage.replica;
-const { choose, preflight } = texts.redundancyGroups;
+const { choose } = texts.redundancyGroups;
 
 interface ReplicaDialogProps {
   readonly store: Schemas['StoreView'];
@@ -38,16 +37,16 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
   const { dialog, patchOf } = useTwoEditors(store, { spec: { replica } });
   const save = (attempt: Attempt) =>
     answerOf(api.PATCH('/api/v1/stores/{id}', { ...patchOf(attempt), body: { spec: { replica } } }));
-  const trial = useMutation({ mutationFn: () => save(TRIED) });
+  const isFit = !Object.values(replica).includes('');
+  const preflight = usePreflight(save, isFit, () => <Alert isInline component="h2" variant="success" title={t.fit} />);
   const field = (name: keyof typeof draft) => ({
     value: draft[name],
     pointer: `/spec/replica/${name}`,
     onChange: (value: string) => {
       setDraft({ ...draft, [name]: value });
-      trial.reset();
+      preflight.forget();
     },
   });
-  const isFit = !Object.values(replica).includes('');
   return (
     <FormDialog
       {...dialog}
@@ -57,11 +56,7 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
       isFit={isFit}
       send={save}
       trial={save}
-      extra={
-        <Button variant="secondary" isDisabled={!isFit} isLoading={trial.isPending} onClick={() => trial.mutate()}>
-          {preflight}
-        </Button>
-      }
+      extra={preflight.button}
       onDone={onDone}
       onClose={onClose}
     >
@@ -69,16 +64,7 @@ export function ReplicaDialog({ store, onDone, onClose }: ReplicaDialogProps): R
       {isOnDevice && <TextField label={t.device} help={t.deviceHelp} isRequired {...field('device')} />}
       <TextField label={t.address} help={t.addressHelp} isRequired {...field('address')} />
       <TextField label={t.link} help={t.linkHelp} {...field('linkAddress')} />
-      {trial.error !== null && (
-        <Revealed>
-          <ProblemCard error={trial.error} />
-        </Revealed>
-      )}
-      {trial.isSuccess && (
-        <Revealed>
-          <Alert isInline component="h2" variant="success" title={t.fit} />
-        </Revealed>
-      )}
+      {preflight.answer}
     </FormDialog>
   );
 }
