@@ -1,5 +1,5 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 
 type AskPage<Item> = (query: { limit: number; cursor?: string }) => Promise<{
   readonly items: readonly Item[];
@@ -54,7 +54,7 @@ export interface Log<Item> {
   readonly setWhole: (isWhole: boolean) => void;
 }
 
-/** A log, read from its newest end, a page at a time. What is read of it as a whole is read once: only its newest pages follow the cluster. */
+/** A log, read from its newest end, a page at a time. Its newest pages follow the cluster; the whole is read again only when they no longer join it. */
 export function usePaged<Item extends Entry>(
   queryKey: readonly unknown[],
   ask: AskPage<Item>,
@@ -78,11 +78,19 @@ export function usePaged<Item extends Entry>(
     gcTime: 0,
     refetchOnWindowFocus: false,
   });
-  const data = useMemo(() => {
+  const { data, hasGap } = useMemo(() => {
     const items = newest.data?.pages.flatMap((page) => page.items);
     const known = new Set(items?.map(keyOf));
-    return items && { items: [...items, ...(whole.data?.items.filter((item) => !known.has(keyOf(item))) ?? [])] };
+    const older = whole.data?.items.filter((item) => !known.has(keyOf(item))) ?? [];
+    return {
+      data: items && { items: [...items, ...older] },
+      hasGap: older.length > 0 && older.length === whole.data?.items.length,
+    };
   }, [newest.data, whole.data]);
+  const { refetch: readAgain } = whole;
+  useEffect(() => {
+    if (hasGap) void readAgain({ cancelRefetch: false });
+  }, [hasGap, newest.dataUpdatedAt, readAgain]);
   return {
     ...{ data, setWhole, error: newest.error ?? whole.error },
     refetch: () => (newest.error === null ? whole.refetch() : newest.refetch()),
