@@ -2,13 +2,15 @@ import { Button } from '@patternfly/react-core';
 import { UserIcon } from '@patternfly/react-icons';
 import { lazy, Suspense, useState, type ReactElement } from 'react';
 import { useSession } from '../api/session.js';
+import { useIdle } from '../ui/later.js';
 
 const UserMenu = lazy(async () => ({ default: (await import('./user-menu.js')).UserMenu }));
 
-/** Who is logged in; their menu is loaded when it is first opened. */
+/** Who is logged in; their menu is loaded once the first page stands, so that it opens on a dead line, too. */
 export function UserButton(): ReactElement {
   const { user } = useSession();
   const [anchor, setAnchor] = useState<HTMLButtonElement | null>(null);
+  const isIdle = useIdle();
   return (
     <>
       <Button
@@ -20,7 +22,7 @@ export function UserButton(): ReactElement {
       >
         <span className="user-name">{user.name}</span>
       </Button>
-      <Suspense>{anchor !== null && <UserMenu anchor={anchor} onClose={() => setAnchor(null)} />}</Suspense>
+      <Suspense>{(isIdle || anchor !== null) && <UserMenu anchor={anchor} onClose={() => setAnchor(null)} />}</Suspense>
     </>
   );
 }

@@ -6,10 +6,15 @@ import { texts } from '../texts/index.js';
 import { AnchoredDropdown, type Anchored } from '../ui/anchored-menu.js';
 import { chooseTheme, readTheme, THEMES } from './theme.js';
 
-/** How the panel looks, the user's own pages, and the way out. */
-export function UserMenu({ anchor, onClose }: Anchored): ReactElement {
+interface UserMenuProps extends Pick<Anchored, 'onClose'> {
+  readonly anchor: Anchored['anchor'] | null;
+}
+
+/** How the panel looks, the user's own pages, and the way out; closed while it has no anchor. */
+export function UserMenu({ anchor, onClose }: UserMenuProps): ReactElement | null {
   const logOut = useLogOut();
   const navigate = useNavigate();
+  if (anchor === null) return null;
   const closing = (act: () => unknown) => (): void => {
     onClose();
     anchor.focus();
