@@ -122,9 +122,15 @@ function ServiceForm(): ReactElement {
   const follow = useFollow();
   const { make, isCollecting } = useChanges();
   const { userName } = useSession();
-  const { value, keep, forget, isOld } = useKept(`new-service ${userName}`, EMPTY_DRAFT, withoutSecret);
-  const [asked] = useAddressed('address');
-  const placed = withPlace(value.address === '' ? { ...value, address: asked } : value, useVirtualIps().data?.items);
+  const { value, forget, isOld, ...kept } = useKept(`new-service ${userName}`, EMPTY_DRAFT, withoutSecret);
+  // A virtual IP that a link asks for goes before that of an older draft, and becomes the draft's with the first change.
+  const [asked, setAsked] = useAddressed('address');
+  const keep = (next: ServiceDraft): void => {
+    kept.keep(next);
+    if (asked !== '') setAsked('');
+  };
+  const begun = asked === '' ? value : { ...value, address: asked, isNewAddress: false };
+  const placed = withPlace(begun, useVirtualIps().data?.items);
   const draft = withPair(placed, useSchedulers().data?.isPaired === true);
   const [within, setWithin] = useState(0);
   const [sent, setSent] = useState('');
