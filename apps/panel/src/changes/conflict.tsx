@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { answerOf, api } from '../api/client.js';
 import { type Shared } from '../api/outdated.js';
+import { useMay } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { fieldWords } from '../ui/advice.js';
 import { span } from '../ui/time.js';
@@ -18,22 +19,38 @@ const LETTERS = 120;
 
 const brief = (value: unknown): string => shownValue(value).replace(new RegExp(`^(.{${LETTERS}}).+`, 's'), '$1…');
 
+interface Change {
+  readonly actor: Revision['actor'];
+  readonly at: string;
+}
+
 /** The newest revision that changed the object; null for those that revisions do not record. */
-async function newestOf(id: string): Promise<Revision | null> {
+async function inRevisions(id: string): Promise<Change | null> {
   const { items } = await answerOf(api.GET('/api/v1/revisions', { params: { query: { limit: LOOKED_AT } } }));
-  for (const revision of items.filter(({ number }) => number > 0)) {
-    const params = { path: { number: revision.number - 1 }, query: { with: revision.number } };
+  for (const { number, actor, createdAt } of items.filter((revision) => revision.number > 0)) {
+    const params = { path: { number: number - 1 }, query: { with: number } };
     const { objects } = await answerOf(api.GET('/api/v1/revisions/{number}/compare', { params }));
-    if (objects.some((object) => object.id === id)) return revision;
+    if (objects.some((object) => object.id === id)) return { actor, at: createdAt };
   }
   return null;
+}
+
+async function inAudit(subjectId: string): Promise<Change | null> {
+  const { items } = await answerOf(api.GET('/api/v1/audit', { params: { query: { subjectId, limit: LOOKED_AT } } }));
+  return items.find(({ result, before, after }) => result === 'succeeded' && before !== null && after !== null) ?? null;
 }
 
 /** Who changed the object that is being edited, and what. */
 export function Conflict({ seen, now }: { seen: Shared; now: Shared }): ReactElement {
   const { id = '', revision } = now;
-  const by = useQuery({ queryKey: ['revisions', 'newest of', id, revision], queryFn: () => newestOf(id) }).data ?? null;
-  const ago = by === null ? '' : texts.common.ago(span(Math.max(1_000, Date.now() - Date.parse(by.createdAt))));
+  const mayAudit = useMay('audit:read');
+  const by =
+    useQuery({
+      queryKey: ['revisions', 'newest of', id, revision],
+      queryFn: async () => (await inRevisions(id)) ?? (mayAudit ? inAudit(id) : null),
+      enabled: id !== '',
+    }).data ?? null;
+  const ago = by === null ? '' : texts.common.ago(span(Math.max(1_000, Date.now() - Date.parse(by.at))));
   return (
     <Alert
       isInline

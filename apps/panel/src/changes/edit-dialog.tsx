@@ -49,8 +49,8 @@ interface EditDialogProps {
   readonly isDanger?: boolean;
   /** What is changed; absent for something new. */
   readonly present?: Shared;
-  /** The change as the form says it now. */
-  readonly edit: () => Edit;
+  /** The change as the form says it now, of the revision that its user has seen. */
+  readonly edit: (revision: number) => Edit;
   readonly onClose: () => void;
   readonly onDone?: (answer: ChangeAnswer | null) => void;
   readonly children?: ReactNode;
@@ -64,10 +64,7 @@ export function EditDialog({ present, edit, submit, children, ...props }: EditDi
   const { isCollecting, make } = useChanges();
   const [within, setWithin] = useState(0);
   const { dialog, seenIn } = useOtherEditor(present ?? NEW);
-  const wishOf = (attempt: Attempt): Edit => {
-    const wish = edit();
-    return wish.action === 'create' ? wish : { ...wish, revision: seenIn(attempt).revision };
-  };
+  const wishOf = (attempt: Attempt): Edit => edit(seenIn(attempt).revision);
   return (
     <FormDialog
       {...props}

@@ -37,12 +37,12 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
   const [pool, setPool] = useState(poolDraftOf(spec.pool));
   const oldPool = JSON.stringify(poolDraftOf(spec.pool));
   const { wrong } = portsIn(ports);
-  const edit = (): Edit => {
+  const edit = (revision: number): Edit => {
     const made = checkOf(check);
     const isCheckChanged = known !== null && JSON.stringify(check) !== JSON.stringify(known);
     const checks = [...(made === null ? [] : [made]), ...spec.health.checks.slice(1)];
     return {
-      ...{ resource: 'virtual-service', action: 'update', id: service.id, revision: service.revision },
+      ...{ resource: 'virtual-service', action: 'update', id: service.id, revision },
       body: {
         ...(name === service.name ? {} : { name }),
         spec: {

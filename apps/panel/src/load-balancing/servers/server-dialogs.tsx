@@ -46,8 +46,8 @@ export function EditServer({ service, server, onClose }: ServerDialogProps): Rea
   const [upper, setUpper] = useState(String(spec.upperThreshold));
   const [lower, setLower] = useState(String(spec.lowerThreshold));
   const [method, setMethod] = useState<Method>(spec.forwardingMethod);
-  const edit = (): Edit => ({
-    ...{ resource: 'real-server', action: 'update', id: server.id, revision: server.revision },
+  const edit = (revision: number): Edit => ({
+    ...{ resource: 'real-server', action: 'update', id: server.id, revision },
     virtualServiceId: service.id,
     body: {
       spec: changedOf(spec, {
