@@ -1,4 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { Transactor } from '../../apps/manager/src/platform/database/transactor.js';
+import type { AlarmCode } from '../../apps/manager/src/records/alarms/alarm.js';
+import { AlarmsService } from '../../apps/manager/src/records/alarms/alarms.service.js';
 import { tellPageOnFailure } from './browser.js';
 import { expectFit, manyServers } from './looks.js';
 import { playCluster, type PlayedCluster } from './played-cluster.js';
@@ -10,10 +13,12 @@ let cluster: PlayedCluster;
 let page: PlayedCluster['page'];
 
 const heading = (name: string) => page.getByRole('heading', { name }).first().waitFor();
-const happen = (count: number, message: string) =>
+/** So many events with the message, and in the same moment `hay` others after them. */
+const happen = (count: number, message: string, hay = 0) =>
   cluster.manager.query(
     `INSERT INTO event (at, type, severity, subject_type, subject_id, subject_name, message)
-     SELECT now(), 'service-changed', 'info', 'virtual-service', '${NOBODY}', 'old', '${message}' FROM generate_series(1, ${count})`,
+     SELECT now(), 'service-changed', 'info', 'virtual-service', '${NOBODY}', 'old', CASE WHEN n > ${count} THEN 'Hay.' ELSE '${message}' END
+     FROM generate_series(1, ${count + hay}) AS n`,
   );
 
 beforeAll(async () => {
@@ -48,16 +53,78 @@ describe('the dashboard of a large cluster', () => {
   });
 });
 
+describe('the head of the page', () => {
+  const raise = (code: AlarmCode, name: string) => {
+    const { app } = cluster.manager;
+    const subject = { type: 'cluster', id: name, name } as const;
+    const alarm = { code, severity: 'error', message: `${name} has failed.`, hint: 'Look at it.', subject } as const;
+    return app
+      .get(Transactor, { strict: false })
+      .run((tx) => app.get(AlarmsService, { strict: false }).raise(tx, alarm));
+  };
+
+  it('calls an outage what /health calls one, and counts each', async () => {
+    await raise('role-drill', 'drill');
+    await page.goto('/panel/');
+    await page.getByText('drill has failed.').waitFor();
+    await page.getByLabel(/^The cluster is/).waitFor();
+    expect(await page.getByLabel('The cluster is down').count()).toBe(0);
+    expect(await page.title()).toBe('Dashboard – main');
+    await raise('role-unserved', 'one');
+    await raise('role-unserved', 'two');
+    await page.getByLabel('The cluster is down').waitFor();
+    await expect.poll(() => page.title()).toBe('● 2 down – Dashboard – main');
+  });
+});
+
+describe('figures of traffic', () => {
+  it('have their units', async () => {
+    await page.route('**/api/v1/statistics?*', async (route) => {
+      const answer = (await (await route.fetch()).json()) as { values: Record<string, unknown[]> };
+      const values = Object.entries(answer.values).map(([name, all]) => [name, all.map(() => 59.3)] as const);
+      await route.fulfill({ json: { ...answer, values: Object.fromEntries(values) } });
+    });
+    await page.goto('/panel/metrics');
+    await page.getByRole('figure', { name: 'New connections' }).getByText('59.3/s').waitFor();
+    await page
+      .getByRole('figure', { name: 'Bytes' })
+      .getByText(/from clients 59.3 ?B\/s/)
+      .waitFor();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
+  it('give the servers beyond the first 24 one share, so that all add up', async () => {
+    const realServers = Array.from({ length: 26 }, (_, at) => ({ spec: { address: `10.77.2.${at + 1}` } }));
+    const wish = { name: 'wide', spec: { protocol: 'tcp', address: '192.0.2.80', port: 81 }, realServers };
+    const { object } = (await cluster.admin.post('/virtual-services', wish)).body as { object: { id: string } };
+    await page.route(/statistics.*metrics=connections$/, (route) =>
+      route.fulfill({ json: { values: { connections: [route.request().url().includes('real-server') ? 1 : 100] } } }),
+    );
+    await page.goto(`/panel/services/${object.id}`);
+    await page.getByRole('tab', { name: 'Traffic' }).click();
+    const shares = page.getByRole('list', { name: 'Who got the connections' }).getByRole('listitem');
+    await shares.filter({ hasText: '2 others' }).getByText('76 (76 %)').waitFor();
+    expect(await shares.count()).toBe(25);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+});
+
 describe('a log', () => {
   it('is searched and sorted far beyond its first page', async () => {
-    await happen(1, 'A needle.');
-    await happen(1200, 'Hay.');
+    await happen(1, 'A needle.', 1200);
     await page.goto('/panel/events');
     await page.getByText('100 of the newest 100').waitFor();
     await page.getByLabel('Find in this list').fill('needle');
     await page.getByText('A needle.').waitFor();
     await page.goto('/panel/events?sort=message');
     await page.locator('tbody tr').first().getByText('A needle.').waitFor();
+  });
+
+  it('that is being searched misses nothing of a burst', async () => {
+    await page.goto('/panel/events?find=needle');
+    await page.getByText('A needle.').waitFor();
+    await happen(1, 'A second needle.', 300);
+    await page.getByText('A second needle.').waitFor();
   });
 
   it('of the audit is searched by subject and by user', async () => {
@@ -146,6 +213,16 @@ describe('what somebody has chosen to see', () => {
     await page.goto('/panel/tokens');
     const current = page.getByRole('navigation', { name: 'Main navigation' }).locator('[aria-current=page]');
     await expect.poll(async () => (await current.boundingBox())?.y).toBeLessThan(760);
+  });
+
+  it('can be opened in another tab, by the address of its link', async () => {
+    const link = page.getByRole('link', { name: 'Nodes', exact: true });
+    expect(await link.getAttribute('href')).toBe('/panel/nodes');
+    const opened = page.context().waitForEvent('page');
+    await link.click({ modifiers: ['Control'] });
+    await (await opened).getByRole('heading', { name: 'Nodes', exact: true }).waitFor();
+    await (await opened).close();
+    expect(page.url()).toMatch(/tokens$/);
   });
 
   it('is not covered by the navigation on a phone', async () => {

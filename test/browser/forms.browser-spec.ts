@@ -4,6 +4,7 @@ import { expectFit } from './looks.js';
 import { playCluster, type PlayedCluster } from './played-cluster.js';
 
 let admin: PlayedCluster['admin'];
+let manager: PlayedCluster['manager'];
 let page: PlayedCluster['page'];
 let stop: PlayedCluster['stop'];
 
@@ -13,7 +14,7 @@ const field = (name: string | RegExp) => page.getByRole('textbox', { name });
 const firstOf = async (path: string) => ((await admin.get(path)).body as { items: [{ id: string }] }).items[0].id;
 
 beforeAll(async () => {
-  ({ admin, page, stop } = await playCluster({ shop: '192.0.2.80' }));
+  ({ admin, manager, page, stop } = await playCluster({ shop: '192.0.2.80' }));
 });
 beforeEach(() => {
   tellPageOnFailure(page);
@@ -59,7 +60,9 @@ describe('two people who edit one thing see each other’s change, and keep both
     await page.getByRole('menuitem', { name: 'Edit' }).click();
     await field('Full name').fill('Night shift');
     await meanwhile('patch', path, { spec: { role: 'operator' } });
-    await keepBoth('Role: viewer → operator');
+    await keepBoth('Role: viewer → operator', button('Save'), () =>
+      page.getByText(/admin changed it .* ago/).waitFor(),
+    );
     expect((await admin.get(path)).body).toMatchObject({ spec: { role: 'operator', displayName: 'Night shift' } });
   });
 
@@ -162,6 +165,42 @@ describe('a field that is left', () => {
     await field(name).fill('other');
     await dialog().getByText(fault).waitFor({ state: 'detached' });
     expect((await admin.get('/audit')).text).toBe(before);
+  });
+});
+
+describe('the virtual IP of a new service', () => {
+  it('is the first free one, and free ones stand first in their order', async () => {
+    await admin.post('/addresses', { spec: { address: '192.0.2.99' } });
+    await page.goto('/panel/services/new');
+    const choice = page.getByRole('combobox', { name: /^Virtual IP/ });
+    await expect.poll(() => choice.inputValue()).toBe('192.0.2.99');
+    const offered = await choice.locator('option').allTextContents();
+    expect([...offered.slice(0, 2), offered.at(-2)]).toEqual([
+      '192.0.2.99',
+      '192.0.2.111',
+      expect.stringMatching(/^192.0.2.80 .*shop/),
+    ]);
+  });
+
+  it('gets a remark when no director is in its network', async () => {
+    const remark = page.getByText('No director is in the network of');
+    await manager.query(`UPDATE machine SET addresses = '[{"address": "10.77.0.2", "prefixLength": 24}]'`);
+    await page.reload();
+    await page.getByRole('combobox', { name: /^Virtual IP/ }).selectOption({ label: 'A new virtual IP' });
+    await field(/^New virtual IP/).fill('203.0.113.9');
+    await remark.waitFor();
+    await field(/^New virtual IP/).fill('10.77.0.90');
+    await remark.waitFor({ state: 'detached' });
+  });
+
+  it('is the one that a link asks for, whatever an older draft says, until another is chosen', async () => {
+    const choice = page.getByRole('combobox', { name: /^Virtual IP/ });
+    await page.goto('/panel/services/new?address=192.0.2.112');
+    await expect.poll(() => choice.inputValue()).toBe('192.0.2.112');
+    await choice.selectOption('192.0.2.113');
+    await page.waitForURL('**/services/new');
+    await page.reload();
+    await expect.poll(() => choice.inputValue()).toBe('192.0.2.113');
   });
 });
 

@@ -249,9 +249,12 @@ describe('a site', () => {
     await button('Rolling apply…').click();
     await page.getByLabel('Healthy nodes that stay undisturbed').fill('0');
     await expectFit(page, 'rolling-apply');
-    const saved = page.waitForResponse((answer) => answer.request().method() === 'PUT');
+    await admin.put('/cluster', { name: 'hosting', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
     await button('Save').click();
-    expect(await (await saved).json()).toMatchObject({ object: { spec: { minHealthyNodes: 0 } } });
+    await page.getByText('Name: main → hosting').waitFor();
+    const saved = page.waitForResponse((answer) => answer.request().method() === 'PUT');
+    await button('Keep both changes').click();
+    expect(await (await saved).json()).toMatchObject({ object: { name: 'hosting', spec: { minHealthyNodes: 0 } } });
   });
 
   it('says which node does not serve it, and why', async () => {
@@ -282,7 +285,7 @@ describe('a site', () => {
     await page.locator('.attention-down li', { hasText: 'The site shop.example is down' }).getByRole('link').click();
     await page.getByRole('heading', { name: /^Danger.*nginx does not run/ }).waitFor();
     await page.getByTitle('The site shop.example is down').getByLabel('The cluster is down').waitFor();
-    await expect.poll(() => page.title()).toMatch(/^● \d+ down – Sites/);
+    await expect.poll(() => page.title()).toMatch(/^● [1-9]\d* down – Sites/);
     const { state, parts } = (await admin.get('/health')).body as { state: string; parts: object[] };
     expect([state, parts.at(-1)]).toMatchObject(['down', { name: 'sites', state: 'down' }]);
     webFault = '';

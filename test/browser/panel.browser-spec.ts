@@ -289,6 +289,9 @@ describe('the panel', () => {
     await logInAs(behind, 'admin', 'a password for tests only');
     await behind.getByRole('heading', { name: 'Dashboard' }).waitFor();
     await behind.getByText('Live', { exact: true }).waitFor();
+    await behind.waitForFunction(
+      `performance.getEntriesByType('resource').some(({ name }) => name.includes('user-menu'))`,
+    );
     line.freeze();
     await behind.getByText('The connection to the manager is lost').first().waitFor({ timeout: 30_000 });
     expect(await behind.getByText('Live', { exact: true }).count()).toBe(0);
@@ -300,6 +303,8 @@ describe('the panel', () => {
     await behind.getByRole('heading', { name: 'Dashboard' }).waitFor();
     await behind.getByRole('heading', { name: 'Topology' }).scrollIntoViewIfNeeded();
     expect((await behind.getByText(/No news since \d\d:\d\d:\d\d/).boundingBox())?.y).toBeGreaterThan(0);
+    await behind.getByRole('banner').getByRole('button', { name: 'admin' }).click();
+    await behind.getByRole('menuitem', { name: 'Log out' }).waitFor();
     line.thaw();
     await behind.getByText('Live', { exact: true }).waitFor({ timeout: 30_000 });
     await own.close();
