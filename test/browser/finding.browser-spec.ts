@@ -56,7 +56,7 @@ describe('the dashboard of a large cluster', () => {
 describe('the head of the page', () => {
   const raise = (code: AlarmCode, name: string) => {
     const { app } = cluster.manager;
-    const subject = { type: 'cluster', id: name, name } as const;
+    const subject = { type: 'writer-role', id: name, name } as const;
     const alarm = { code, severity: 'error', message: `${name} has failed.`, hint: 'Look at it.', subject } as const;
     return app
       .get(Transactor, { strict: false })

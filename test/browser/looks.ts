@@ -74,9 +74,9 @@ async function loaded(page: Page): Promise<void> {
 /** A click before the page has its new size would go to where nothing is any more. */
 async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
-  await page.waitForFunction(
-    `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(innerWidth === ${width}))))`,
-  );
+  const drawn = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(innerWidth))))`;
+  // Not `waitForFunction`, whose second look the panel's Content Security Policy refuses.
+  await expect.poll(() => page.evaluate(drawn)).toBe(width);
 }
 
 /** A change that is only tried, to see what it would do. */
