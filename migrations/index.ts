@@ -48,6 +48,7 @@ import { OpenFiles1798178192000 } from './1798178192000-open-files.js';
 import { FenceDevices1798180191000 } from './1798180191000-fence-devices.js';
 import { SmsStatistics1798180837000 } from './1798180837000-sms-statistics.js';
 import { StoreReplica1798181952000 } from './1798181952000-store-replica.js';
+import { Watch1798239110000 } from './1798239110000-watch.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -101,4 +102,5 @@ export const MIGRATIONS = [
   FenceDevices1798180191000,
   SmsStatistics1798180837000,
   StoreReplica1798181952000,
+  Watch1798239110000,
 ];

@@ -180,7 +180,7 @@ describe('the panel', () => {
     await page.goto('/panel/');
     const outage = page.locator('.attention-down li', { hasText: /No real server answers.*connection refused/ });
     expect((await outage.boundingBox())?.y).toBeLessThan(400);
-    await page.waitForFunction(`document.title === '● 1 down – Dashboard – main'`);
+    await expect.poll(() => page.title()).toBe('● 1 down – Dashboard – main');
     await outage.getByRole('link', { name: 'shop' }).click();
     await page.getByRole('tab', { name: 'Why?' }).click();
     const way = page.getByRole('group', { name: 'The way of the packets' });
@@ -245,6 +245,18 @@ describe('the panel', () => {
     await page.getByRole('img', { name: /^shop: up in [3-6]\d of the last 60 minutes$/ }).waitFor();
   });
 
+  it('paints no minute green in which no manager ran', async () => {
+    await expect
+      .poll(async () => {
+        const { unwatched } = (await admin.get('/health')).body as { unwatched: object[] };
+        // Again and again: a look of the manager that is under way would write over it.
+        if (unwatched.length === 0) await manager.query(`UPDATE watch SET looked_at = now() - interval '50 minutes'`);
+        return unwatched.length;
+      })
+      .toBeGreaterThan(0);
+    await page.getByRole('img', { name: /^shop: up in 1?\d of the last 60 minutes$/ }).waitFor();
+  });
+
   it('opens the menu of a real server at its button', async () => {
     await page.goto(`/panel/services/${objects.get(':service') ?? ''}`);
     await page.getByRole('tab', { name: 'Servers' }).click();
@@ -289,9 +301,8 @@ describe('the panel', () => {
     await logInAs(behind, 'admin', 'a password for tests only');
     await behind.getByRole('heading', { name: 'Dashboard' }).waitFor();
     await behind.getByText('Live', { exact: true }).waitFor();
-    await behind.waitForFunction(
-      `performance.getEntriesByType('resource').some(({ name }) => name.includes('user-menu'))`,
-    );
+    const fetched = `performance.getEntriesByType('resource').map(({ name }) => name).join()`;
+    await expect.poll(() => behind.evaluate(fetched)).toContain('user-menu');
     line.freeze();
     await behind.getByText('The connection to the manager is lost').first().waitFor({ timeout: 30_000 });
     expect(await behind.getByText('Live', { exact: true }).count()).toBe(0);

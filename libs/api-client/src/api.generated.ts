@@ -8179,6 +8179,12 @@ export interface components {
             state: components["schemas"]["ObservedState"];
             reason: string;
         };
+        GapView: {
+            /** Format: date-time */
+            from: string;
+            /** Format: date-time */
+            to: string;
+        };
         TallyView: {
             up: number;
             degraded: number;
@@ -8204,6 +8210,8 @@ export interface components {
             outages: number;
             /** @description Alarms that nobody has acknowledged. */
             openAlarms: number;
+            /** @description When, in the last day, no manager looked at the cluster for more than a minute: no event tells how it was then. */
+            unwatched: components["schemas"]["GapView"][];
             /** Format: date-time */
             at: string;
             /** @description Nodes that are expected; those that join, leave, or are in maintenance are not. */

@@ -72,3 +72,6 @@ export const operationQuery = (id: string) =>
     queryFn: () => answerOf(api.GET('/api/v1/operations/{id}', { params: { path: { id } } })),
     refetchInterval: ({ state }) => ((state.data?.finishedAt ?? null) === null ? untilGone(state, 500) : false),
   });
+
+/** For who reads the cluster's health along: the head of the page keeps it fresh. */
+export const AS_KNOWN = { refetchInterval: false, refetchOnMount: false } as const;

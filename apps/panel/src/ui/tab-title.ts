@@ -1,10 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { clusterQuery, healthQuery } from '../api/machines.js';
+import { AS_KNOWN, clusterQuery, healthQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
-
-/** The head of the page keeps it fresh. */
-const AS_KNOWN = { refetchInterval: false, refetchOnMount: false } as const;
 
 /** Names the browser's tab, so that ten of them can be told apart: trouble, page, cluster. */
 export function useTabTitle(page: string): void {

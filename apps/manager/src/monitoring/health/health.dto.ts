@@ -31,6 +31,11 @@ export class PartView {
   reason!: string;
 }
 
+export class GapView {
+  from!: Date;
+  to!: Date;
+}
+
 export class HealthView {
   /** The worst of all that is expected; what has not been seen for ten seconds counts as unknown. */
   @ApiProperty({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
@@ -58,4 +63,8 @@ export class HealthView {
   /** Alarms that nobody has acknowledged. */
   @ApiProperty({ type: 'integer' })
   openAlarms!: number;
+
+  /** When, in the last day, no manager looked at the cluster for more than a minute: no event tells how it was then. */
+  @ApiProperty({ type: [GapView] })
+  unwatched!: GapView[];
 }

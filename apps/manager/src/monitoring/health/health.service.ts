@@ -8,6 +8,7 @@ import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { HealthView } from './health.dto.js';
 import { outageParts, queuePart, tallyOf, worstOf } from './roll-up.js';
+import { WatchGaps } from './watch-gaps.js';
 
 @Injectable()
 export class HealthService {
@@ -17,6 +18,7 @@ export class HealthService {
     private readonly alarms: AlarmRepository,
     private readonly runs: RedisRuns,
     private readonly watchdog: RedisWatchdog,
+    private readonly watch: WatchGaps,
     private readonly clock: Clock,
   ) {}
 
@@ -35,6 +37,7 @@ export class HealthService {
       virtualServices: { ...tallyOf(settled), applying: services.length - settled.length },
       outages: alarms.outages,
       openAlarms: alarms.open,
+      unwatched: this.watch.gaps.map(({ from, to }) => ({ from: new Date(from), to: new Date(to) })),
     };
   }
 

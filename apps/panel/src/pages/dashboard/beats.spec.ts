@@ -12,6 +12,11 @@ describe(beatsOf.name, () => {
     expect(beatsOf([], { state: 'up', since: 850 }, terms)).toEqual(['unknown', 'unknown', 'unknown', 'up', 'up']);
   });
 
+  it.each(['up', 'down'] as const)('does not say %s of a time in which nobody looked', (state) => {
+    const gaps = [{ from: 590, to: 810 }];
+    expect(beatsOf([], { state, since: 0 }, { ...terms, gaps })).toEqual([state, 'unknown', 'unknown', state, state]);
+  });
+
   it('shows the worst of each slot', () => {
     const turns = [
       { at: 300, state: 'up' },

@@ -20,13 +20,15 @@ interface BeatTerms {
   readonly now: number;
   readonly count: number;
   readonly slotMs: number;
+  /** When no manager looked. */
+  readonly gaps?: readonly { readonly from: number; readonly to: number }[];
 }
 
 /** One state per slot of time, the worst in it, oldest first. What nobody told of is unknown. */
 export function beatsOf(
   turns: readonly Turn[],
   present: { readonly state: ObservedState; readonly since: number | null },
-  { now, count, slotMs }: BeatTerms,
+  { now, count, slotMs, gaps = [] }: BeatTerms,
 ): ObservedState[] {
   const known = [...turns].sort((a, b) => a.at - b.at);
   const since = present.since ?? now;
@@ -34,6 +36,7 @@ export function beatsOf(
   const stateAt = (time: number): ObservedState => path.findLast(({ at }) => at <= time)?.state ?? 'unknown';
   return Array.from({ length: count }, (_one, index) => {
     const end = now - (count - 1 - index) * slotMs;
+    if (gaps.some(({ from, to }) => from <= end - slotMs && to >= end)) return 'unknown';
     const within = path.filter(({ at }) => at > end - slotMs && at <= end).map(({ state }) => state);
     const states = [stateAt(end - slotMs), ...within];
     // What began within the slot is known only from then on.
