@@ -94,7 +94,10 @@ export class ClusterSetup {
   }
 
   async #join(member: Member, note: (text: string) => void): Promise<void> {
-    const tested = await this.options.members.join(this.api, member, (text) => note(`${member.name}: ${text}`));
+    const { members, signal } = this.options;
+    const tell = (text: string): void => note(`${member.name}: ${text}`);
+    await until(() => Promise.resolve(members.isReady(member) ? null : 'its agent has not started yet'), signal, tell);
+    const tested = await members.join(this.api, member, tell);
     note(`${member.name} is a member${tested === '' ? '' : ` (${tested})`}`);
   }
 

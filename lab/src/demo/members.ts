@@ -27,6 +27,7 @@ const JOIN_TIMEOUT_MS = 240_000;
 /** The agents of the demonstration's machines: started, joined with real keys through the public API, stopped. */
 export class Members {
   readonly #agents = new Map<string, KeptProcess>();
+  readonly #ready = new Set<string>();
 
   constructor(private readonly options: MembersOptions) {}
 
@@ -40,10 +41,18 @@ export class Members {
     const agent = new KeptProcess(lab.machine(member.name), [...prefix, ...this.#argv('run')], {
       env: { ...this.#environment(member), ...env },
       logFile: join(dir, 'agent.log'),
+      onLine: (line) => {
+        if (line.includes('the agent is ready')) this.#ready.add(member.name);
+      },
       onEnd: (how) => onEvent(`the agent of ${member.name} ended (${how}); starting it again`),
     });
     this.#agents.set(member.name, agent);
     await agent.start();
+  }
+
+  /** Whether its agent has begun to listen: in a guest that may take longer than all else. */
+  isReady({ name }: Member): boolean {
+    return this.#ready.has(name);
   }
 
   /** Shows the machine's key to the manager, as a person would by copying it: tests it, then adds it. */
