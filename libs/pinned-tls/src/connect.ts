@@ -25,8 +25,7 @@ export async function connectPinned(
 ): Promise<TLSSocket> {
   const socket = connect({ host, port, rejectUnauthorized: false, minVersion: 'TLSv1.2' });
   try {
-    await until(socket, 'connect', patienceMs);
-    await until(socket, 'secureConnect', HANDSHAKE_PATIENCE * patienceMs);
+    await untilSecure(socket, patienceMs);
   } catch (error) {
     socket.destroy();
     throw error;
@@ -39,11 +38,17 @@ export async function connectPinned(
   throw new OtherCertificate('The machine has another certificate than the pinned one');
 }
 
-async function until(socket: TLSSocket, event: 'connect' | 'secureConnect', limitMs: number): Promise<void> {
+async function untilSecure(socket: TLSSocket, patienceMs: number): Promise<void> {
+  const endAfter = (limitMs: number): NodeJS.Timeout =>
+    setTimeout(() => socket.destroy(new Error(`no answer within ${limitMs / 1000} s`)), limitMs);
+  let timer = endAfter(patienceMs);
+  socket.once('connect', () => {
+    clearTimeout(timer);
+    timer = endAfter(HANDSHAKE_PATIENCE * patienceMs);
+  });
   try {
-    await once(socket, event, { signal: AbortSignal.timeout(limitMs) });
-  } catch (error) {
-    const isLate = error instanceof Error && error.name === 'AbortError';
-    throw isLate ? new Error(`no answer within ${limitMs / 1000} s`, { cause: error }) : error;
+    await once(socket, 'secureConnect');
+  } finally {
+    clearTimeout(timer);
   }
 }

@@ -1,5 +1,5 @@
 import { createServer, type Server } from 'node:https';
-import { createServer as createTcpServer, type AddressInfo } from 'node:net';
+import { createServer as createTcpServer, type AddressInfo, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createSelfSigned, fingerprintOf } from '#libs/pki';
 import { connectPinned, exchange, OtherCertificate, type PinnedEndpoint } from './index.js';
@@ -43,6 +43,17 @@ describe(connectPinned.name, () => {
     const socket = await connectPinned({ ...endpoint, port: (busy.address() as AddressInfo).port }, 1000);
     expect(socket.getProtocol()).toMatch(/^TLS/);
     socket.destroy();
+  });
+
+  it.each([
+    ['says nothing', (socket: Socket) => socket.resume(), 'no answer within'],
+    ['hangs up at once', (socket: Socket) => socket.resetAndDestroy(), /ECONNRESET|EPIPE|disconnected/],
+  ])('gives up on a port that %s', async (what, treat, fault) => {
+    const other = createTcpServer((socket) => treat(socket.on('error', () => undefined)));
+    await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => void other.close());
+    const { port } = other.address() as AddressInfo;
+    await expect(connectPinned({ ...endpoint, port }, what === 'says nothing' ? 50 : 10_000)).rejects.toThrow(fault);
   });
 
   it.each(['ab'.repeat(32), 'ab', ''])('leaves a machine whose certificate is not "%s"', async (fingerprint) => {
