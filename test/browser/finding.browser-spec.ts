@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Transactor } from '../../apps/manager/src/platform/database/transactor.js';
 import type { AlarmCode } from '../../apps/manager/src/records/alarms/alarm.js';
 import { AlarmsService } from '../../apps/manager/src/records/alarms/alarms.service.js';
+import { RoleAlarmWatch } from '../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 import { tellPageOnFailure } from './browser.js';
 import { expectFit, manyServers } from './looks.js';
 import { playCluster, type PlayedCluster } from './played-cluster.js';
@@ -64,6 +65,8 @@ describe('the head of the page', () => {
   };
 
   it('calls an outage what /health calls one, and counts each', async () => {
+    // It would clear the alarms of roles that are not there.
+    await cluster.manager.app.get(RoleAlarmWatch, { strict: false }).onApplicationShutdown();
     await raise('role-drill', 'drill');
     await page.goto('/panel/');
     await page.getByText('drill has failed.').waitFor();
