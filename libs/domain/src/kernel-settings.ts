@@ -47,7 +47,7 @@ export const KERNEL_SETTINGS: readonly KernelSetting[] = [
     'conn_reuse_mode',
     ['1', '3'],
     [0, 3],
-    'A client port that is used again gets a fresh decision instead of the server of a connection that has ended, with direct routing too.',
+    'A client port that is used again gets a fresh decision instead of the server of a connection that has ended, with direct routing too; not in a persistent service.',
   ),
   setting(
     'drop_entry',

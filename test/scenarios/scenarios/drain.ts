@@ -2,7 +2,8 @@ import { RESPONDER_PORT } from '../support/agent.js';
 import type { OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { kernelWeights, untilWeights } from '../support/kernel.js';
-import { CLIENT, NODE_A, NODE_B, NODES, virtualIp, type ScenarioMember } from '../support/machines.js';
+import { NODE_A, NODE_B, NODES, virtualIp, type ScenarioMember } from '../support/machines.js';
+import { NEWCOMERS, withNeighbours } from '../support/neighbours.js';
 import { eventually, expect, expectEqual, sleep, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { countNames, HeldConnections } from '../support/traffic.js';
@@ -89,7 +90,7 @@ async function proveGraceful(cluster: ScenarioCluster, serviceId: string, measur
 }
 
 async function proveImmediate(cluster: ScenarioCluster, serviceId: string, measure: Measure): Promise<void> {
-  const held = await HeldConnections.open(cluster, ADDRESS, RESPONDER_PORT, HELD);
+  const held = await HeldConnections.open(cluster, ADDRESS, RESPONDER_PORT, HELD, NEWCOMERS[0]);
   const member = await holderOf(held);
   const serverId = await realServerId(cluster, serviceId, member);
   const subject = { virtualServiceId: serviceId, realServerId: serverId };
@@ -97,7 +98,7 @@ async function proveImmediate(cluster: ScenarioCluster, serviceId: string, measu
   const { ms } = await eventually('the held connections to be cut', LIMIT_MS, () =>
     Promise.resolve(held.broken.length === HELD),
   );
-  const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 4);
+  const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 4, 1, NEWCOMERS[0]);
   expect(seen.failed === 0 && seen.counts[member.name] === undefined, `after it: ${JSON.stringify(seen)}`);
   measure(`immediate: all ${HELD} connections cut after ${ms} ms, new ones served elsewhere`);
   await held.release();
@@ -107,7 +108,7 @@ async function proveImmediate(cluster: ScenarioCluster, serviceId: string, measu
 
 /** What two nodes at most carry is not taken away from them. */
 async function proveCapacity(cluster: ScenarioCluster, serviceId: string, measure: Measure): Promise<void> {
-  const held = await HeldConnections.open(cluster, ADDRESS, RESPONDER_PORT, HELD, CLIENT.ipv4);
+  const held = await HeldConnections.open(cluster, ADDRESS, RESPONDER_PORT, HELD, NEWCOMERS[1]);
   const member = await holderOf(held);
   const other = member === NODE_A ? NODE_B : NODE_A;
   const path = `/virtual-services/${serviceId}/real-servers`;
@@ -160,8 +161,10 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   });
   await untilUp(cluster, serviceId);
   await proveGraceful(cluster, serviceId, measure);
-  await proveImmediate(cluster, serviceId, measure);
-  await proveCapacity(cluster, serviceId, measure);
+  await withNeighbours(cluster, async () => {
+    await proveImmediate(cluster, serviceId, measure);
+    await proveCapacity(cluster, serviceId, measure);
+  });
   await removeService(cluster, serviceId);
 
   const groupId = await makeService(cluster, {

@@ -1,7 +1,7 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { CLIENTS, withNeighbours } from '../support/neighbours.js';
+import { CLIENTS, NEWCOMERS, withNeighbours } from '../support/neighbours.js';
 import { expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { countNames } from '../support/traffic.js';
@@ -38,7 +38,7 @@ async function proveAddresses(cluster: ScenarioCluster, measure: Measure): Promi
   const patch = { spec: { persistence: { timeoutSeconds: 300, prefixLength: 24 } } };
   await cluster.api.finish(await cluster.api.change('PATCH', `/virtual-services/${serviceId}`, patch));
   const together = new Set<string>();
-  for (const from of CLIENTS) together.add(await holderOf(cluster, from));
+  for (const from of NEWCOMERS) together.add(await holderOf(cluster, from));
   expectEqual(together.size, 1, 'servers that one /24 of clients is sent to');
   measure(`/24: all four clients of one network are sent to ${[...together].join()}`);
   await removeService(cluster, serviceId);

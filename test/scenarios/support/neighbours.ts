@@ -2,8 +2,13 @@ import type { ScenarioCluster } from './cluster.js';
 import { CLIENT } from './machines.js';
 
 /** Further addresses of the client, in one /24 with its own: clients that balancing tells apart. */
-const MORE = ['10.86.0.231', '10.86.0.232', '10.86.0.233'] as const;
-export const CLIENTS = [CLIENT.ipv4, ...MORE] as const;
+const MORE = [231, 232, 233, 234, 235, 236, 237].map((host) => `10.86.0.${host}`);
+export const CLIENTS = [CLIENT.ipv4, ...MORE.slice(0, 3)];
+/**
+ * Four who have not been there. A persistent client that uses a port again within minutes gets the server of that former connection,
+ * whatever has changed since (is_new_conn_expected() in ip_vs_core.c), and ports are chosen by chance.
+ */
+export const NEWCOMERS = MORE.slice(3);
 
 /** Gives the client its further addresses while something is done. */
 export async function withNeighbours(cluster: ScenarioCluster, work: () => Promise<void>): Promise<void> {
