@@ -98,7 +98,7 @@ const BALANCING: Suite<ScenarioCluster> = {
     say(`Cluster is up: ${cluster.lab.kernel}, kernel ${cluster.lab.kernelRelease}`);
     return cluster;
   },
-  traces,
+  traces: (cluster) => cluster.traces(),
   down: (cluster) => cluster.down(),
 };
 const SUITES: readonly Suite<unknown>[] = [
@@ -123,63 +123,68 @@ function choose(names: readonly string[]): readonly Scenario<unknown>[] {
   });
 }
 
-async function traces(cluster: ScenarioCluster): Promise<string> {
-  const asked = [cluster.ipvsadm('-Ln'), cluster.stack.managerLog()];
-  const [table, log] = (await Promise.allSettled(asked)).map((answer) =>
-    answer.status === 'fulfilled' ? answer.value.trimEnd() : String(answer.reason),
-  );
-  return `the director's table:\n${table}\nthe end of the manager's log:\n${log}`;
+/** What a scenario did not find as it should be, and what the cluster looked like then. */
+interface Failure {
+  readonly fault: string;
+  readonly traces: string;
 }
 
-/** Why it failed; null when it passed. */
-async function runOne(suite: Suite<unknown>, cluster: unknown, scenario: Scenario<unknown>): Promise<string | null> {
+async function runOne(suite: Suite<unknown>, cluster: unknown, scenario: Scenario<unknown>): Promise<Failure[]> {
   const begun = performance.now();
   say(`▶ ${scenario.name}: ${scenario.about}`);
   try {
     await scenario.run(cluster, (text) => say(`    ${scenario.name}: ${text}`));
     say(`✓ ${scenario.name} (${((performance.now() - begun) / 1000).toFixed(1)} s)`);
-    return null;
+    return [];
   } catch (error) {
-    const failure = `✗ ${scenario.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
-    say(failure);
-    say(await suite.traces(cluster));
-    return failure;
+    const fault = `✗ ${scenario.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+    say(fault);
+    const traces = await suite.traces(cluster);
+    say(traces);
+    return [{ fault, traces }];
   }
 }
 
-async function runSuite(suite: Suite<unknown>, scenarios: readonly Scenario<unknown>[]): Promise<(string | null)[]> {
-  const stateDir = join(resolve(process.env['DIRECTORATE_STATE'] ?? join(projectDir, '.state')), 'scenarios');
+/** Takes rounds from `left` until one fails: what that left in the cluster would fail others, which are not to blame. */
+async function runOnOneCluster(suite: Suite<unknown>, left: Scenario<unknown>[][], folder: string): Promise<Failure[]> {
+  const stateDir = join(resolve(process.env['DIRECTORATE_STATE'] ?? join(projectDir, '.state')), folder);
   await mkdir(stateDir, { recursive: true });
-  say('Bring the cluster up');
+  say(`Bring the cluster up, in ${stateDir}`);
   const cluster = await suite.up({ projectDir, stateDir, say });
-  const outcomes: (string | null)[] = [];
   const stop = (): void => {
     void suite.down(cluster).finally(() => process.exit(130));
   };
   process.once('SIGINT', stop);
   process.once('SIGTERM', stop);
   try {
-    const together = scenarios.filter((scenario) => TOGETHER.includes(scenario));
-    const alone = scenarios.filter((scenario) => !TOGETHER.includes(scenario));
-    outcomes.push(...(await Promise.all(together.map((scenario) => runOne(suite, cluster, scenario)))));
-    for (const scenario of alone) outcomes.push(await runOne(suite, cluster, scenario));
+    for (let round = left.shift(); round !== undefined; round = left.shift()) {
+      const failures = (await Promise.all(round.map((scenario) => runOne(suite, cluster, scenario)))).flat();
+      if (failures.length > 0) return failures;
+    }
+    return [];
   } finally {
     await suite.down(cluster);
     process.off('SIGINT', stop).off('SIGTERM', stop);
+    say('The cluster is down');
   }
-  say('The cluster is down');
-  return outcomes;
 }
 
 async function runAll(scenarios: readonly Scenario<unknown>[]): Promise<boolean> {
-  const outcomes: (string | null)[] = [];
+  const failures: Failure[] = [];
   for (const suite of SUITES) {
     const own = scenarios.filter((scenario) => suite.scenarios.includes(scenario));
-    if (own.length > 0) outcomes.push(...(await runSuite(suite, own)));
+    const together = own.filter((scenario) => TOGETHER.includes(scenario));
+    const alone = own.filter((scenario) => !TOGETHER.includes(scenario));
+    const left = [together, ...alone.map((scenario) => [scenario])].filter((round) => round.length > 0);
+    while (left.length > 0) {
+      // The logs of a cluster in which something failed stay as they are.
+      const folder = failures.length === 0 ? 'scenarios' : `scenarios-${failures.length + 1}`;
+      failures.push(...(await runOnOneCluster(suite, left, folder)));
+    }
   }
   // Once more at the end: whoever reads only that has to see it.
-  const failures = outcomes.filter((outcome) => outcome !== null);
-  for (const failure of failures) console.log(failure);
+  if (failures[0] !== undefined) console.log(`At the first failure, ${failures[0].traces}`);
+  for (const { fault } of failures) console.log(fault);
   console.log(`${scenarios.length - failures.length} passed, ${failures.length} failed`);
   return failures.length === 0;
 }

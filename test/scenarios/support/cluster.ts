@@ -135,6 +135,21 @@ export class ScenarioCluster {
     return ms;
   }
 
+  /** For whoever has to find out why a scenario failed: the kernel's table, and what happened last. */
+  async traces(): Promise<string> {
+    const events = async (): Promise<string> => {
+      const { items } = await this.api.get<{ items: { at: string; message: string }[] }>('/events?limit=20');
+      return items.map(({ at, message }) => `${at} ${message}`).join('\n');
+    };
+    const asked = {
+      "the director's table": this.ipvsadm('-Sn'),
+      "the manager's log": this.stack.managerLog(),
+      'the newest events': events(),
+    };
+    const told = Object.entries(asked).map(async ([what, text]) => `${what}:\n${(await text.catch(String)).trimEnd()}`);
+    return (await Promise.all(told)).join('\n');
+  }
+
   async down(): Promise<void> {
     await Promise.allSettled([...this.#agents.values()].map((agent) => agent.stop()));
     await this.stack.stop().catch(() => undefined);
