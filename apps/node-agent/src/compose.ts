@@ -7,6 +7,7 @@ import { messageOf } from '#libs/errors';
 import { BackgroundProcesses, createProbeTools, type Host } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
+import { NETWORK_LOOK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
 import { AddressWatch } from './network/address-watch.js';
 import { Segment } from './network/segment.js';
 import { Agent } from './agent.js';
@@ -54,10 +55,6 @@ import { SmsPart } from './sms/sms.part.js';
 import { ImportFolder } from './sites/import/import-folder.js';
 import { SiteImports } from './sites/import/site-imports.js';
 import { StatisticsCollector } from './statistics/statistics-collector.js';
-
-const RECONCILE_INTERVAL_MS = 1500;
-/** Every second run: what somebody changed by hand is mended within five seconds. */
-const NETWORK_LOOK_MS = 3500;
 
 /** What differs between a real agent and one in a spec. */
 export interface AgentContext {

@@ -55,8 +55,11 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   );
   measure(`ipvsadm -e -w 77: mended after ${weight} ms`);
 
-  await cluster.director.exec(['ip', 'addr', 'del', `${ADDRESS}/24`, 'dev', 'eth0']);
-  const { ms: addressBack } = await eventually('the virtual IP to come back', LIMIT_MS, async () => {
+  const deleted = await cluster.director.exec(['ip', 'addr', 'del', `${ADDRESS}/32`, 'dev', 'eth0']);
+  expect(deleted.exitCode === 0, `the virtual IP was not deleted: ${deleted.stderr}`);
+  // A look at the network starts five programs, which takes an emulated kernel some twenty times as long.
+  const addressLimitMs = cluster.lab.kernel === 'guest-tcg' ? 3 * LIMIT_MS : LIMIT_MS;
+  const { ms: addressBack } = await eventually('the virtual IP to come back', addressLimitMs, async () => {
     const { stdout } = await cluster.director.exec(['ip', 'addr', 'show', 'dev', 'eth0', 'to', ADDRESS]);
     return stdout.trim() !== '';
   });
@@ -78,7 +81,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const { value: repairs } = await eventually('events to tell of the repairs', 15_000, async () => {
     const { items } = await cluster.api.get<{ items: EventView[] }>('/events?limit=200');
     const found = items.filter(({ type, at }) => type === 'drift-repaired' && Date.parse(at) >= startedAt);
-    return found.length >= 3 ? found : undefined;
+    return found.length >= 4 ? found : undefined;
   });
   measure(`${repairs.length} events tell of the repairs, e.g. "${repairs[0]?.message ?? ''}"`);
   await removeService(cluster, serviceId);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { directorSettings } from '#libs/contracts';
 import { FakeHost } from '#libs/host-testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { NETWORK_LOOK_MS, RECONCILE_INTERVAL_MS } from '../machine-state/pace.js';
 import { systemClock } from '../shared/clock.js';
 import { StateFolder } from '../shared/state-folder.js';
 import { FakeClock } from '../testing/fake-clock.js';
@@ -36,6 +37,21 @@ describe(NetworkPart.name, () => {
     part = new NetworkPart({ network: host.network, folder, device: () => 'eth0', clock: systemClock, lookEveryMs: 0 });
   });
   afterEach(() => rm(path, { recursive: true }));
+
+  it('has an address back within five seconds that was taken away right after a look', async () => {
+    const clock = new FakeClock();
+    const options = { network: host.network, folder, device: () => 'eth0' };
+    const paced = new NetworkPart({ ...options, clock, lookEveryMs: NETWORK_LOOK_MS });
+    const document = virtualIps(100);
+    await paced.reconcile(document);
+    await paced.reconcile(document);
+    host.network.addresses = host.network.addresses.filter(({ address }) => address !== '10.0.0.100');
+    while (clock.monotonicMs() + RECONCILE_INTERVAL_MS < 5000) {
+      clock.pass(RECONCILE_INTERVAL_MS);
+      await paced.reconcile(document);
+    }
+    expect(host.network.addresses.map(({ address }) => address)).toContain('10.0.0.100');
+  });
 
   it('writes down all that it will add before the first step, once', async () => {
     const write = vi.spyOn(folder, 'write');
