@@ -104,7 +104,7 @@ export const wrongAnswers: readonly CheckCase[] = [
   wrong('sip', { uri: 'sip:nobody@checked.example' }, /answered "404 Not here" to OPTIONS$/),
   wrong('smpp', other, /answered "wrong password" to bind_transceiver$/),
   {
-    ...{ label: 'tcp, wrong answer', port: PORTS.smtp, check: { kind: 'tcp', expect: 'ready to fly', timeoutMs: 600 } },
+    ...{ label: 'tcp, wrong answer', port: PORTS.smtp, check: { kind: 'tcp', expect: 'ready to fly' } },
     ...{ ok: false, reason: /answered "220 .*", in which \/ready to fly\/ was not found/ },
   },
   {

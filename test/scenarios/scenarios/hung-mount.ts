@@ -38,8 +38,8 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await eventually('the site to be served', LIMIT_MS, () => areAllServed(cluster));
   await cluster.untilTable('the node to get visitors', LIMIT_MS, isInRotation);
 
-  const cutAt = Date.now();
   await nft(SILENCE);
+  const cutAt = Date.now();
   const hung = await storage.until(
     'the nodes to notice',
     LIMIT_MS,

@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright-core';
-import { logInAs, takePicture } from '../../browser/browser.js';
+import { takePicture } from '../../browser/browser.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { Api } from '../support/api.js';
 import { ClientBrowser } from '../support/client-browser.js';
@@ -200,12 +200,16 @@ async function lockOut({ cluster, browser, measure }: Stage): Promise<void> {
   const user = { name: 'guessed', password: OWN_PASSWORD, spec: { role: 'viewer' } };
   expectEqual((await cluster.api.call('POST', '/users', user)).status, 201, 'making a user');
   await browser.asSomebodyElse(async (page) => {
-    for (let failure = 0; failure < 6; failure += 1) {
-      const answer = page.waitForResponse(/sessions$/);
-      await logInAs(page, user.name, 'wrong');
-      await answer;
+    await page.goto('/');
+    await page.getByLabel('User name').fill(user.name);
+    await page.getByLabel(/^Password/).fill(user.password);
+    // The first lock lasts five seconds, so the form stands ready.
+    const guesser = new Api(cluster.stack.httpSocket);
+    for (let failure = 0; failure < 5; failure += 1) {
+      const { status } = await guesser.call('POST', '/sessions', { username: user.name, password: 'wrong' });
+      expectEqual(status, 401, 'a wrong password');
     }
-    await logInAs(page, user.name, user.password);
+    await button(page, 'Log in').click();
     await page.getByText('Too many failed log-ins').waitFor();
   });
   measure('who guesses a password is locked out, and told so');

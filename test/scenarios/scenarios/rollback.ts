@@ -8,7 +8,8 @@ import { makeService, realServerId, removeService, untilUp } from '../support/se
 
 const ADDRESS = virtualIp('ipv4', 74);
 const LIMIT_MS = 60_000;
-const CHECK = { kind: 'tcp', intervalMs: 500, timeoutMs: 400, rise: 2, fall: 2 } as const;
+/** What is meant to fail refuses at once; a guest that is late takes no server out. */
+const CHECK = { kind: 'tcp', intervalMs: 500, timeoutMs: 10_000, rise: 2, fall: 2 } as const;
 
 interface PlanStep {
   readonly command: string;

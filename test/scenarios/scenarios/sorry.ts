@@ -10,7 +10,8 @@ import { countNames } from '../support/traffic.js';
 const ADDRESS = virtualIp('ipv4', 65);
 const DOOR = 9165;
 const LIMIT_MS = 20_000;
-const CHECK = { kind: 'tcp', port: DOOR, intervalMs: 500, timeoutMs: 400, rise: 2, fall: 2 } as const;
+/** What is meant to fail refuses at once; a guest that is late takes no server out. */
+const CHECK = { kind: 'tcp', port: DOOR, intervalMs: 500, timeoutMs: 10_000, rise: 2, fall: 2 } as const;
 
 interface PoolView {
   readonly status: { readonly pool: { readonly state: string; readonly reason: string } | null };

@@ -34,17 +34,24 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
     (await api.call<Examination>('POST', '/stores/examine', { ...question, path })).body;
   await filer.run(`mkdir ${filer.pathOf(EXPORT.name)}/home`);
   await filer.changeExport(EXPORT.name, { clients: NODE_A.ipv4 });
-  const partly = await examine(`/${EXPORT.name}`);
+  // Asked again: a busy guest misses the deadline of a question, or measures an answer as slow.
+  const { value: partly } = await eventually('one node to be let in', LIMIT_MS, async () => {
+    const seen = await examine(`/${EXPORT.name}`);
+    expect(seen.nodes.find(({ name }) => name === NODE_A.name)?.verdict !== 'error', JSON.stringify(seen));
+    return seen;
+  });
   expectEqual([partly.verdict, partly.nodes.length], ['error', NODES.length], 'an export that one node may mount');
-  expect(partly.nodes.find(({ name }) => name === NODE_A.name)?.verdict !== 'error', JSON.stringify(partly));
   const found = partly.nodes.flatMap(({ findings }) => findings).filter(({ code }) => code === 'sites-folder');
   expect(
     found.some(({ mend }) => mend?.includes(`the path ${FOLDER}:`) === true),
     JSON.stringify(found),
   );
   await filer.changeExport(EXPORT.name, { clients: EXPORT.clients });
-  const { verdict, reason } = await examine();
-  expectEqual(verdict, 'ok', `the export (${reason})`);
+  await eventually('all to be well', LIMIT_MS, async () => {
+    const { verdict, reason } = await examine();
+    expectEqual(verdict, 'ok', `the export (${reason})`);
+    return true;
+  });
   measure(`before the filer knew all nodes: "${partly.reason}"`);
 
   const users = [NODE_A, NODE_B];

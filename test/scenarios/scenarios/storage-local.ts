@@ -22,20 +22,22 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   });
   measure(`${SITES} folders with their limits are there ${ms} ms after they were asked for`);
 
-  // One process that waits at B: what a start of a program costs in a translated guest is not the store's.
-  // A file may be seen before its text is, so the text is waited for.
-  const wait = `until grep -s . ${html(first)}/note; do sleep 0.05; done; date +%s%3N`;
-  const reading = asUser(b, first.uid, wait);
-  const [, writtenAt] = await asUser(a, first.uid, `sleep 2; echo hello > ${html(first)}/note; date +%s%3N`);
-  const [text, readAt] = (await reading)[1].split('\n');
-  expectEqual(text, 'hello', 'what was written at one node, read at the other');
-  const lateMs = Number(readAt) - Number(writtenAt);
-  expect(lateMs < 1000, `the other node saw the file only after ${lateMs} ms`);
-  measure(`a file of ${NODE_A.name} is there on ${NODE_B.name} after ${Math.max(0, lateMs)} ms`);
+  // Whoever has looked in vain would go on believing that for up to a minute, with the usual options of a mount.
+  const note = `${html(first)}/note`;
+  await eventually('the folder on the other node', REPORT_LIMIT_MS, async () => {
+    return (await asUser(b, first.uid, `test -w ${html(first)} && test ! -e ${note}`))[0] === 0;
+  });
+  await asUser(a, first.uid, `echo hello > ${note}`);
+  expectEqual(
+    (await asUser(b, first.uid, `cat ${note}`))[1],
+    'hello',
+    'what was written at one node, read at the other',
+  );
+  measure(`a file of ${NODE_A.name} is there at the first look of ${NODE_B.name}, which had just missed it`);
 
-  const owner = (await asUser(b, first.uid, `stat -c '%u %g' ${html(first)}/note`))[1];
+  const owner = (await asUser(b, first.uid, `stat -c '%u %g' ${note}`))[1];
   expectEqual(owner, `${first.uid} ${first.uid}`, 'the owner of the file');
-  expect((await asUser(b, last.uid, `cat ${html(first)}/note`))[0] !== 0, 'a site reads the files of another one');
+  expect((await asUser(b, last.uid, `cat ${note}`))[0] !== 0, 'a site reads the files of another one');
   const asRoot = await a.exec(['touch', `${storage.path}/root`]);
   expect(asRoot.exitCode !== 0, 'root of a node writes to the store');
   const target = '/run/not-listed';

@@ -34,7 +34,10 @@ export function expectEqual<T>(seen: T, wanted: T, what: string): void {
 
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Asks again until `probe` gives something; the time that it took in milliseconds, and what it gave. */
+/**
+ * Asks again until `probe` gives something; the time that it took in milliseconds, and what it gave. Only a question that began at the
+ * limit or later fails it: the answer to an earlier one may be old.
+ */
 export async function eventually<T>(
   what: string,
   limitMs: number,
@@ -43,7 +46,8 @@ export async function eventually<T>(
 ): Promise<{ value: T; ms: number }> {
   const started = performance.now();
   let lastError: unknown;
-  while (performance.now() - started < limitMs) {
+  for (let isLast = false; !isLast;) {
+    isLast = performance.now() - started >= limitMs;
     try {
       const value = await probe();
       if (value !== undefined && value !== false) return { value, ms: Math.round(performance.now() - started) };
