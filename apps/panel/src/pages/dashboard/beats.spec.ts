@@ -12,9 +12,16 @@ describe(beatsOf.name, () => {
     expect(beatsOf([], { state: 'up', since: 850 }, terms)).toEqual(['unknown', 'unknown', 'unknown', 'up', 'up']);
   });
 
-  it.each(['up', 'down'] as const)('does not say %s of a time in which nobody looked', (state) => {
+  it('is not up in a slot in which nobody looked for some time', () => {
+    const gaps = [{ from: 610, to: 790 }];
+    const beats = beatsOf([], { state: 'up', since: 0 }, { ...terms, gaps });
+    expect(beats).toEqual(['up', 'unknown', 'unknown', 'up', 'up']);
+  });
+
+  it('is down in a slot in which that was seen, and not where nobody looked at all', () => {
     const gaps = [{ from: 590, to: 810 }];
-    expect(beatsOf([], { state, since: 0 }, { ...terms, gaps })).toEqual([state, 'unknown', 'unknown', state, state]);
+    const beats = beatsOf([], { state: 'down', since: 0 }, { ...terms, gaps });
+    expect(beats).toEqual(['down', 'unknown', 'unknown', 'down', 'down']);
   });
 
   it('shows the worst of each slot', () => {

@@ -41,7 +41,8 @@ export function beatsOf(
     const states = [stateAt(end - slotMs), ...within];
     // What began within the slot is known only from then on.
     const told = within.length > 0 && states[0] === 'unknown' ? within : states;
-    return WORST.find((state) => told.includes(state)) ?? 'unknown';
+    const hasGap = gaps.some(({ from, to }) => from < end && to > end - slotMs);
+    return WORST.find((state) => told.includes(state) || (hasGap && state === 'unknown')) ?? 'unknown';
   });
 }
 
