@@ -103,12 +103,7 @@ export function readChecker(
   record.take(statement);
   const scope = new Scope(record, statement.block);
   scope.leave(['log_all_failures'], 'Every result is kept with its reason', null);
-  const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(
-    ['alpha'],
-    initial,
-    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
-  );
+  leaveAlpha(scope);
   const connection = kind.connects === false ? {} : readConnection(scope, surroundings);
   const timing = checkTiming(readTiming(scope, surroundings.timing, kind.retryNames), kind.defaults);
   const wishes = kind.read(scope, surroundings);
@@ -117,4 +112,13 @@ export function readChecker(
     return null;
   }
   return { statement, wishes: wishes.map((wish) => ({ ...timing, ...connection, ...wish })) };
+}
+
+/** `alpha` may stand at a virtual server, a real server and a checker. */
+export function leaveAlpha(scope: Scope): void {
+  scope.leave(
+    ['alpha'],
+    'The first result decides alone, so that no server leaves because of the takeover',
+    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
+  );
 }

@@ -1,7 +1,7 @@
 import { THRESHOLD_MAX, WEIGHT_MAX, type RealServerConfig } from '#libs/domain';
 import type { ImportRecord, Statement } from '../import-record.js';
 import { portOf } from '../values.js';
-import { CHECKERS, readChecker, type ReadChecker } from './checkers.js';
+import { CHECKERS, leaveAlpha, readChecker, type ReadChecker } from './checkers.js';
 import { DEFAULT_FORWARDING, forwardingOf, type Forwarding } from './forwarding.js';
 import { oneAddressOf } from './groups.js';
 import { Scope } from './scope.js';
@@ -63,12 +63,7 @@ export function readRealServer(
   const virtualHost = hostOf(scope, defaults.virtualHost);
   scope.leave(NOTICES, NOTICE_WHY, NOTICE_INSTEAD);
   scope.leave(['snmp_name'], 'There is no SNMP here', 'Read /metrics, or the statistics of the API.');
-  const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(
-    ['alpha'],
-    initial,
-    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
-  );
+  leaveAlpha(scope);
   const blocks = scope.all(...CHECKERS);
   const checkers = blocks.flatMap((block) => {
     const read = readChecker(record, block, { timing, address, port, virtualHost });

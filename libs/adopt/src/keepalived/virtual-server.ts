@@ -16,6 +16,7 @@ import {
 } from '#libs/domain';
 import type { ImportRecord, Statement } from '../import-record.js';
 import { familyOf, hostPrefixOf, integerOf, prefixLengthOf } from '../values.js';
+import { leaveAlpha } from './checkers.js';
 import { DEFAULT_FORWARDING, forwardingOf, type Forwarding } from './forwarding.js';
 import type { Endpoint } from './groups.js';
 import { poolChecks } from './pool-checks.js';
@@ -161,12 +162,7 @@ function readServers(
 
 function leaveTheRest(scope: Scope): void {
   scope.leave(NOTICES, NOTICE_WHY, NOTICE_INSTEAD);
-  const initial = 'The first result decides alone, so that no server leaves because of the takeover';
-  scope.leave(
-    ['alpha'],
-    initial,
-    'To keep that, let new servers begin as down after the takeover: initialState, by the API or a file.',
-  );
+  leaveAlpha(scope);
   scope.leave(['omega'], 'Nothing is done at the end of the agent: the kernel goes on balancing', null);
   scope.leave(['ha_suspend'], 'Every director checks its services, so that it can take over at once', null);
 }
