@@ -76,6 +76,7 @@ export class Members {
   async killAgent(name: string): Promise<void> {
     await this.#agents.get(name)?.stop('SIGKILL');
     this.#agents.delete(name);
+    this.#ready.delete(name);
   }
 
   /** Stops all agents. What they run goes on, as it does when an agent is updated. */
