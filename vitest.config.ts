@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 
@@ -31,6 +32,8 @@ export default defineConfig({
           isolate: false,
           testTimeout: 60_000,
           hookTimeout: 120_000,
+          // Not the default of one on two processors: the longest files wait for real programs.
+          maxWorkers: Math.max(2, availableParallelism() - 1),
           include: ['{apps,libs,lab,bench}/**/*.spec.ts', 'scripts/**/*.spec.mjs', 'test/golden/**/*.spec.ts'],
         },
       },

@@ -103,7 +103,7 @@ export const TIERS = [
   {
     name: 'packages',
     what: 'the Debian packages, unpacked',
-    lane: 'checks',
+    lane: 'tests',
     fetch: fetchContents,
     ...vitest('packages'),
   },
