@@ -286,7 +286,19 @@ describe('maintenance', () => {
     await page.goto(`/panel/nodes/${worker.id}`);
     await page.getByRole('button', { name: 'Extend…' }).click();
     await dialog().getByLabel('Until I end it').check();
+    await cluster.admin.patch(`/nodes/${worker.id}/maintenance`, { durationSeconds: 86_400 });
+    await page
+      .getByText(/23 h 5\d min left/)
+      .first()
+      .waitFor({ state: 'attached' });
     await dialog().getByRole('button', { name: 'Set the time' }).click();
+    await dialog().getByText('Somebody else changed it while you were editing').waitFor();
+    await dialog()
+      .getByText(/23 h 5\d min left/)
+      .waitFor();
+    await takePicture(page, 'maintenance-conflict');
+    expect(await axeFaults(page)).toEqual([]);
+    await dialog().getByRole('button', { name: 'Save mine instead' }).click();
     await page.getByText('open end').first().waitFor();
     await page.getByRole('button', { name: 'End now' }).click();
     await page.getByRole('button', { name: 'Maintenance…' }).waitFor();

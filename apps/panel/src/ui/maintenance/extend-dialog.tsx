@@ -1,14 +1,31 @@
+import { Alert } from '@patternfly/react-core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
-import { ifMatch } from '../../api/outdated.js';
+import { ifMatch, Outdated, OUTDATED } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { FormDialog } from '../dialogs/form-dialog.js';
-import type { Maintenance } from './countdown.js';
+import { Countdown, type Maintenance } from './countdown.js';
 import { DurationChoice, ExpiryChoice } from './maintenance-dialog.js';
 import { secondsOf, USUAL, type Terms } from './terms.js';
 
 const t = texts.maintenance;
+
+/** What somebody else made of it: they may count on that time. */
+function Overtaken({ maintenance }: { maintenance: Maintenance }): ReactElement {
+  return (
+    <Alert isInline component="h2" variant="warning" title={texts.changes.outdated}>
+      <p>
+        {t.banner(maintenance.nodeName)}: <Countdown maintenance={maintenance} />
+      </p>
+      {maintenance.endsAt !== null && (
+        <p>
+          {t.atExpiry}: {t[maintenance.atExpiry]}
+        </p>
+      )}
+    </Alert>
+  );
+}
 
 /** Gives a maintenance another time, from now on. */
 export function ExtendDialog({
@@ -18,7 +35,9 @@ export function ExtendDialog({
   maintenance: Maintenance;
   onClose: () => void;
 }): ReactElement {
-  const { nodeId: id, nodeName, revision, atExpiry } = maintenance;
+  const { nodeId: id, nodeName, atExpiry } = maintenance;
+  const [begun] = useState(maintenance);
+  const nowOf = ({ now }: Outdated): Maintenance => ({ ...maintenance, ...now });
   const queries = useQueryClient();
   const [terms, setTerms] = useState<Terms>({ ...USUAL, atExpiry });
   const set = (change: Partial<Terms>): void => setTerms((before) => ({ ...before, ...change }));
@@ -29,10 +48,12 @@ export function ExtendDialog({
       about={t.extendAbout}
       submit={t.extendSubmit}
       isFit={durationSeconds !== undefined}
-      send={() =>
+      insist={{ codes: [OUTDATED], text: texts.changes.mine }}
+      explain={(error) => (error instanceof Outdated ? <Overtaken maintenance={nowOf(error)} /> : null)}
+      send={({ over }) =>
         answerOf(
           api.PATCH('/api/v1/nodes/{id}/maintenance', {
-            params: { path: { id }, header: ifMatch({ revision }) },
+            params: { path: { id }, header: ifMatch(over instanceof Outdated ? nowOf(over) : begun) },
             body: { durationSeconds: durationSeconds ?? null, atExpiry: terms.atExpiry },
           }),
         )
