@@ -34,6 +34,8 @@ export interface SiteFolders {
 }
 
 export interface SitePlan {
+  /** Stores that a site has moved to. */
+  readonly movedTo: ReadonlySet<string>;
   /** Before anything of it is served. */
   readonly links: readonly PlannedStep[];
   /** Users, for people and their programs only: what is served runs by numbers. */
@@ -54,6 +56,7 @@ export function planSites(
   const owners = new Map([...accounts.users].map(([name, uid]) => [uid, name]));
   const groups = new Map([...accounts.groups].map(([name, gid]) => [gid, name]));
   const faults = new Map<string, string>();
+  const movedTo = new Set<string>();
   const [linkSteps, users]: [PlannedStep[], PlannedStep[]] = [[], []];
   for (const { id, user, uid, store } of served) {
     const [path, target] = [`${folders.www}/${user}`, `${folders.stores}/${store}/${user}`];
@@ -69,12 +72,13 @@ export function planSites(
     if (present !== target) {
       const reason = present === undefined ? 'the site is new here' : `the site has moved from ${present ?? ''}`;
       linkSteps.push({ kind: 'set-link', siteId: id, path, target, reason });
+      if (present !== undefined) movedTo.add(store);
     }
     if (!accounts.users.has(user)) {
       users.push({ kind: 'add-user', siteId: id, name: user, uid, home: path, reason: 'the site has no user yet' });
     }
   }
-  return { links: linkSteps, users, removals: removals(served, { accounts, links }, folders, made), faults };
+  return { movedTo, links: linkSteps, users, removals: removals(served, { accounts, links }, folders, made), faults };
 }
 
 function removals(

@@ -136,6 +136,25 @@ describe(SitesPart.name, () => {
     ]);
   });
 
+  it('looks anew at the store that sites have moved to, once, before their links lead there', async () => {
+    stores.see('s2', null);
+    await serve(one, two);
+    await serve({ ...one, store: 's2' }, { ...two, store: 's2' });
+    expect(host.sites.history.filter((line) => /^look anew|^link .*\/s2\//.test(line))).toEqual([
+      'look anew at /srv/stores/s2',
+      'link /srv/www/one -> /srv/stores/s2/one',
+      'link /srv/www/two -> /srv/stores/s2/two',
+    ]);
+  });
+
+  it('switches although the store does not answer that look', async () => {
+    stores.see('s2', null);
+    await serve(one);
+    vi.spyOn(host.sites, 'lookAnew').mockRejectedValue(new Error('stat was killed'));
+    expect((await serve({ ...one, store: 's2' })).failures).toEqual([]);
+    expect(host.sites.paths.get('/srv/www/one')).toBe('/srv/stores/s2/one');
+  });
+
   it('removes link and user of a site that is gone, and no others', async () => {
     host.sites.users.set('bob', 1000);
     host.sites.paths.set('/srv/www/of-bob', '/home/bob/web');

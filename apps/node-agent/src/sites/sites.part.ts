@@ -143,6 +143,7 @@ export class SitesPart implements MachinePart {
     const plan = await this.plan(served, accounts);
     const reachable = served.filter(({ id, store }) => !plan.faults.has(id) && !troubles.has(store));
     const homeless = await this.outside.bring(reachable, steps);
+    await this.lookAnew([...plan.movedTo].filter((store) => !troubles.has(store)));
     const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.do(plan.links, steps))]);
     const certificateFaults = await this.certificates.bring(served, group);
     const web = webOfSites(served, {
@@ -213,6 +214,15 @@ export class SitesPart implements MachinePart {
       const fault = words.get(store);
       return fault === undefined ? [] : [[id, `what it wrote is not on its store yet: ${fault}`]];
     });
+  }
+
+  /**
+   * A site that returns to a store has a new folder there, and this machine may remember the deleted one: nginx opens a path name by name,
+   * and would answer 500. A store that does not answer holds no switch up.
+   */
+  private async lookAnew(stores: readonly string[]): Promise<void> {
+    const { port, storesFolder } = this.options;
+    await Promise.allSettled(stores.map((store) => port.lookAnew(`${storesFolder}/${store}`)));
   }
 
   private hasLongTroubleEnded(troubles: Troubles): boolean {

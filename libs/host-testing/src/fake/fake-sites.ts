@@ -116,6 +116,10 @@ export class FakeSites implements SitePort {
     return this.did(`flush ${store}`);
   }
 
+  lookAnew(store: string): Promise<void> {
+    return this.did(`look anew at ${store}`);
+  }
+
   putLogAside(): Promise<boolean> {
     return Promise.resolve(false);
   }

@@ -165,8 +165,14 @@ export class LinuxSites implements SitePort {
 
   async flush(store: string): Promise<void> {
     // What is written on this machine is seen by all of it at once.
-    if (mountAt(await readMounts(), store)?.type.startsWith('nfs') !== true) return;
+    if (!(await isByNfs(store))) return;
     await this.commands.run({ program: 'sync', args: ['-f', store], timeoutMs: FLUSH_MS });
+  }
+
+  async lookAnew(store: string): Promise<void> {
+    if (!(await isByNfs(store))) return;
+    // When a folder turns out to have changed, the kernel looks up anew all names that it knew in it: nfs(5).
+    await this.commands.run({ program: 'stat', args: ['--cached=never', store], timeoutMs: FOLDER_TIMEOUT_MS });
   }
 
   async putLogAside(path: string, maxBytes: number): Promise<boolean> {
@@ -190,6 +196,9 @@ export class LinuxSites implements SitePort {
     }
   }
 }
+
+const isByNfs = async (store: string): Promise<boolean> =>
+  mountAt(await readMounts(), store)?.type.startsWith('nfs') === true;
 
 /** The kernel answers from memory; five trips through the thread pool for each process would be paid by a paused site. Empty: it has ended. */
 function statusOf(pid: string, buffer: Buffer): string {

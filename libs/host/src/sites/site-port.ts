@@ -70,6 +70,8 @@ export interface SitePort {
   killAllOf(uids: ReadonlySet<number>): Promise<void>;
   /** Sends what was written to a store to its server, if it has one, and waits until it has it. */
   flush(store: string): Promise<void>;
+  /** Asks the server of a store, if it has one, which folders it has now: this machine believes for up to a minute what it saw. */
+  lookAnew(store: string): Promise<void>;
   /** Puts a log aside as `.1` when it is larger; true: its writer has to open it anew. */
   putLogAside(path: string, maxBytes: number): Promise<boolean>;
 }
