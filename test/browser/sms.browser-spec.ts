@@ -65,6 +65,7 @@ describe('SMS dispatch', () => {
     await button('More settings').click();
     await button('Save').click();
     await field('Comes from').and(page.locator('[aria-invalid=true]')).waitFor();
+    await dialog().getByText('Entry 2 of “Comes from” must be an address').waitFor();
     await expectFit(page, 'sms-account-dialog');
     await field('Comes from').fill('');
     await save();
@@ -251,6 +252,7 @@ describe('SMS dispatch', () => {
     await field('Address').first().fill('10.99.0.5');
     await dialog().getByRole('button', { name: 'Save' }).click();
     await dialog().getByText('is in no network of sms-1').first().waitFor();
+    await dialog().getByText('“Server A” names sms-1, whose agent is too old. Update').waitFor();
     await expectFit(page, 'sms-pair-dialog');
     await field('Mode of A').selectOption('Full Data Sync');
     await save();

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { fieldWords, inFieldWords, inPanelWords } from './advice.js';
+import { fieldWords, inFieldWords, inPanelWords, withHint } from './advice.js';
 
 /** Told to programs only, or about what no page asks for. */
 const FOR_PROGRAMS = /nodeIds|virtual-services takes this template|since=<id>|sslrootcert|`init`|sftp -P/;
@@ -55,7 +55,25 @@ describe(fieldWords.name, () => {
     expect(inFieldWords(`${pointer} is missing`)).toBe(`${words} is missing`);
   });
 
+  it.each([
+    ['#/body/spec/networks', '“Comes from”'],
+    ['/spec/networks/1', 'Entry 2 of “Comes from”'],
+    ['/spec/senders/1', 'Senders 2'],
+  ])('%s is %s where the form has labels', (pointer, words) => {
+    expect(fieldWords(pointer, new Map([['/spec/networks', 'Comes from']]))).toBe(words);
+  });
+
   it('leaves other words alone', () => {
     expect(inFieldWords('10.0.0.1/24 is taken by /shop')).toBe('10.0.0.1/24 is taken by /shop');
+  });
+});
+
+describe(withHint.name, () => {
+  it.each([
+    ['is too old', 'Update it.', 'is too old. Update it.'],
+    ['It is too old.', 'Update it.', 'It is too old. Update it.'],
+    ['is too old', undefined, 'is too old'],
+  ])('%s, %s', (message, hint, words) => {
+    expect(withHint(message, hint)).toBe(words);
   });
 });

@@ -1,11 +1,13 @@
 import { Alert, AlertActionLink } from '@patternfly/react-core';
-import type { ReactElement } from 'react';
+import { useContext, type ReactElement } from 'react';
 import { ApiProblem } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
-import { fieldWords, inFieldWords, inPanelWords } from './advice.js';
+import { fieldWords, inFieldWords, inPanelWords, withHint } from './advice.js';
+import { FieldLabels } from './field-labels.js';
 
 /** What went wrong, where, and how to mend it; with the id by which the manager's log knows it, unless somebody mistyped. */
 export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => void }): ReactElement {
+  const labels = useContext(FieldLabels);
   const problem = error instanceof ApiProblem ? error : null;
   // The title has said the only one already.
   const faults = (problem?.faults ?? []).filter(
@@ -16,7 +18,7 @@ export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => 
     <Alert
       variant="danger"
       isInline
-      title={problem === null ? texts.problem.unreachable : inFieldWords(error.message)}
+      title={problem === null ? texts.problem.unreachable : inFieldWords(error.message, labels)}
       actionLinks={
         onRetry === undefined ? undefined : <AlertActionLink onClick={onRetry}>{texts.common.retry}</AlertActionLink>
       }
@@ -27,7 +29,7 @@ export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => 
         <ul>
           {faults.map(({ pointer, message, hint }) => (
             <li key={`${pointer} ${message}`}>
-              <strong>{fieldWords(pointer)}</strong> {message} {inPanelWords(hint)}
+              <strong>{fieldWords(pointer, labels)}</strong> {withHint(message, hint)}
             </li>
           ))}
         </ul>

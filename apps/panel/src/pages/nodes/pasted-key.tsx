@@ -12,7 +12,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { ApiProblem, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
-import { inFieldWords, inPanelWords } from '../../ui/advice.js';
+import { inFieldWords, withHint } from '../../ui/advice.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { span, useNow } from '../../ui/time.js';
 import { Fact } from '../../ui/fact.js';
@@ -102,9 +102,7 @@ export function PasteBox({ pasted: { text, key, error }, isLocked, onChange }: P
             {refusal === null ? (
               <HelperTextItem>{t.keyHelp}</HelperTextItem>
             ) : (
-              <HelperTextItem variant="error">
-                {inFieldWords(refusal.message)}. {inPanelWords(refusal.hint)}
-              </HelperTextItem>
+              <HelperTextItem variant="error">{withHint(inFieldWords(refusal.message), refusal.hint)}</HelperTextItem>
             )}
           </HelperText>
         </FormHelperText>

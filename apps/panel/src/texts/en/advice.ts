@@ -49,4 +49,6 @@ export const advice = {
   ] as readonly (readonly [RegExp, string | ((all: string, first: string) => string)])[],
   /** A field by its path, such as `Health › Checks 1 › Target`. */
   fieldPath: ' › ',
+  labelled: (label: string) => `“${label}”`,
+  entryOf: (place: number, field: string) => `Entry ${place} of ${field}`,
 };

@@ -1,6 +1,7 @@
 import { FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from '@patternfly/react-core';
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { texts } from '../../texts/index.js';
+import { useLabelAt } from '../field-labels.js';
 import { useFault } from './faults.js';
 import { useFieldCheck } from './field-checks.js';
 
@@ -18,6 +19,7 @@ interface FieldProps {
 /** A labelled control with its help, or with what is wrong about it. */
 export function Field({ label, help, pointer, fault = null, isRequired = false, children }: FieldProps): ReactElement {
   const id = useId();
+  useLabelAt(pointer, label);
   const refused = useFault(pointer);
   const tried = useFieldCheck(pointer);
   const wrong = fault ?? refused ?? tried.fault;

@@ -13,6 +13,7 @@ import { useEffect, useId, useState, type ReactElement, type ReactNode, type Syn
 import { ApiProblem } from '#libs/api-client/browser';
 import { Outdated } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
+import { FieldLabels } from '../field-labels.js';
 import { ProblemCard } from '../problem-card.js';
 import { FaultsContext, faultsOf } from './faults.js';
 import { TriedContext, useFieldChecks } from './field-checks.js';
@@ -79,6 +80,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     onDone,
   } = props;
   const id = useId();
+  const [labels] = useState(() => new Map<string, string>());
   const { mutate, reset, error, isPending } = useMutation({
     mutationFn: (over: ApiProblem | null) => send({ over, dryRun: false }),
     onSuccess: (answer) => {
@@ -117,25 +119,29 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
         {...(about === undefined ? {} : { description: about })}
         {...(isDanger ? { titleIconVariant: 'danger' as const } : {})}
       />
-      <ModalBody id={`${id}-body`}>
-        <Form id={`${id}-form`} onSubmit={submitForm} onChange={change} onBlur={checks.onBlur} noValidate>
-          <FaultsContext value={faultsOf(error)}>
-            <TriedContext value={checks.faults}>{props.children}</TriedContext>
-          </FaultsContext>
-        </Form>
-      </ModalBody>
-      {(last !== false || isTaken) && (
-        <Form className="dialog-last" onSubmit={submitForm} onChange={change} noValidate>
-          {last}
-          {isTaken && (
-            <HelperText role="status">
-              <HelperTextItem>{texts.dialogs.waits}</HelperTextItem>
-            </HelperText>
-          )}
-        </Form>
-      )}
-      {/* Beside what was pressed: at the end of a long form nobody would see it. */}
-      {error !== null && <div className="dialog-error">{props.explain?.(error) ?? <ProblemCard error={error} />}</div>}
+      <FieldLabels value={labels}>
+        <ModalBody id={`${id}-body`}>
+          <Form id={`${id}-form`} onSubmit={submitForm} onChange={change} onBlur={checks.onBlur} noValidate>
+            <FaultsContext value={faultsOf(error)}>
+              <TriedContext value={checks.faults}>{props.children}</TriedContext>
+            </FaultsContext>
+          </Form>
+        </ModalBody>
+        {(last !== false || isTaken) && (
+          <Form className="dialog-last" onSubmit={submitForm} onChange={change} noValidate>
+            {last}
+            {isTaken && (
+              <HelperText role="status">
+                <HelperTextItem>{texts.dialogs.waits}</HelperTextItem>
+              </HelperText>
+            )}
+          </Form>
+        )}
+        {/* Beside what was pressed: at the end of a long form nobody would see it. */}
+        {error !== null && (
+          <div className="dialog-error">{props.explain?.(error) ?? <ProblemCard error={error} />}</div>
+        )}
+      </FieldLabels>
       <ModalFooter>
         {/* After somebody else's change, saving again would only be refused again. */}
         {!isOvertaken && (

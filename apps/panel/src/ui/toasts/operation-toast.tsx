@@ -5,7 +5,7 @@ import { useEffect, useState, type ComponentType, type ReactElement } from 'reac
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
-import { inFieldWords, inPanelWords } from '../advice.js';
+import { inFieldWords, withHint } from '../advice.js';
 import type { OfferProps } from './toast.js';
 
 type Operation = Schemas['OperationView'];
@@ -70,11 +70,7 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
         <Progress aria-label={title} size="sm" value={percent} {...(step === undefined ? {} : { title: step.title })} />
       )}
       {how !== 'running' && <p>{texts.toasts.ended[how]}</p>}
-      {error !== null && (
-        <p>
-          {inFieldWords(error.message)} {inPanelWords(error.hint)}
-        </p>
-      )}
+      {error !== null && <p>{withHint(inFieldWords(error.message), error.hint)}</p>}
     </Alert>
   );
 }
