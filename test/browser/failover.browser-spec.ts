@@ -72,8 +72,8 @@ describe('automatic takeover among the settings', () => {
     );
     await page.goto('/panel/redundancy/switches');
     await page.getByRole('row', { name: /Failure.*The directors.*310 ms.*260.*Unknown/ }).waitFor();
-    const last = await page.getByRole('columnheader', { name: 'Lost' }).boundingBox();
-    expect(last!.x + last!.width).toBeLessThan(page.viewportSize()!.width);
+    const beyond = `(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector('.column-table'))`;
+    expect(await page.evaluate(beyond)).toBe(0);
     await expectFit(page, 'virtual-ip-switches');
     await page.goto('/panel/redundancy/heartbeats');
     await page.getByRole('columnheader', { name: 'VRRP' }).waitFor();

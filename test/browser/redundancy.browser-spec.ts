@@ -167,7 +167,7 @@ describe('redundancy in the panel', () => {
     await submit('Hand over');
     await card().getByRole('link', { name: 'node-2' }).waitFor();
     await open('Switches');
-    await page.getByRole('row', { name: /node-1 node-2 Handover admin \d+ 120 ms/ }).waitFor();
+    await page.getByRole('row', { name: /node-1 → node-2 Handover admin \d+ 120 ms/ }).waitFor();
     await expectFit(page, 'redundancy-switches');
   });
 

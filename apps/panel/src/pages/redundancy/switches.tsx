@@ -15,8 +15,7 @@ const t = texts.switches;
 const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
   timeColumn(t.at, ({ at }) => at),
   { heading: t.role, value: ({ roleName }) => roleName, cell: ({ roleName }) => <strong>{roleName}</strong> },
-  { heading: t.from, value: ({ from }) => from?.name ?? '–' },
-  { heading: t.to, value: ({ to }) => to.name },
+  { heading: t.way, value: ({ from, to }) => `${from?.name ?? '–'} → ${to.name}` },
   { heading: t.cause, value: ({ cause, isDrill }) => (isDrill ? t.drill : t.causes[cause]) },
   {
     heading: t.by,

@@ -134,8 +134,7 @@ export const redundancy = {
     empty: 'No role has moved yet',
     at: 'When',
     role: 'What',
-    from: 'From',
-    to: 'To',
+    way: 'From, to',
     cause: 'Cause',
     causes: {
       start: 'Start',
