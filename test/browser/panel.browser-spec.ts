@@ -257,6 +257,28 @@ describe('the panel', () => {
     await page.getByRole('img', { name: /^shop: up in 1?\d of the last 60 minutes$/ }).waitFor();
   });
 
+  it('lists what a director balances among its services', async () => {
+    await page.goto(`/panel/nodes/${objects.get(':node') ?? ''}/services`);
+    await page
+      .getByRole('grid', { name: 'Virtual services that it balances' })
+      .getByRole('link', { name: 'shop' })
+      .waitFor();
+    expect(await page.getByText('No virtual service uses this node').count()).toBe(0);
+  });
+
+  it('keeps the chosen tab in sight on a phone', async () => {
+    await page.goto('/panel/settings?tab=manager');
+    await page.setViewportSize({ width: 360, height: 740 });
+    try {
+      const tab = page.getByRole('tab', { name: 'Manager' });
+      await expect
+        .poll(() => tab.boundingBox().then((box) => (box === null ? NaN : box.x + box.width)))
+        .toBeLessThan(360);
+    } finally {
+      await page.setViewportSize({ width: 1280, height: 800 });
+    }
+  });
+
   it('opens the menu of a real server at its button', async () => {
     await page.goto(`/panel/services/${objects.get(':service') ?? ''}`);
     await page.getByRole('tab', { name: 'Servers' }).click();

@@ -61,6 +61,7 @@ export const machines = {
     schedulers: 'Schedulers of its kernel',
     foreign: 'Services that the cluster did not make',
     failures: 'What could not be applied',
+    directed: 'Virtual services that it balances',
     balanced: 'Virtual services on it',
     balancedEmpty: 'No virtual service uses this node',
     balancedEmptyWhy: 'Enable the node for a service in Load balancing to send it work.',
