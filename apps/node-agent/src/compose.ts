@@ -152,6 +152,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     machine,
     stores: storage.states,
     clock,
+    log,
     random,
     onChange: tellService,
   });

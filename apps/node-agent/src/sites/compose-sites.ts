@@ -4,6 +4,7 @@ import { createSelfSigned } from '#libs/pki';
 import { SITES_FOLDER, type WebPlaces } from '#libs/sites';
 import type { ServiceStatus } from '../services/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
 import type { StateFolder } from '../shared/state-folder.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { SiteRecords } from './site-records.js';
@@ -17,6 +18,7 @@ export interface SitesContext {
   readonly machine: { readonly bootId: string; readonly hostname: string };
   readonly stores: StoreStates;
   readonly clock: Clock;
+  readonly log: Log;
   readonly random: () => number;
   readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
 }
@@ -25,7 +27,7 @@ const OWN_CERTIFICATE_DAYS = 3650;
 
 /** What serves the sites of the cluster on this machine. */
 export async function composeSites(context: SitesContext): Promise<SitesPart> {
-  const { host, folder, machine, stores, clock, random, onChange } = context;
+  const { host, folder, machine, stores, clock, log, random, onChange } = context;
   const hasIpv6 = (await host.files.read('/proc/net/if_inet6')) !== null;
   const listen = (port: number): string[] => [String(port), ...(hasIpv6 ? [`[::]:${port}`] : [])];
   const places: WebPlaces = {
@@ -33,7 +35,7 @@ export async function composeSites(context: SitesContext): Promise<SitesPart> {
     ...{ http: listen(80), https: listen(443) },
   };
   return new SitesPart({
-    ...{ port: host.sites, stores, places, storesFolder: '/srv/stores', clock },
+    ...{ port: host.sites, stores, places, storesFolder: '/srv/stores', clock, log },
     waitingRoom: new WaitingRoom(`${places.run}/waiting`, `${places.run}/php`),
     records: new SiteRecords(folder),
     servers: new WebServers({

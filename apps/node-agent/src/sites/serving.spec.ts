@@ -141,7 +141,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
       ...{ http: [`127.0.0.1:${ports.http}`], https: [`127.0.0.1:${ports.https}`] },
     };
     const made = new SitesPart({
-      ...{ port, stores, places, storesFolder: join(root, 'stores'), clock: systemClock },
+      ...{ port, stores, places, storesFolder: join(root, 'stores'), clock: systemClock, log: console },
       waitingRoom: new WaitingRoom(`${places.run}/waiting`, `${places.run}/php`),
       records: new SiteRecords(new StateFolder(root)),
       servers: new WebServers({

@@ -59,6 +59,7 @@ describe(SitesPart.name, () => {
   let part: SitesPart;
   let document = documentOf(1);
   let waiting: string[] = [];
+  const warn = vi.fn();
 
   const site = (user: string, uid: number, rest: Partial<ServedSite> = {}): ServedSite => ({
     ...{ id: ulid(), user, uid, store: 's1', domains: [`${user}.example`], state: 'active', php: false, tls: null },
@@ -72,7 +73,7 @@ describe(SitesPart.name, () => {
     const web = join(path, 'web');
     const places = { state: web, run: '/run/web', www: '/srv/www', http: ['80'], https: ['443'] };
     part = new SitesPart({
-      ...{ port: host.sites, stores, places, storesFolder: '/srv/stores', clock },
+      ...{ port: host.sites, stores, places, storesFolder: '/srv/stores', clock, log: { warn } },
       waitingRoom: {
         open: (users) => Promise.resolve(void waiting.push(...users)),
         keep: (users) => Promise.resolve(void (waiting = [...users])),
@@ -147,12 +148,13 @@ describe(SitesPart.name, () => {
     ]);
   });
 
-  it('switches although the store does not answer that look', async () => {
+  it('switches although the store does not answer that look, and says so', async () => {
     stores.see('s2', null);
     await serve(one);
     vi.spyOn(host.sites, 'lookAnew').mockRejectedValue(new Error('stat was killed'));
     expect((await serve({ ...one, store: 's2' })).failures).toEqual([]);
     expect(host.sites.paths.get('/srv/www/one')).toBe('/srv/stores/s2/one');
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('switched'), { store: 's2', error: 'stat was killed' });
   });
 
   it('removes link and user of a site that is gone, and no others', async () => {

@@ -4,6 +4,7 @@ import type { Accounts, SitePort } from '#libs/host';
 import { WEB_USER, type WebPlaces } from '#libs/sites';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { CertificateFiles } from './certificate-files.js';
 import { freePorts } from './free-ports.js';
@@ -32,6 +33,7 @@ export interface SitesPartOptions {
   /** Makes the certificate of the server for names that nobody has: key and certificate as PEM. */
   readonly ownCertificate: () => Promise<string>;
   readonly clock: Clock;
+  readonly log: Pick<Log, 'warn'>;
 }
 
 /** Between two looks at sites that are as they shall be; that the servers run is seen to in each run. */
@@ -221,8 +223,12 @@ export class SitesPart implements MachinePart {
    * and would answer 500. A store that does not answer holds no switch up.
    */
   private async lookAnew(stores: readonly string[]): Promise<void> {
-    const { port, storesFolder } = this.options;
-    await Promise.allSettled(stores.map((store) => port.lookAnew(`${storesFolder}/${store}`)));
+    const { port, storesFolder, log } = this.options;
+    const look = (store: string): Promise<void> =>
+      port.lookAnew(`${storesFolder}/${store}`).catch((error: unknown) => {
+        log.warn('a site is switched without a fresh look at its store', { store, error: messageOf(error) });
+      });
+    await Promise.all(stores.map(look));
   }
 
   private hasLongTroubleEnded(troubles: Troubles): boolean {
