@@ -58,7 +58,7 @@ export interface ExecOptions {
   readonly stdin?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
-  /** Default 30,000. The whole process group is killed when it passes. */
+  /** Default 120,000. The whole process group is killed when it passes. */
   readonly timeoutMs?: number;
   /** Of stdout and stderr together, default 16 MiB. */
   readonly maxOutputBytes?: number;

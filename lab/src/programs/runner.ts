@@ -15,7 +15,7 @@ const BASE_ENVIRONMENT = {
   LC_ALL: 'C',
 } as const;
 
-const DEFAULT_TIMEOUT_MS = 30_000;
+const DEFAULT_TIMEOUT_MS = 120_000;
 const DEFAULT_MAX_OUTPUT_BYTES = 16 << 20;
 
 export type ArgvWrapper = (argv: readonly string[], cwd: string) => readonly string[];

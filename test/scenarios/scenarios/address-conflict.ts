@@ -1,6 +1,6 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 
 const [TAKEN, OURS] = [virtualIp('ipv4', 53), virtualIp('ipv4', 54)];
 
@@ -22,7 +22,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     (await api.get<{ items: AddressView[] }>('/addresses?limit=500')).items.find(({ spec }) => spec.address === OURS);
 
   await ip('addr', 'add', `${TAKEN}/24`, 'dev', 'eth0');
-  await eventually('the director to report', 30_000, async () => {
+  await eventually('the director to report', PATIENCE_MS, async () => {
     const { status } = await api.get<{ status: { fresh: boolean } }>(`/nodes/${cluster.nodeId(DIRECTOR)}`);
     return status.fresh;
   });
@@ -36,7 +36,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await api.finish(await api.call('POST', '/addresses', { spec: { address: `${OURS}/24` } }));
   await eventually(
     'the carrier to be shown',
-    15_000,
+    PATIENCE_MS,
     async () => (await view())?.status.carriers[0]?.name === DIRECTOR.name,
   );
   await ip('addr', 'add', `${OURS}/24`, 'dev', 'eth0');

@@ -3,7 +3,7 @@ import type { ApiAnswer, OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { FormerDirector } from '../support/former-director.js';
 import { DIRECTOR, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { removeService, untilUp } from '../support/service.js';
 import { watchService } from '../support/service-watch.js';
 import { SideDoor } from '../support/side-door.js';
@@ -18,7 +18,6 @@ const VISITS = 120;
 const VISIT_GAP_MS = 60;
 /** Asking for a connection, its acknowledgement, the request, its end. */
 const PACKETS_PER_VISIT = 4;
-const LIMIT_MS = 90_000;
 
 const KEEPALIVED = `! As it grew over the years
 global_defs {
@@ -84,7 +83,7 @@ const stepsOf = (view: ImportView): readonly string[] | null =>
 
 /** Refused while the director's last report is not fresh: a guest that is short of time reports late. */
 async function adoptIt(cluster: ScenarioCluster, { id }: ImportView, query = ''): Promise<ApiAnswer> {
-  const { value } = await eventually('the adoption to be taken', LIMIT_MS, async () => {
+  const { value } = await eventually('the adoption to be taken', PATIENCE_MS, async () => {
     const answer = await cluster.api.call('POST', `/imports/${id}/services/1/adopt${query}`, {});
     if (answer.status === 409 && answer.body['code'] === 'conflict') throw new Error(JSON.stringify(answer.body));
     return answer;
@@ -106,12 +105,12 @@ async function adoptUnderTraffic(
   let lines: readonly SteadyLine[] = [];
   const takeOver = async (): Promise<void> => {
     await cluster.api.finish(await adoptIt(cluster, view));
-    const { value: adopted } = await eventually('the service to be adopted', LIMIT_MS, async () => {
+    const { value: adopted } = await eventually('the service to be adopted', PATIENCE_MS, async () => {
       const [service] = (await cluster.api.get<ImportView>(`/imports/${view.id}`)).services;
       return service?.state === 'adopted' && service.shadows[0]?.presence === 'ours' ? service : undefined;
     });
     id = adopted.virtualServiceId ?? '';
-    await untilUp(cluster, id, LIMIT_MS);
+    await untilUp(cluster, id);
     await during();
   };
   const { ports, packets } = await watchService(cluster, place, async () => {
@@ -135,7 +134,7 @@ async function adoptUnderTraffic(
 async function proveEqual(cluster: ScenarioCluster, former: FormerDirector, measure: Measure): Promise<string> {
   const before = await kernelOf(cluster, WEB);
   const view = await importText(cluster, 'keepalived', KEEPALIVED);
-  const { value: shadow } = await eventually('the shadow report to be empty', LIMIT_MS, async () => {
+  const { value: shadow } = await eventually('the shadow report to be empty', PATIENCE_MS, async () => {
     const now = await cluster.api.get<ImportView>(`/imports/${view.id}`);
     const [first] = now.services[0]?.shadows ?? [];
     if (first?.presence === 'foreign' && first.steps?.length === 0) return now;
@@ -147,7 +146,7 @@ async function proveEqual(cluster: ScenarioCluster, former: FormerDirector, meas
   );
   const wanted = ['take over the service as it is in the kernel', 'take over the virtual IP as it is on eth0'];
   // keepalived gives itself the address some seconds after it has made the service.
-  await eventually('the plan of the takeover to be as wanted', LIMIT_MS, async () => {
+  await eventually('the plan of the takeover to be as wanted', PATIENCE_MS, async () => {
     const dry = (await adoptIt(cluster, view, '?dryRun=true')).body as unknown as Adoption;
     const planned = dry.plan?.find(({ name }) => name === 'director')?.steps.map(({ command }) => command) ?? [];
     expectEqual(planned, wanted, 'the plan of the takeover');
@@ -175,7 +174,7 @@ async function proveDiffering(cluster: ScenarioCluster, former: FormerDirector, 
     .replace(`${NODE_B.ipv4}:${MAIL_PORT} -g -w 1`, `${NODE_B.ipv4}:${MAIL_PORT} -g -w 4`);
   const ordered = text.split('\n').sort((one, other) => (one < other ? -1 : 1));
   const view = await importText(cluster, 'ipvsadm-save', ordered.join('\n'));
-  const { value: steps } = await eventually('a shadow report', LIMIT_MS, async () => {
+  const { value: steps } = await eventually('a shadow report', PATIENCE_MS, async () => {
     return stepsOf(await cluster.api.get<ImportView>(`/imports/${view.id}`)) ?? undefined;
   });
   const wanted = [
@@ -207,7 +206,7 @@ async function proveOurs(cluster: ScenarioCluster, former: FormerDirector, ids: 
     await cluster.api.finish(await cluster.api.change('DELETE', `/addresses/${id}`));
     await eventually(
       `${spec.address} to leave the director`,
-      LIMIT_MS,
+      PATIENCE_MS,
       async () => (await former.placeOf(spec.address)) === '',
     );
   }

@@ -1,7 +1,7 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { echo } from '../support/traffic.js';
 
@@ -67,7 +67,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   const foreignStays = (await cluster.ipvsadm('-Sn')).includes(FOREIGN);
   expect(foreignStays, 'the foreign service was removed');
-  await eventually('the foreign service to be shown', 15_000, async () => {
+  await eventually('the foreign service to be shown', PATIENCE_MS, async () => {
     const node = await cluster.api.get<NodeView>(`/nodes/${cluster.nodeId(DIRECTOR)}`);
     return JSON.stringify(node.status).includes('9999');
   });
@@ -78,7 +78,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   measure(`ipvsadm -C: mended after ${all} ms`);
   await echo(cluster, ADDRESS, RESPONDER_PORT);
 
-  const { value: repairs } = await eventually('events to tell of the repairs', 15_000, async () => {
+  const { value: repairs } = await eventually('events to tell of the repairs', PATIENCE_MS, async () => {
     const { items } = await cluster.api.get<{ items: EventView[] }>('/events?limit=200');
     const found = items.filter(({ type, at }) => type === 'drift-repaired' && Date.parse(at) >= startedAt);
     return found.length >= 4 ? found : undefined;

@@ -3,7 +3,15 @@ import type { ForwardingMethod } from '#libs/domain';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { DIRECTOR, MANAGER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, together, type Measure, type Scenario } from '../support/scenario.js';
+import {
+  eventually,
+  expect,
+  expectEqual,
+  PATIENCE_MS,
+  together,
+  type Measure,
+  type Scenario,
+} from '../support/scenario.js';
 import { makeMarkService, makeService, removeService, untilUp } from '../support/service.js';
 import { echo, macOf, whoAnswersArp } from '../support/traffic.js';
 
@@ -27,7 +35,7 @@ type Family = (typeof FAMILIES)[number];
 
 /** The kernel adds its estimators' counts every two seconds: ask until they show. */
 async function proveCounters(cluster: ScenarioCluster, address: string): Promise<number> {
-  const { value } = await eventually(`packets counted for ${address}`, 10_000, async () => {
+  const { value } = await eventually(`packets counted for ${address}`, PATIENCE_MS, async () => {
     const stats = parseCounters(await cluster.ipvsadm('-Ln', '--stats', '--exact'));
     const row = rowOf(stats, { kind: 'address', protocol: 'tcp', address, port: RESPONDER_PORT });
     return row !== undefined && row.packetsIn > 0 && row.connections >= 2 ? row.packetsIn : undefined;
@@ -112,7 +120,7 @@ async function proveWay(
     `${way} ${family}: 32 bytes equal twice (${first} and ${second} ms), ${packets} packets counted, only the director answers for ${address}`,
   );
   await removeService(cluster, serviceId);
-  await cluster.untilTable(`${name} to leave the kernel`, 10_000, (table) => {
+  await cluster.untilTable(`${name} to leave the kernel`, PATIENCE_MS, (table) => {
     return !table.includes(`${address}:`) && !table.includes(`[${address}]:`);
   });
   await cleanNode(cluster, address);

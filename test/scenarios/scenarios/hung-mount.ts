@@ -1,7 +1,8 @@
 import { HEALTH_PATH } from '#libs/sites';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, PATIENCE_MS, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import { removeSiteService } from '../support/service.js';
 import { SharedStorage, stateOn } from '../support/shared-storage.js';
 
 const SILENCE = `table inet scenario { chain silent { type filter hook input priority -10;
@@ -10,7 +11,6 @@ const ADDRESS = virtualIp('ipv4', 79);
 const FETCHES = 20;
 const NOTICE_MS = 10_000;
 const SILENCE_MS = 30_000;
-const LIMIT_MS = 60_000;
 
 /** The site is the only service whose servers keep the client's port, which ipvsadm writes as 0. */
 const isInRotation = (table: string): boolean => new RegExp(`-r ${NODE_A.ipv4}:0 -g -w [1-9]`).test(table);
@@ -35,14 +35,14 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await api.finish(await api.call('POST', '/addresses', { spec: { address: ADDRESS } }));
   const spec = { domains: ['hung.example'], store: storage.name, php: false, virtualIp: ADDRESS };
   const made = await api.call<{ object: { id: string } }>('POST', '/sites', { name: 'hung', spec });
-  await eventually('the site to be served', LIMIT_MS, () => areAllServed(cluster));
-  await cluster.untilTable('the node to get visitors', LIMIT_MS, isInRotation);
+  await eventually('the site to be served', PATIENCE_MS, () => areAllServed(cluster));
+  await cluster.untilTable('the node to get visitors', PATIENCE_MS, isInRotation);
 
   await nft(SILENCE);
   const cutAt = Date.now();
   const hung = await storage.until(
     'the nodes to notice',
-    LIMIT_MS,
+    PATIENCE_MS,
     (status) => stateOn(status, NODE_A.name) === 'hung',
   );
   const seen = hung.mounts.find(({ name }) => name === NODE_A.name);
@@ -53,23 +53,24 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   const agent = cluster.agent(NODE_A);
   const startedAt = performance.now();
-  const answer = await node.exec(agent.argv('status', '--json'), { env: agent.environment, timeoutMs: LIMIT_MS });
+  const answer = await node.exec(agent.argv('status', '--json'), { env: agent.environment, timeoutMs: PATIENCE_MS });
   expect(answer.exitCode === 0 && answer.stdout.includes('"pid":'), `the agent does not answer: ${answer.stderr}`);
   measure(`meanwhile the agent answers, in ${Math.round(performance.now() - startedAt)} ms`);
-  await cluster.untilTable('the node to get no visitors', LIMIT_MS, (table) => !isInRotation(table));
+  await cluster.untilTable('the node to get no visitors', PATIENCE_MS, (table) => !isInRotation(table));
   expect(await areAllServed(cluster), 'a visitor was sent to the node whose store hangs');
   measure(`the node is out of the director's table: ${FETCHES} of ${FETCHES} visitors are served by the other one`);
   await sleep(Math.max(0, cutAt + SILENCE_MS - Date.now()));
 
   const backAt = Date.now();
   await nft('delete', 'table', 'inet', 'scenario');
-  const back = await storage.until('the mount to work again', LIMIT_MS, (status) => {
+  const back = await storage.until('the mount to work again', PATIENCE_MS, (status) => {
     return [NODE_A, NODE_B].every(({ name }) => stateOn(status, name) === 'mounted');
   });
   const healedMs = Date.parse(back.mounts.find(({ name }) => name === NODE_A.name)?.since ?? '') - backAt;
   measure(`the server is back: the mount works ${healedMs} ms later, without a restart of anything`);
-  await cluster.untilTable('the node to get visitors again', LIMIT_MS, isInRotation);
-  await api.change('DELETE', `/sites/${made.body.object.id}`);
+  await cluster.untilTable('the node to get visitors again', PATIENCE_MS, isInRotation);
+  await api.finish(await api.change('DELETE', `/sites/${made.body.object.id}`));
+  await removeSiteService(cluster, ADDRESS);
 }
 
 export const hungMount: Scenario = {

@@ -2,7 +2,7 @@ import { formatJoinKey, parseJoinKey } from '#libs/join-key';
 import type { ApiAnswer, OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { MANAGER, NODE_C, SPARE } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 
 interface CheckLine {
   readonly check: string;
@@ -16,13 +16,12 @@ interface NodeView {
   readonly status: { readonly state: string; readonly reason: string; readonly fresh?: boolean };
 }
 
-const JOIN_LIMIT_MS = 240_000;
 const body = (joinKey: string): Record<string, unknown> => ({ joinKey, roles: SPARE.roles });
 
 /** The code of a refusal, whether the route or the operation refused. */
 async function refusalOf(cluster: ScenarioCluster, answer: ApiAnswer): Promise<string> {
   if (answer.status >= 400) return String(answer.body['code']);
-  const ended: OperationView = await cluster.api.settle(answer, JOIN_LIMIT_MS);
+  const ended: OperationView = await cluster.api.settle(answer, PATIENCE_MS);
   if (ended.state === 'failed') return ended.error?.code ?? 'no code';
   const { checks, verdict } = (ended.result ?? {}) as { checks?: CheckLine[]; verdict?: string };
   const failed = checks?.find(({ result }) => result === 'fail');
@@ -64,7 +63,7 @@ async function proveBadKeys(cluster: ScenarioCluster, goodKey: string, measure: 
 }
 
 async function proveTest(cluster: ScenarioCluster, key: string, measure: Measure): Promise<void> {
-  const tested = await cluster.api.finish(await cluster.api.call('POST', '/node-tests', body(key)), JOIN_LIMIT_MS);
+  const tested = await cluster.api.finish(await cluster.api.call('POST', '/node-tests', body(key)));
   const checks = (tested.result as { checks: CheckLine[] }).checks;
   for (const needed of [
     'reach-node',
@@ -100,7 +99,7 @@ async function nodeState(cluster: ScenarioCluster, nodeId: string): Promise<Node
 async function proveAdd(cluster: ScenarioCluster, key: string, measure: Measure): Promise<string> {
   const started = performance.now();
   const nodeId = await cluster.join(SPARE, key);
-  await eventually('the new node to be up', 60_000, async () => (await nodeState(cluster, nodeId)).state === 'up');
+  await eventually('the new node to be up', PATIENCE_MS, async () => (await nodeState(cluster, nodeId)).state === 'up');
   measure(`add: member and up after ${Math.round(performance.now() - started)} ms`);
   const again = await cluster.api.call('POST', '/nodes', { ...body(key), name: SPARE.name, acceptWarnings: true });
   const outcome = await refusalOf(cluster, again);
@@ -121,7 +120,7 @@ async function proveMovedManager(cluster: ScenarioCluster, nodeId: string, measu
       60_000,
       async () => (await nodeState(cluster, nodeId)).state === 'unknown',
     ).catch(() => undefined);
-    const { ms } = await eventually('the node to find the manager elsewhere', 90_000, async () => {
+    const { ms } = await eventually('the node to find the manager elsewhere', PATIENCE_MS, async () => {
       const state = await nodeState(cluster, nodeId);
       return state.state === 'up';
     });
@@ -145,7 +144,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const nodeId = await proveAdd(cluster, key, measure);
   await proveMovedManager(cluster, nodeId, measure);
 
-  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${nodeId}?drainSeconds=5`), 120_000);
+  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${nodeId}?drainSeconds=5`));
   expectEqual((await cluster.api.call('GET', `/nodes/${nodeId}`)).status, 404, 'the removed node');
   const used = await refusalOf(cluster, await cluster.api.call('POST', '/node-tests', body(key)));
   expect(
@@ -156,7 +155,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   const newId = await cluster.join(SPARE);
   await cluster.agent(SPARE).kill();
-  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${newId}?force=true`), 60_000);
+  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${newId}?force=true`));
   expectEqual((await cluster.api.call('GET', `/nodes/${newId}`)).status, 404, 'the node that was removed by force');
   await cluster.agent(SPARE).start();
   measure('joined again with a new key; removed by force while its agent was dead');
@@ -165,7 +164,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   expect(left.stdout.includes('has left the cluster'), `leave on the node: ${left.stdout}${left.stderr}`);
   const tested = await cluster.api.finish(
     await cluster.api.call('POST', '/node-tests', body(await agent.joinKey())),
-    JOIN_LIMIT_MS,
+    PATIENCE_MS,
   );
   expect(
     (tested.result as { verdict: string }).verdict !== 'fail',

@@ -1,7 +1,7 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { steadyVisits } from '../support/traffic.js';
 
@@ -34,11 +34,11 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   expectEqual(failed.length, 0, `failed connections: ${JSON.stringify(failed.slice(0, 3))}`);
   measure(`${CONNECTIONS} connections, ${after} of them after SIGKILL of manager, PostgreSQL and Redis: none failed`);
 
-  const { ms } = await eventually('the manager to serve again and see all machines', 90_000, async () => {
+  const { ms } = await eventually('the manager to serve again and see all machines', PATIENCE_MS, async () => {
     const health = await cluster.api.call('GET', '/health');
     return health.status === 200;
   });
-  await untilUp(cluster, serviceId, 90_000);
+  await untilUp(cluster, serviceId);
   measure(
     `manager, PostgreSQL and Redis are back by themselves; status fresh again ${ms} ms after the last connection`,
   );

@@ -1,7 +1,7 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { countNames } from '../support/traffic.js';
 import { optionCases, type OptionCase } from '../support/option-cases.js';
 
@@ -76,7 +76,7 @@ async function proveSync(cluster: ScenarioCluster, measure: Measure): Promise<vo
   ];
   const path = `/nodes/${cluster.nodeId(DIRECTOR)}/director-settings`;
   await cluster.api.finish(await cluster.api.change('PATCH', path, { spec: { sync } }));
-  const { value: text } = await eventually('both sync daemons', 15_000, async () => {
+  const { value: text } = await eventually('both sync daemons', PATIENCE_MS, async () => {
     const listed = await cluster.ipvsadm('-Ln', '--daemon');
     return listed.includes('master') && listed.includes('backup') ? listed : undefined;
   });
@@ -101,7 +101,7 @@ async function proveSync(cluster: ScenarioCluster, measure: Measure): Promise<vo
   await cluster.api.finish(await cluster.api.change('PATCH', path, { spec: { sync: [] } }));
   await eventually(
     'both daemons to stop',
-    15_000,
+    PATIENCE_MS,
     async () => !(await cluster.ipvsadm('-Ln', '--daemon')).includes('syncid'),
   );
   measure('--stop-daemon: both stopped');
@@ -113,7 +113,7 @@ async function proveKernelSettings(cluster: ScenarioCluster, measure: Measure): 
   expectEqual(await read('expire_nodest_conn'), '1', 'expire_nodest_conn by our default');
   const kernel = { sync_threshold: '5 60', schedule_icmp: '1' };
   await cluster.api.finish(await cluster.api.change('PATCH', '/director-settings', { spec: { kernel } }));
-  await eventually('the kernel settings', 15_000, async () => {
+  await eventually('the kernel settings', PATIENCE_MS, async () => {
     return (await read('sync_threshold')).replace(/\s+/g, ' ') === '5 60' && (await read('schedule_icmp')) === '1';
   });
   measure(`net.ipv4.vs: expire_nodest_conn 1 by default, sync_threshold 5 60 and schedule_icmp 1 as asked`);
@@ -128,16 +128,16 @@ async function proveListings(cluster: ScenarioCluster, measure: Measure): Promis
   const seen = await countNames(cluster, V4, RESPONDER_PORT, 10);
   expectEqual(seen.failed, 0, 'failed connections');
   // The director is asked at once; one that is translated instruction by instruction may be late.
-  const { value: listed } = await eventually('the connections to be listed', 30_000, async () => {
+  const { value: listed } = await eventually('the connections to be listed', PATIENCE_MS, async () => {
     const path = `/connections?serviceId=${service.id}&limit=100`;
     const answer = await cluster.api.call<{ items: object[] }>('GET', path);
     return answer.status === 200 ? answer.body : undefined;
   });
-  await eventually('the counters to show it', 15_000, async () =>
+  await eventually('the counters to show it', PATIENCE_MS, async () =>
     /TCP\s+\S+:8080\s+1\d\s/.test(await cluster.ipvsadm('-Ln', '--stats')),
   );
   await cluster.api.finish(await cluster.api.call('POST', `/virtual-services/${service.id}/zero`));
-  await eventually('the counters to be zero', 15_000, async () =>
+  await eventually('the counters to be zero', PATIENCE_MS, async () =>
     /TCP\s+\S+:8080\s+0\s/.test(await cluster.ipvsadm('-Ln', '--stats')),
   );
   measure(`-Lc: ${listed.items.length} connections listed; -Z: the counters are zero`);

@@ -5,12 +5,11 @@ import { Api } from '../support/api.js';
 import { ClientBrowser } from '../support/client-browser.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, SPARE, virtualIp } from '../support/machines.js';
-import { eventually, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { countNames, steadyVisits } from '../support/traffic.js';
 
 const ADDRESS = virtualIp('ipv4', 90);
 const SERVICE = 'panel';
-const LIMIT_MS = 90_000;
 const OWN_PASSWORD = 'a password of their own';
 
 interface Stage {
@@ -34,7 +33,7 @@ async function act(page: Page, member: { ipv4: string }, action: string): Promis
 
 /** What Debian's program says of the server in the director's kernel. */
 const untilKernel = (cluster: ScenarioCluster, what: string, { ipv4 }: { ipv4: string }, words: string) =>
-  cluster.untilTable(what, LIMIT_MS, (table) =>
+  cluster.untilTable(what, PATIENCE_MS, (table) =>
     table.includes(`-t ${ADDRESS}:${RESPONDER_PORT} -r ${ipv4}:${RESPONDER_PORT} ${words}`),
   );
 
@@ -48,7 +47,7 @@ async function joinByPaste({ cluster, page, measure }: Stage): Promise<void> {
   if ((await warnings.count()) > 0) await warnings.check();
   await page.getByLabel('Name in the cluster').fill(SPARE.name);
   await button(page, `Add ‘${SPARE.name}’`).click();
-  await page.getByText('Node added successfully').waitFor({ timeout: LIMIT_MS });
+  await page.getByText('Node added successfully').waitFor({ timeout: PATIENCE_MS });
   await button(page, `Open ${SPARE.name}`).click();
   await page.getByRole('heading', { name: SPARE.name, exact: true }).first().waitFor();
   measure('a node is added by pasting its key');
@@ -57,7 +56,7 @@ async function joinByPaste({ cluster, page, measure }: Stage): Promise<void> {
 /** Clicks what lies over an input that cannot be seen, once it stands still. */
 async function pick(page: Page, around: string, input: Locator): Promise<void> {
   await page.locator(around, { has: input }).click();
-  await eventually('what was clicked to be chosen', LIMIT_MS, () => input.isChecked());
+  await eventually('what was clicked to be chosen', PATIENCE_MS, () => input.isChecked());
 }
 
 async function addService({ cluster, page, measure }: Stage): Promise<void> {
@@ -70,7 +69,7 @@ async function addService({ cluster, page, measure }: Stage): Promise<void> {
   await page.getByRole('textbox', { name: /^New virtual IP/ }).fill(ADDRESS);
   await page.getByRole('button', { name: /^Scheduler and persistence/ }).click();
   await pick(page, '.pf-v6-c-card', page.getByRole('radio', { name: /^Round robin/ }));
-  await page.getByText(/^3 of \d would pass now, asked from /).waitFor({ timeout: LIMIT_MS });
+  await page.getByText(/^3 of \d would pass now, asked from /).waitFor({ timeout: PATIENCE_MS });
   for (const { name } of [NODE_A, NODE_B, NODE_C]) {
     await pick(page, '.pf-v6-c-switch', page.getByLabel(`Use ${name}`));
   }
@@ -79,7 +78,7 @@ async function addService({ cluster, page, measure }: Stage): Promise<void> {
   await page.getByText('All 3 servers would pass now.').waitFor();
   await button(page, 'Create').click();
   await page.getByRole('heading', { name: SERVICE, exact: true, level: 1 }).waitFor();
-  await page.getByText('All 3 real servers answer.').first().waitFor({ timeout: LIMIT_MS });
+  await page.getByText('All 3 real servers answer.').first().waitFor({ timeout: PATIENCE_MS });
   const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 9);
   expectEqual(Object.values(seen.counts), [3, 3, 3], 'who answered at the new virtual IP');
   measure('a service is added by the wizard: 9 connections, 3 by each node');
@@ -91,12 +90,12 @@ async function seeTraffic({ cluster, page, measure }: Stage): Promise<void> {
     .filter({ hasText: 'New connections per second' })
     .locator('dd');
   const visits = steadyVisits(cluster, ADDRESS, RESPONDER_PORT, 150, 50);
-  const { ms, value } = await eventually('the rate to rise on the page', LIMIT_MS, async () => {
+  const { ms, value } = await eventually('the rate to rise on the page', PATIENCE_MS, async () => {
     const text = await rate.innerText();
     return Number.parseFloat(text) > 0 ? text : undefined;
   });
   await visits;
-  const after = await eventually('the rate to fall to 0 on the page', LIMIT_MS, async () => {
+  const after = await eventually('the rate to fall to 0 on the page', PATIENCE_MS, async () => {
     return Number.parseFloat(await rate.innerText()) === 0;
   });
   await page.getByRole('tab', { name: 'Traffic' }).click();
@@ -123,7 +122,7 @@ async function seeDeath({ cluster, page, measure }: Stage): Promise<void> {
   const passed = (): number => Math.round(performance.now() - begun);
   try {
     await node.exec(['ip', 'link', 'set', 'eth0', 'down']);
-    await row.getByText('Down', { exact: true }).waitFor({ timeout: LIMIT_MS });
+    await row.getByText('Down', { exact: true }).waitFor({ timeout: PATIENCE_MS });
     const downMs = passed();
     await page
       .getByText(/2 of 3 real servers answer/)
@@ -134,7 +133,7 @@ async function seeDeath({ cluster, page, measure }: Stage): Promise<void> {
   } finally {
     await node.exec(['ip', 'link', 'set', 'eth0', 'up']);
   }
-  await row.getByText('Up', { exact: true }).waitFor({ timeout: LIMIT_MS });
+  await row.getByText('Up', { exact: true }).waitFor({ timeout: PATIENCE_MS });
   await page.getByText('All 3 real servers answer.').first().waitFor();
   measure('and comes back, without a reload');
 }
@@ -155,7 +154,7 @@ async function drain({ cluster, page, measure }: Stage): Promise<void> {
   await inDialog(page, 'Begin the drain').click();
   await untilKernel(cluster, 'the draining server to have weight 0', NODE_B, '-g -w 0');
   const card = page.locator('.drain');
-  await card.getByText('1 of 1 empty').waitFor({ timeout: LIMIT_MS });
+  await card.getByText('1 of 1 empty').waitFor({ timeout: PATIENCE_MS });
   await button(page, 'Back into service').click();
   await untilKernel(cluster, 'the server to be back', NODE_B, '-g -w 1');
   await card.waitFor({ state: 'hidden' });
@@ -168,7 +167,7 @@ async function removeAll({ cluster, page, measure }: Stage): Promise<void> {
   await dialog(page).getByLabel(`Type ${SERVICE} to go on`).fill(SERVICE);
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { name: 'Load balancing', level: 1 }).waitFor();
-  await cluster.untilTable('the service to leave the kernel', LIMIT_MS, (table) => !table.includes(`${ADDRESS}:`));
+  await cluster.untilTable('the service to leave the kernel', PATIENCE_MS, (table) => !table.includes(`${ADDRESS}:`));
   await page.goto('/panel/nodes');
   await page.getByRole('checkbox', { name: `Select ${SPARE.name}` }).check();
   await button(page, 'With 1 selected node').click();
@@ -176,7 +175,7 @@ async function removeAll({ cluster, page, measure }: Stage): Promise<void> {
   await dialog(page).getByLabel(`Type ${SPARE.name} to go on`).fill(SPARE.name);
   await page.keyboard.press('Enter');
   const row = page.getByRole('row', { name: new RegExp(`^Select ${SPARE.name}`) });
-  await row.waitFor({ state: 'detached', timeout: LIMIT_MS });
+  await row.waitFor({ state: 'detached', timeout: PATIENCE_MS });
   measure('the service and the node are deleted after their names were typed');
 }
 

@@ -3,12 +3,19 @@ import { RESPONDER } from '../support/agent.js';
 import type { OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_B, NODE_C, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, expectEqual, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import {
+  eventually,
+  expect,
+  expectEqual,
+  PATIENCE_MS,
+  sleep,
+  type Measure,
+  type Scenario,
+} from '../support/scenario.js';
 
 const COMMANDS_PER_NODE = 20;
 const KILLS = 9;
 const TARGETS = [NODE_B, NODE_C] as const;
-const END_LIMIT_MS = 180_000;
 
 interface CommandView {
   readonly id: string;
@@ -19,7 +26,7 @@ interface CommandView {
 /** Repeats the request with the same key until it is answered, as a careful client does while the manager is being killed. */
 async function accept(cluster: ScenarioCluster, nodeId: string, key: string): Promise<string> {
   const body = { nodeId, type: 'service.control', payload: { service: RESPONDER, action: 'restart' } };
-  const { value } = await eventually('a command to be accepted', 60_000, async () => {
+  const { value } = await eventually('a command to be accepted', PATIENCE_MS, async () => {
     const answer = await cluster.api.call<{ operation?: OperationView; id?: string }>('POST', '/commands', body, {
       'idempotency-key': key,
     });
@@ -83,7 +90,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     const nodeId = cluster.nodeId(member);
     const { value: commands } = await eventually(
       `all commands of ${member.name} to be answered`,
-      END_LIMIT_MS,
+      PATIENCE_MS,
       async () => {
         const { items } = await cluster.api.get<{ items: CommandView[] }>(`/commands?nodeId=${nodeId}&limit=500`);
         const open = items.filter((command) => outcomeOf(command) === 'none');

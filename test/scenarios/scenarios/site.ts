@@ -1,12 +1,12 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, virtualIp, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { removeSiteService } from '../support/service.js';
 import { asUser, SharedStorage } from '../support/shared-storage.js';
 
 const ADDRESS = virtualIp('ipv4', 71);
 const DOMAIN = 'shop.example';
 const FETCHES = 200;
-const LIMIT_MS = 180_000;
 
 interface SiteView {
   readonly id: string;
@@ -21,7 +21,7 @@ interface SiteView {
 async function fetchMany(cluster: ScenarioCluster, count: number): Promise<{ status: string; atMs: number }[]> {
   const one = `curl -s -o /dev/null -w '%{http_code}' -m 4 -H 'Host: ${DOMAIN}' http://${ADDRESS}/`;
   const line = `for i in $(seq ${count}); do echo "$(date +%s%3N) $(${one})"; sleep 0.05; done`;
-  const { stdout } = await cluster.client.exec(['sh', '-c', line], { timeoutMs: 240_000 });
+  const { stdout } = await cluster.client.exec(['sh', '-c', line], { timeoutMs: PATIENCE_MS });
   return stdout
     .trim()
     .split('\n')
@@ -56,7 +56,11 @@ async function importPages(cluster: ScenarioCluster, id: string): Promise<void> 
     'what was left out',
   );
   for (const { name, ipv4 } of [NODE_A, NODE_B]) {
-    await eventually(`the imported page of ${name}`, 60_000, async () => (await page(cluster, ipv4)) === 'imported');
+    await eventually(
+      `the imported page of ${name}`,
+      PATIENCE_MS,
+      async () => (await page(cluster, ipv4)) === 'imported',
+    );
   }
 }
 
@@ -71,7 +75,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const made = await api.call<{ object: SiteView }>('POST', '/sites', { name: 'shop', spec });
   expect(made.status === 202, `make a site: ${made.status} ${JSON.stringify(made.body)}`);
   const { id, uid } = made.body.object;
-  const { ms } = await eventually('both nodes to serve the site', LIMIT_MS, async () => {
+  const { ms } = await eventually('both nodes to serve the site', PATIENCE_MS, async () => {
     const { status } = await api.get<SiteView>(`/sites/${id}`);
     const serving = status.nodes.filter(({ state }) => state === 'serving').map(({ name }) => name);
     if (nodes.every(({ name }) => serving.includes(name))) return true;
@@ -83,11 +87,11 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const write = `echo '<?php echo "made by PHP ", PHP_MAJOR_VERSION > 7;' > ${html}/index.php`;
   expectEqual((await asUser(a, uid, write))[1], '', 'what was said while the page was written');
   for (const { name, ipv4 } of nodes) {
-    await eventually(`the page of ${name}`, 60_000, async () => (await page(cluster, ipv4)) === 'made by PHP 1');
+    await eventually(`the page of ${name}`, PATIENCE_MS, async () => (await page(cluster, ipv4)) === 'made by PHP 1');
   }
   await eventually(
     'the page through the virtual IP',
-    60_000,
+    PATIENCE_MS,
     async () => (await page(cluster, ADDRESS)) === 'made by PHP 1',
   );
   measure('a page of PHP that was written on one node comes from both, and through the virtual IP');
@@ -107,14 +111,15 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   await eventually(
     `${NODE_B.name} to serve again`,
-    LIMIT_MS,
+    PATIENCE_MS,
     async () => (await page(cluster, NODE_B.ipv4)) === 'made by PHP 1',
   );
   await importPages(cluster, id);
   measure('pages of another panel, imported on the machine that keeps the store, come from both nodes');
 
   await api.finish(await api.change('DELETE', `/sites/${id}`));
-  await eventually('the site to be gone', 60_000, async () => (await page(cluster, NODE_A.ipv4)) !== 'imported');
+  await eventually('the site to be gone', PATIENCE_MS, async () => (await page(cluster, NODE_A.ipv4)) !== 'imported');
+  await removeSiteService(cluster, ADDRESS);
 }
 
 export const site: Scenario = {

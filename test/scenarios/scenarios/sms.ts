@@ -1,7 +1,7 @@
 import { SMS_CHECK_SYSTEM_ID, SMS_PORTS } from '#libs/contracts';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_C, SPARE, virtualIp } from '../support/machines.js';
-import { eventually, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 
@@ -30,7 +30,7 @@ async function balanceBinds(cluster: ScenarioCluster, traffic: SmsTraffic): Prom
     // Method, weight, active connections.
     return table.match(/Route +1 +1 /g)?.length === NODES.length;
   };
-  await traffic.bySmpp(BIND_ADDRESS, NODES.length, () => eventually('a bind at each gateway', 30_000, hasOneEach));
+  await traffic.bySmpp(BIND_ADDRESS, NODES.length, () => eventually('a bind at each gateway', PATIENCE_MS, hasOneEach));
   await removeService(cluster, serviceId);
 }
 

@@ -1,11 +1,11 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { FILER, NODE_A, NODE_B, NODES, virtualIp } from '../support/machines.js';
 import { NfsStore } from '../support/nfs-store.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { removeSiteService } from '../support/service.js';
 import { asUser, SharedStorage } from '../support/shared-storage.js';
 
 const ADDRESS = virtualIp('ipv4', 92);
-const LIMIT_MS = 120_000;
 const EXPORT = { name: 'chroot', fsid: 11, clients: '10.86.0.0/24' } as const;
 const FOLDER = `/${EXPORT.name}/home`;
 
@@ -35,7 +35,7 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
   await filer.run(`mkdir ${filer.pathOf(EXPORT.name)}/home`);
   await filer.changeExport(EXPORT.name, { clients: NODE_A.ipv4 });
   // Asked again: a busy guest misses the deadline of a question, or measures an answer as slow.
-  const { value: partly } = await eventually('one node to be let in', LIMIT_MS, async () => {
+  const { value: partly } = await eventually('one node to be let in', PATIENCE_MS, async () => {
     const seen = await examine(`/${EXPORT.name}`);
     expect(seen.nodes.find(({ name }) => name === NODE_A.name)?.verdict !== 'error', JSON.stringify(seen));
     return seen;
@@ -47,7 +47,7 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
     JSON.stringify(found),
   );
   await filer.changeExport(EXPORT.name, { clients: EXPORT.clients });
-  await eventually('all to be well', LIMIT_MS, async () => {
+  await eventually('all to be well', PATIENCE_MS, async () => {
     const { verdict, reason } = await examine();
     expectEqual(verdict, 'ok', `the export (${reason})`);
     return true;
@@ -62,7 +62,7 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
   expect(made.status === 202, `make a site: ${made.status} ${JSON.stringify(made.body)}`);
   const { id, uid } = made.body.object;
   const untilAll = (state: string, why: RegExp): Promise<unknown> =>
-    eventually(`the site to be ${state} on both nodes`, LIMIT_MS, async () => {
+    eventually(`the site to be ${state} on both nodes`, PATIENCE_MS, async () => {
       const { nodes } = (await api.get<SiteView>(`/sites/${id}`)).status;
       const areSo = users.every((user) =>
         nodes.some((node) => node.name === user.name && node.state === state && why.test(node.reason)),
@@ -77,7 +77,7 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
   const [a] = users.map(({ name }) => cluster.lab.machine(name));
   expect(a !== undefined, 'the node is there');
   expectEqual((await asUser(a, uid, 'echo hello > /srv/www/outside-1/html/index.html'))[1], '', 'what was written');
-  await eventually('the page of the other node', LIMIT_MS, async () => {
+  await eventually('the page of the other node', PATIENCE_MS, async () => {
     const { stdout } = await cluster.client.exec(['curl', '-s', '-m', '20', '-H', 'Host: outside.example', `http://${NODE_B.ipv4}/`]); // prettier-ignore
     return stdout.trim() === 'hello';
   });
@@ -91,8 +91,9 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
 
   await api.finish(await api.change('DELETE', `/sites/${id}`));
   await api.finish(await api.call('POST', `/sites/${id}/purge`, { confirm: 'outside-1' }));
+  await removeSiteService(cluster, ADDRESS);
   await api.finish(await api.change('DELETE', `/stores/${storage.id}`));
-  await eventually('the nodes to have let it go', LIMIT_MS, async () => {
+  await eventually('the nodes to have let it go', PATIENCE_MS, async () => {
     return (await a.exec(['mountpoint', '-q', storage.path])).exitCode !== 0;
   });
   expectEqual(

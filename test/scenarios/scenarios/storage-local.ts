@@ -1,12 +1,12 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
-import { asUser, type MadeSite, QUOTA_BYTES, SharedStorage } from '../support/shared-storage.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { removeSiteService } from '../support/service.js';
+import { asUser, type MadeSite, QUOTA_BYTES, SharedStorage, SITES_ADDRESS } from '../support/shared-storage.js';
 
 const SITES = 300;
-const SITES_LIMIT_MS = 180_000;
-const REPORT_LIMIT_MS = 60_000;
-const BACKUP_MS = 180_000;
+/** Undoes the niceness of a backup, which would here yield to all five machines that share the guest's processors. */
+const UNYIELDING = ['nice', '-n', '-10'];
 
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const [a, b] = [NODE_A, NODE_B].map(({ name }) => cluster.lab.machine(name));
@@ -17,14 +17,16 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const [first, last] = await storage.addSites(SITES);
   expect(first !== undefined && last !== undefined, 'the sites are there');
   const html = (site: { name: string }): string => `${storage.path}/${site.name}/html`;
-  const { ms } = await eventually(`${SITES} folders`, SITES_LIMIT_MS, async () => {
+  const { ms } = await eventually(`${SITES} folders`, PATIENCE_MS, async () => {
     return (await asUser(a, last.uid, `test -w ${html(last)}`))[0] === 0;
   });
   measure(`${SITES} folders with their limits are there ${ms} ms after they were asked for`);
+  // No visitor comes here.
+  await removeSiteService(cluster, SITES_ADDRESS);
 
   // Whoever has looked in vain would go on believing that for up to a minute, with the usual options of a mount.
   const note = `${html(first)}/note`;
-  await eventually('the folder on the other node', REPORT_LIMIT_MS, async () => {
+  await eventually('the folder on the other node', PATIENCE_MS, async () => {
     return (await asUser(b, first.uid, `test -w ${html(first)} && test ! -e ${note}`))[0] === 0;
   });
   await asUser(a, first.uid, `echo hello > ${note}`);
@@ -45,7 +47,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await stranger.exec(['mkdir', '-p', target]);
   const source = `${KEEPER.ipv4}:/${storage.name}`;
   const mount = ['timeout', '-s', 'KILL', '30', 'mount', '-t', 'nfs4', '-o', 'vers=4.2,retry=0', source, target];
-  const refused = await stranger.exec(mount, { timeoutMs: 60_000 });
+  const refused = await stranger.exec(mount, { timeoutMs: PATIENCE_MS });
   expect(refused.stderr.includes('access denied'), `a machine that is not listed mounts: ${refused.stderr}`);
   measure('owners hold, root is nobody, sites do not read each other, and a machine that is not listed cannot mount');
 
@@ -56,7 +58,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     last.uid,
     `dd if=/dev/zero of=${html(last)}/much bs=1k count=${Math.floor((QUOTA_BYTES / 1024) * 0.94)} conv=fsync`,
   );
-  await eventually('the alarm before the limit', REPORT_LIMIT_MS, async () => {
+  await eventually('the alarm before the limit', PATIENCE_MS, async () => {
     const { items } = await cluster.api.get<{ items: { code: string; severity: string; subject: { id: string } }[] }>(
       '/alarms?limit=500',
     );
@@ -66,7 +68,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   });
   const fill = `dd if=/dev/zero of=${html(last)}/large bs=1M count=5 conv=fsync`;
   expect((await asUser(a, last.uid, fill))[1].includes('Disk quota exceeded'), 'the limit of a site does not hold');
-  const { ms: seenMs } = await eventually('the use of the site', REPORT_LIMIT_MS, async () => {
+  const { ms: seenMs } = await eventually('the use of the site', PATIENCE_MS, async () => {
     const { status } = await cluster.api.get<{ status: { usedBytes: number | null } }>(`/sites/${last.id}`);
     return (status.usedBytes ?? 0) >= QUOTA_BYTES * 0.9;
   });
@@ -89,7 +91,10 @@ async function losesNothing(
   };
   await agent.machine.exec(['mkdir', folder]);
   const ask = async (...verb: string[]): Promise<string> => {
-    const { exitCode, stdout, stderr } = await agent.machine.exec(agent.argv(...verb), { env, timeoutMs: BACKUP_MS });
+    const { exitCode, stdout, stderr } = await agent.machine.exec([...UNYIELDING, ...agent.argv(...verb)], {
+      env,
+      timeoutMs: PATIENCE_MS,
+    });
     expect(exitCode === 0, `${verb.join(' ')}: ${stdout}${stderr}`);
     return stdout;
   };
@@ -102,7 +107,7 @@ async function losesNothing(
   await asUser(a, uid, `rm ${note}`);
   await ask('restore', name, '--replace');
   const restoredMs = performance.now();
-  await eventually('the restored page on the other node', REPORT_LIMIT_MS, async () => {
+  await eventually('the restored page on the other node', PATIENCE_MS, async () => {
     return (await asUser(b, uid, `cat ${note}`))[1] === 'hello';
   });
   const seconds = (fromMs: number, toMs: number): string => `${((toMs - fromMs) / 1000).toFixed(0)} s`;

@@ -6,14 +6,21 @@ import type { LabProcess } from '../../../lab/src/index.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, NODE_A, NODE_C, virtualIp, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, expectEqual, together, type Measure, type Scenario } from '../support/scenario.js';
+import {
+  eventually,
+  expect,
+  expectEqual,
+  PATIENCE_MS,
+  together,
+  type Measure,
+  type Scenario,
+} from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { Visitors } from '../support/visitors.js';
 
 const ADDRESS = virtualIp('ipv4', 91);
 const RELEASE = fileURLToPath(new URL('../../../../test/releases/0.1/', import.meta.url));
 const FORMER = '0.1.0';
-const LIMIT_MS = 60_000;
 /** One agent after the other, as an admin installs the packages. */
 const UPGRADED = [NODE_C, DIRECTOR] as const;
 
@@ -33,7 +40,7 @@ async function untilVersion(
   member: ScenarioMember,
   fits: (version: string) => boolean,
 ): Promise<void> {
-  await eventually(`the other agent of ${member.name} to be up`, LIMIT_MS, async () => {
+  await eventually(`the other agent of ${member.name} to be up`, PATIENCE_MS, async () => {
     const { status } = await cluster.api.get<NodeView>(`/nodes/${cluster.nodeId(member)}`);
     if (status.state === 'up' && fits(status.agentVersion ?? '')) return true;
     throw new Error(`${status.agentVersion ?? 'no version'}, ${status.state}: ${status.reason}`);
@@ -106,7 +113,7 @@ async function proveUpgrades(
       const ready = seconds();
       await untilVersion(cluster, member, (version) => version !== FORMER);
       measure(`${member.name}: its new agent is ready after ${ready} s, and up after ${seconds()} s`);
-      await eventually('more visitors', LIMIT_MS, () => Promise.resolve(visitors.count > before + 50));
+      await eventually('more visitors', PATIENCE_MS, () => Promise.resolve(visitors.count > before + 50));
       const lost = visitors.lostSince(before);
       measure(
         `${member.name}: ${lost.length} of ${visitors.count - before} visitors lost while its agent was upgraded`,

@@ -2,13 +2,20 @@ import { RESPONDER, RESPONDER_PORT } from '../support/agent.js';
 import type { ApiAnswer } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_C, SPARE, virtualIp, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, expectEqual, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import {
+  eventually,
+  expect,
+  expectEqual,
+  PATIENCE_MS,
+  sleep,
+  type Measure,
+  type Scenario,
+} from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { Visitors } from '../support/visitors.js';
 
 const ADDRESS = virtualIp('ipv4', 90);
 const CHECK = { kind: 'tcp', intervalMs: 500, timeoutMs: 400, rise: 1, fall: 3 } as const;
-const LIMIT_MS = 60_000;
 
 interface ServiceView {
   readonly status: { readonly state: string; readonly reason: string };
@@ -65,7 +72,7 @@ class Stage {
   /** Until the member answers visitors. */
   async untilServed(by: ScenarioMember): Promise<number> {
     const from = this.visitors.count;
-    const { ms } = await eventually(`${by.name} to serve`, LIMIT_MS, () =>
+    const { ms } = await eventually(`${by.name} to serve`, PATIENCE_MS, () =>
       Promise.resolve(this.visitors.namesSince(from).has(by.name)),
     );
     return ms;
@@ -81,13 +88,13 @@ class Stage {
 async function proveAway(cluster: ScenarioCluster, stage: Stage, measure: Measure): Promise<void> {
   const agent = cluster.agent(NODE_C);
   await agent.kill();
-  await eventually(`${NODE_C.name} to be missed`, LIMIT_MS, async () => {
+  await eventually(`${NODE_C.name} to be missed`, PATIENCE_MS, async () => {
     const { status } = await cluster.api.get<ServiceView>(`/nodes/${cluster.nodeId(NODE_C)}`);
     return status.state === 'unknown';
   });
   await stage.act('a server is added whose agent is away', async () => {
     await cluster.api.settle(await stage.add(NODE_C));
-    const { value } = await eventually('the status to name the node', LIMIT_MS, async () => {
+    const { value } = await eventually('the status to name the node', PATIENCE_MS, async () => {
       const status = await stage.status();
       return status.includes(`Waits for ${NODE_C.name}, which has not reported`) ? status : undefined;
     });
@@ -123,7 +130,7 @@ async function proveNodeGoes(
 
 async function leave(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const agent = cluster.agent(SPARE);
-  const answer = await agent.machine.exec(agent.argv('leave'), { env: agent.environment, timeoutMs: LIMIT_MS * 2 });
+  const answer = await agent.machine.exec(agent.argv('leave'), { env: agent.environment, timeoutMs: PATIENCE_MS });
   expect(answer.exitCode === 0, `leave: ${answer.stdout}${answer.stderr}`);
   measure(`leave: ${answer.stderr.trim().split('\n').join(' | ')}`);
 }

@@ -2,10 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LabMachine, LabProcess } from '../../../lab/src/types.js';
 import type { ScenarioMember } from './machines.js';
-import { expect, ScenarioFailure } from './scenario.js';
-
-const SETUP_LIMIT_MS = 90_000;
-const READY_LIMIT_MS = 120_000;
+import { expect, PATIENCE_MS, ScenarioFailure } from './scenario.js';
 
 export interface AgentPlace {
   readonly projectDir: string;
@@ -55,7 +52,7 @@ export class ScenarioAgent {
   /** Resolves when the agent answers: a machine that has much to do may take its time. */
   async start(): Promise<void> {
     await new Promise<void>((resolve, reject) => {
-      const late = setTimeout(() => reject(new ScenarioFailure(`${this.member.name} is not ready`)), READY_LIMIT_MS);
+      const late = setTimeout(() => reject(new ScenarioFailure(`${this.member.name} is not ready`)), PATIENCE_MS);
       let last = 'it said nothing';
       const ready = (line: string): void => {
         last = line;
@@ -95,7 +92,7 @@ export class ScenarioAgent {
   async joinKey(...options: string[]): Promise<string> {
     const answer = await this.machine.exec(this.argv('setup', '--json', ...options), {
       env: this.environment,
-      timeoutMs: SETUP_LIMIT_MS,
+      timeoutMs: PATIENCE_MS,
     });
     expect(answer.exitCode === 0, `setup on ${this.member.name}: ${answer.stderr}`);
     return (JSON.parse(answer.stdout) as { key: string }).key;

@@ -1,6 +1,6 @@
 import { createTransport, parseEndpoint } from '#libs/api-client';
 import { randomUUID } from 'node:crypto';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from './scenario.js';
 
 /** An answer of the API, whatever its status. */
 export interface ApiAnswer<T = Record<string, unknown>> {
@@ -69,7 +69,7 @@ export class Api {
   }
 
   /** Waits for the operation that an answer named; throws when it did not succeed. */
-  async finish(answer: ApiAnswer, limitMs = 180_000): Promise<OperationView> {
+  async finish(answer: ApiAnswer, limitMs = PATIENCE_MS): Promise<OperationView> {
     const ended = await this.settle(answer, limitMs);
     expect(
       ended.state === 'succeeded',
@@ -79,7 +79,7 @@ export class Api {
   }
 
   /** Waits for the operation that an answer named, however it ends. */
-  async settle(answer: ApiAnswer, limitMs = 180_000): Promise<OperationView> {
+  async settle(answer: ApiAnswer, limitMs = PATIENCE_MS): Promise<OperationView> {
     expect(answer.status < 300, `refused with ${answer.status}: ${JSON.stringify(answer.body)}`);
     const { id } = (answer.body['operation'] ?? answer.body) as OperationView;
     const { value } = await eventually(`operation ${id} to end`, limitMs, async () => {

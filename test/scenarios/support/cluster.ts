@@ -106,7 +106,7 @@ export class ScenarioCluster {
   async join(member: ScenarioMember, joinKey?: string): Promise<string> {
     const key = joinKey ?? (await this.agent(member).joinKey());
     const body = { joinKey: key, name: member.name, roles: member.roles, acceptWarnings: true };
-    await this.api.finish(await this.api.call('POST', '/nodes', body), 240_000);
+    await this.api.finish(await this.api.call('POST', '/nodes', body));
     const { items } = await this.api.get<{ items: { id: string; name: string }[] }>('/nodes?limit=500');
     const node = items.find(({ name }) => name === member.name);
     expect(node !== undefined, `${member.name} is not among the nodes after joining`);

@@ -1,7 +1,7 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from './scenario.js';
 
 const CONFIG = '/run/dlab-keepalived.conf';
 const SILENT = ['net.ipv4.conf.all.arp_ignore=1', 'net.ipv4.conf.all.arp_announce=2'];
@@ -52,7 +52,7 @@ export class FormerDirector {
     const log: string[] = [];
     const argv = ['keepalived', '--dont-fork', '--log-console', '--no-syslog', '--use-file', CONFIG];
     this.#keepalived = await director.spawn(argv, { onLine: (line) => log.push(line) });
-    await eventually('keepalived to be master', 60_000, async () => {
+    await eventually('keepalived to be master', PATIENCE_MS, async () => {
       const [table, place] = [await this.cluster.ipvsadm('-Sn'), await this.placeOf(address)];
       if (table.includes(`${address}:`) && place !== '') return true;
       throw new Error(log.slice(-3).join(' | '));

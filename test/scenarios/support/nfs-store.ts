@@ -1,4 +1,5 @@
 import { mustRun, type LabMachine } from '../../../lab/src/index.js';
+import { PATIENCE_MS } from './scenario.js';
 
 /** An exported file system of its own, in a file of the machine's memory. */
 export interface StoreExport {
@@ -25,7 +26,6 @@ const EXPORT_ROOT = '/srv/export';
 const PRIVATE = '/srv/private-nfs';
 const DEFAULT_SIZE_MB = 64;
 const THREADS = 8;
-const LIMIT_MS = 180_000;
 
 const CONFIGURATIONS: Readonly<Record<StoreKind, string>> = {
   recommended: 'vers3=n\nvers4=y\nvers4.0=n\nvers4.1=y\nvers4.2=y',
@@ -135,6 +135,6 @@ umount ${PRIVATE}`);
 
   /** Runs lines of a shell on the machine, up to the first that fails; what they print. */
   run(script: string): Promise<string> {
-    return mustRun(this.machine, ['/bin/dash', '-e'], { stdin: script, timeoutMs: LIMIT_MS });
+    return mustRun(this.machine, ['/bin/dash', '-e'], { stdin: script, timeoutMs: PATIENCE_MS });
   }
 }

@@ -32,6 +32,9 @@ export function expectEqual<T>(seen: T, wanted: T, what: string): void {
   expect(seenText === wantedText, `${what}: wanted ${wantedText}, saw ${seenText}`);
 }
 
+/** The limit of each wait that promises no speed. It only ends a scenario that hangs, also on a slow machine that emulates its guest. */
+export const PATIENCE_MS = 240_000;
+
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**

@@ -1,7 +1,7 @@
 import type { ForwardingMethod, Protocol } from '#libs/domain';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from './scenario.js';
 
 export interface ServiceInput {
   readonly name: string;
@@ -53,6 +53,12 @@ export async function removeService(cluster: ScenarioCluster, serviceId: string)
   await cluster.api.finish(await cluster.api.change('DELETE', `/virtual-services/${serviceId}`));
 }
 
+/** The service that the manager made for the sites of an address: it outlives them, and its checks keep the guest busy. */
+export async function removeSiteService(cluster: ScenarioCluster, address: string): Promise<void> {
+  const { id } = await cluster.api.get<ServiceView>(`/virtual-services/by-name/web-${address.replaceAll('.', '-')}`);
+  await removeService(cluster, id);
+}
+
 /** A service named by a firewall mark; masquerading needs no virtual IP on the nodes. */
 export async function makeMarkService(
   cluster: ScenarioCluster,
@@ -87,7 +93,7 @@ export async function realServerId(
 }
 
 /** Waits until every real server of the service is up on a fresh observation. */
-export async function untilUp(cluster: ScenarioCluster, serviceId: string, limitMs = 60_000): Promise<number> {
+export async function untilUp(cluster: ScenarioCluster, serviceId: string, limitMs = PATIENCE_MS): Promise<number> {
   const { ms } = await eventually(`service ${serviceId} to be up`, limitMs, async () => {
     const service = await cluster.api.get<ServiceView>(`/virtual-services/${serviceId}`);
     if (service.status.state !== 'up') throw new Error(`${service.status.state}: ${service.status.reason}`);

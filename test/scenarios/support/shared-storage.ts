@@ -2,12 +2,12 @@ import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import type { LabMachine } from '../../../lab/src/types.js';
 import type { ScenarioCluster } from './cluster.js';
 import { KEEPER, NODE_A, NODE_B, NODES, type ScenarioMember, virtualIp } from './machines.js';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from './scenario.js';
 
 const MEBIBYTE = 1024 ** 2;
-const READY_LIMIT_MS = 240_000;
 /** The nodes whose kernel mounts stores. */
 const USERS = [NODE_A.name, NODE_B.name];
+export const SITES_ADDRESS = virtualIp('ipv4', 78);
 export const QUOTA_BYTES = 2 * MEBIBYTE;
 
 export interface StoreStatus {
@@ -70,7 +70,7 @@ export class SharedStorage {
     const { status, body } = await cluster.api.call<{ object: { id: string } }>('POST', '/stores', { name, spec });
     expect(status === 202, `make a store: ${status} ${JSON.stringify(body)}`);
     const storage = new SharedStorage(cluster, name, body.object.id);
-    await storage.until('all to have mounted it', READY_LIMIT_MS, ({ state, mounts }) => {
+    await storage.until('all to have mounted it', PATIENCE_MS, ({ state, mounts }) => {
       return state === 'ready' && users.every((user) => stateOn({ mounts }, user) === 'mounted');
     });
     return storage;
@@ -96,7 +96,7 @@ export class SharedStorage {
 
   /** Sites with their folders on this store; `count` of them in one request. */
   async addSites(count: number): Promise<MadeSite[]> {
-    const address = virtualIp('ipv4', 78);
+    const address = SITES_ADDRESS;
     await this.cluster.api.finish(await this.cluster.api.call('POST', '/addresses', { spec: { address } }));
     const sites = Array.from({ length: count }, (_, index) => ({
       name: `${this.name}-${index + 1}`,
@@ -118,6 +118,6 @@ export const stateOn = ({ mounts }: Pick<StoreStatus, 'mounts'>, node: string): 
 /** Runs a line of shell as the user of a site, who needs no account here; exit status and all that it said. */
 export async function asUser(machine: LabMachine, uid: number, line: string): Promise<[number, string]> {
   const user = ['setpriv', '--reuid', String(uid), '--regid', String(uid), '--clear-groups'];
-  const { exitCode, stdout, stderr } = await machine.exec([...user, 'sh', '-c', line], { timeoutMs: READY_LIMIT_MS });
+  const { exitCode, stdout, stderr } = await machine.exec([...user, 'sh', '-c', line], { timeoutMs: PATIENCE_MS });
   return [exitCode, `${stdout}${stderr}`.trim()];
 }

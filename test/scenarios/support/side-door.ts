@@ -1,7 +1,7 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually } from './scenario.js';
+import { eventually, PATIENCE_MS } from './scenario.js';
 
 /** A second responder on a node, on a port that only checks ask: closing it makes the node look dead while it serves on. */
 export class SideDoor {
@@ -28,7 +28,7 @@ export class SideDoor {
     const argv = [process.execPath, this.cluster.program('responder'), this.member.name, String(this.port)];
     this.#process = await this.cluster.lab.machine(this.member.name).spawn(argv);
     const probe = [process.execPath, this.cluster.program('client'), 'names', this.member.ipv4, String(this.port), '1'];
-    await eventually(`the side door of ${this.member.name}`, 20_000, async () => {
+    await eventually(`the side door of ${this.member.name}`, PATIENCE_MS, async () => {
       return (await this.cluster.client.exec(probe)).exitCode === 0;
     });
   }

@@ -4,11 +4,10 @@ import { SMS_PORTS } from '#libs/contracts';
 import type { LabMachine, LabProcess } from '../../../lab/src/index.js';
 import type { Api } from './api.js';
 import { CLIENT, type ScenarioMember } from './machines.js';
-import { eventually, expect, expectEqual } from './scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS } from './scenario.js';
 
 const PROVIDER_PORT = 2776;
 const PASSWORD = 'a-secret';
-const LIMIT_MS = 120_000;
 /** So many reach the provider before something happens, and so many more afterwards. */
 const ROUND = 50;
 
@@ -28,7 +27,7 @@ interface Sending {
 }
 
 const until = (what: string, isSo: () => boolean): Promise<unknown> =>
-  eventually(what, LIMIT_MS, () => Promise.resolve(isSo()));
+  eventually(what, PATIENCE_MS, () => Promise.resolve(isSo()));
 
 /** A client that sends SMS and a provider that allows one bind, both outside of the cluster. */
 export class SmsTraffic {
@@ -97,7 +96,7 @@ export class SmsTraffic {
       const before = arrived().length;
       await until('traffic afterwards', () => arrived().length > before + ROUND);
       await sender.kill('SIGTERM');
-      const { value: sent } = await eventually('all to be accepted', LIMIT_MS, () => Promise.resolve(told[0]));
+      const { value: sent } = await eventually('all to be accepted', PATIENCE_MS, () => Promise.resolve(told[0]));
       await until('all at the provider', () => new Set(arrived().map(({ text }) => text)).size === sent.accepted);
       const doubled = await this.#checkDoubles(arrived());
       const pauseMs = Math.max(...arrived().map(({ at }, place, all) => at - (all[place - 1]?.at ?? at)));

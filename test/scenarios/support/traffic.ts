@@ -1,6 +1,6 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from './scenario.js';
 
 export interface NameCount {
   readonly counts: Readonly<Record<string, number>>;
@@ -17,8 +17,6 @@ export interface SteadyLine {
   readonly ownPort: number;
 }
 
-const LIMIT_MS = 120_000;
-
 /** 32 random bytes through the virtual IP must come back equal, by TCP or by UDP. */
 export async function echo(
   cluster: ScenarioCluster,
@@ -27,7 +25,7 @@ export async function echo(
   mode: 'echo' | 'datagram' = 'echo',
 ): Promise<number> {
   const argv = [process.execPath, cluster.program('client'), mode, address, String(port)];
-  const answer = await cluster.client.exec(argv, { timeoutMs: LIMIT_MS });
+  const answer = await cluster.client.exec(argv, { timeoutMs: PATIENCE_MS });
   const seen = JSON.parse(answer.stdout || '{}') as { equal?: boolean; error?: string; ms?: number };
   expect(seen.equal === true, `32 bytes to ${address} port ${port} did not come back: ${seen.error ?? answer.stderr}`);
   return seen.ms ?? 0;
@@ -43,7 +41,7 @@ export async function countNames(
   from?: string,
 ): Promise<NameCount> {
   const argv = clientArgv(cluster, from, 'names', address, String(port), String(connections), String(parallel));
-  const answer = await cluster.client.exec(argv, { timeoutMs: LIMIT_MS });
+  const answer = await cluster.client.exec(argv, { timeoutMs: PATIENCE_MS });
   expect(answer.stdout !== '', `the client said nothing: ${answer.stderr}`);
   return JSON.parse(answer.stdout) as NameCount;
 }
@@ -114,7 +112,7 @@ export class HeldConnections {
     const held = new HeldConnections();
     const argv = clientArgv(cluster, from, 'hold', address, String(port), String(connections), '300');
     held.#process = await cluster.client.spawn(argv, { onLine: (text, stream) => held.#take(text, stream) });
-    await eventually(`${connections} connections to ${address}`, 20_000, () =>
+    await eventually(`${connections} connections to ${address}`, PATIENCE_MS, () =>
       Promise.resolve(held.#holders.size + held.broken.length === connections),
     );
     return held;
@@ -160,7 +158,7 @@ export class DatagramStream {
         if (kind === 'stdout') opened.answers.push(JSON.parse(text) as { at: number; name: string });
       },
     });
-    await eventually(`an answer from ${address}`, 10_000, () => Promise.resolve(opened.answers.length > 0));
+    await eventually(`an answer from ${address}`, PATIENCE_MS, () => Promise.resolve(opened.answers.length > 0));
     return opened;
   }
 
