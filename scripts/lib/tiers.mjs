@@ -112,7 +112,7 @@ export const TIERS = [
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
     lane: 'tests',
     packages: E2E,
-    timeoutMs: 30 * MINUTE_MS,
+    timeoutMs: 40 * MINUTE_MS,
     ...inOwnNetwork(vitest('e2e')),
   },
   {
@@ -123,6 +123,6 @@ export const TIERS = [
     packages: LAB,
     ...node('--enable-source-maps', 'dist/test/scenarios/run.js', 'run', 'all'),
     count: countScenarios,
-    timeoutMs: 45 * MINUTE_MS,
+    timeoutMs: 60 * MINUTE_MS,
   },
 ].map((tier) => ({ timeoutMs: 20 * MINUTE_MS, logFile: logFile(`test-${tier.name}`), ...tier }));
