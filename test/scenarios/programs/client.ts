@@ -14,10 +14,7 @@ import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { connect, isIPv6 } from 'node:net';
 
-/** A visitor who has waited so long counts as lost. */
 const CONNECTION_LIMIT_MS = 4000;
-/** Where the question is only whether an answer comes, and which. */
-const ANSWER_LIMIT_MS = 10_000;
 const from = process.argv.find((word) => word.startsWith('--from='))?.slice('--from='.length);
 const words = process.argv.slice(2).filter((word) => !word.startsWith('--from='));
 const [mode = 'echo', address = '127.0.0.1', portText = '80', countText = '1', extraText = '1'] = words;
@@ -33,11 +30,7 @@ interface Exchange {
   readonly ownPort: number;
 }
 
-function exchange(
-  request: Buffer,
-  expectedBytes: number | 'until-end',
-  limitMs = CONNECTION_LIMIT_MS,
-): Promise<Exchange> {
+function exchange(request: Buffer, expectedBytes: number | 'until-end'): Promise<Exchange> {
   const started = performance.now();
   return new Promise((resolve) => {
     const chunks: Buffer[] = [];
@@ -48,7 +41,7 @@ function exchange(
       const reply = Buffer.concat(chunks).toString('latin1');
       resolve({ ok: error === null, reply, error, ms: performance.now() - started, ownPort });
     };
-    socket.setTimeout(limitMs, () => finish('timeout'));
+    socket.setTimeout(CONNECTION_LIMIT_MS, () => finish('timeout'));
     socket.on('connect', () => {
       ownPort = socket.localPort ?? 0;
       socket.write(request);
@@ -68,7 +61,7 @@ function print(result: unknown): void {
 
 async function echo(): Promise<boolean> {
   const bytes = randomBytes(32);
-  const result = await exchange(bytes, bytes.length, ANSWER_LIMIT_MS);
+  const result = await exchange(bytes, bytes.length);
   const equal = result.ok && Buffer.from(result.reply, 'latin1').equals(bytes);
   print({ equal, error: result.error, ms: Math.round(result.ms * 10) / 10 });
   return equal;
@@ -78,7 +71,7 @@ async function datagram(): Promise<boolean> {
   const bytes = randomBytes(32);
   const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
   const equal = await new Promise<boolean>((resolve) => {
-    const timer = setTimeout(() => resolve(false), ANSWER_LIMIT_MS);
+    const timer = setTimeout(() => resolve(false), CONNECTION_LIMIT_MS);
     socket.on('message', (message, from) => {
       clearTimeout(timer);
       resolve(message.equals(bytes) && from.port === port);
@@ -191,7 +184,7 @@ function sipMessage(call: number, sequence: number): Promise<string> {
       socket.close();
       resolve(reply);
     };
-    const timer = setTimeout(() => finish(''), ANSWER_LIMIT_MS);
+    const timer = setTimeout(() => finish(''), CONNECTION_LIMIT_MS);
     socket.on('message', (message) => finish(message.toString('latin1').trim()));
     socket.send(`${lines.join('\r\n')}\r\n\r\n`, port, address);
   });

@@ -3,9 +3,10 @@ import { KNOWN, PORTS } from '../checked/server-files.js';
 import { tryChecks } from '../checked/try-checks.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 
+const LIMIT_MS = 30_000;
 /** The agent's JavaScript may be translated instruction by instruction: its probes get time. */
 const RHYTHM = { intervalMs: 1000, timeoutMs: 4000, rise: 1, fall: 2 };
 const THROUGH_THE_API = [
@@ -24,7 +25,7 @@ interface ServiceView {
 }
 
 async function untilDown(cluster: ScenarioCluster, serviceId: string, kind: string): Promise<string> {
-  const { value, ms } = await eventually(`${kind} to be down`, PATIENCE_MS, async () => {
+  const { value, ms } = await eventually(`${kind} to be down`, LIMIT_MS, async () => {
     const { realServers } = await cluster.api.get<ServiceView>(`/virtual-services/${serviceId}`);
     const status = realServers[0]?.status;
     if (status?.state !== 'down' || !status.reason.includes('no answer in')) throw new Error(JSON.stringify(status));

@@ -4,22 +4,13 @@ import type { ScenarioCluster } from '../support/cluster.js';
 import { kernelWeights, untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, NODES, virtualIp, type ScenarioMember } from '../support/machines.js';
 import { NEWCOMERS, withNeighbours } from '../support/neighbours.js';
-import {
-  eventually,
-  expect,
-  expectEqual,
-  PATIENCE_MS,
-  sleep,
-  type Measure,
-  type Scenario,
-} from '../support/scenario.js';
+import { eventually, expect, expectEqual, sleep, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { countNames, HeldConnections } from '../support/traffic.js';
 
 const ADDRESS = virtualIp('ipv4', 67);
 const HELD = 6;
-/** Longer than any wait here: no deadline, and no end of persistence, does the work of a drain. */
-const HOUR = 3600;
+const LIMIT_MS = 30_000;
 
 interface DrainServer {
   readonly activeConnections: number;
@@ -41,7 +32,7 @@ async function startDrain(cluster: ScenarioCluster, body: Record<string, unknown
 const drainState = (cluster: ScenarioCluster, id: string): Promise<DrainView> => cluster.api.get(`/drains/${id}`);
 
 async function untilDrain(cluster: ScenarioCluster, id: string, ...states: string[]): Promise<number> {
-  const { ms } = await eventually(`the drain to be ${states.join(' or ')}`, PATIENCE_MS, async () => {
+  const { ms } = await eventually(`the drain to be ${states.join(' or ')}`, LIMIT_MS, async () => {
     const now = await drainState(cluster, id);
     if (!states.includes(now.state)) throw new Error(JSON.stringify(now));
     return true;
@@ -53,7 +44,7 @@ async function release(cluster: ScenarioCluster, id: string, serviceId: string):
   const answer = await cluster.api.call('POST', `/drains/${id}/release`);
   expect(answer.status < 300, `release: ${answer.status} ${JSON.stringify(answer.body)}`);
   await untilDrain(cluster, id, 'finished');
-  await untilUp(cluster, serviceId);
+  await untilUp(cluster, serviceId, LIMIT_MS);
 }
 
 /** Which node a client with an open connection is bound to by persistence. */
@@ -69,9 +60,9 @@ async function proveGraceful(cluster: ScenarioCluster, serviceId: string, measur
   const member = await holderOf(held);
   const serverId = await realServerId(cluster, serviceId, member);
   const subject = { virtualServiceId: serviceId, realServerId: serverId };
-  const drain = await startDrain(cluster, { subject, mode: 'graceful', deadlineSeconds: HOUR, hold: 'until-released' });
-  await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'weight 0', (weights) => weights[member.name] === 0);
-  const { value: progress } = await eventually('the drain to count connections', PATIENCE_MS, async () => {
+  const drain = await startDrain(cluster, { subject, mode: 'graceful', deadlineSeconds: 300, hold: 'until-released' });
+  await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'weight 0', LIMIT_MS, (weights) => weights[member.name] === 0);
+  const { value: progress } = await eventually('the drain to count connections', LIMIT_MS, async () => {
     const { servers } = await drainState(cluster, drain.id);
     return (servers[0]?.activeConnections ?? 0) >= HELD && (servers[0]?.pinnedClients ?? 0) > 0
       ? servers[0]
@@ -86,7 +77,7 @@ async function proveGraceful(cluster: ScenarioCluster, serviceId: string, measur
 
   const firm = await cluster.api.change('PATCH', `/drains/${drain.id}`, { mode: 'firm' });
   expect(firm.status < 300, `firm: ${firm.status} ${JSON.stringify(firm.body)}`);
-  const { ms } = await eventually('the pinned client to move', PATIENCE_MS, async () => {
+  const { ms } = await eventually('the pinned client to move', LIMIT_MS, async () => {
     const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 2);
     return seen.failed === 0 && seen.counts[member.name] === undefined;
   });
@@ -103,13 +94,8 @@ async function proveImmediate(cluster: ScenarioCluster, serviceId: string, measu
   const member = await holderOf(held);
   const serverId = await realServerId(cluster, serviceId, member);
   const subject = { virtualServiceId: serviceId, realServerId: serverId };
-  const drain = await startDrain(cluster, {
-    subject,
-    mode: 'immediate',
-    deadlineSeconds: HOUR,
-    hold: 'until-released',
-  });
-  const { ms } = await eventually('the held connections to be cut', PATIENCE_MS, () =>
+  const drain = await startDrain(cluster, { subject, mode: 'immediate', deadlineSeconds: 60, hold: 'until-released' });
+  const { ms } = await eventually('the held connections to be cut', LIMIT_MS, () =>
     Promise.resolve(held.broken.length === HELD),
   );
   const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 4, 1, NEWCOMERS[0]);
@@ -130,7 +116,7 @@ async function proveCapacity(cluster: ScenarioCluster, serviceId: string, measur
   const limit = { spec: { upperThreshold: 2, lowerThreshold: 1 } };
   await cluster.api.finish(await cluster.api.change('PATCH', `${path}/${otherId}`, limit));
   const subject = { virtualServiceId: serviceId, realServerId: await realServerId(cluster, serviceId, member) };
-  const { ms } = await eventually('the drain to be refused for capacity', PATIENCE_MS, async () => {
+  const { ms } = await eventually('the drain to be refused for capacity', LIMIT_MS, async () => {
     const answer = await cluster.api.call('POST', '/drains?dryRun=true', {
       subject,
       mode: 'graceful',
@@ -171,7 +157,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const serviceId = await makeService(cluster, {
     ...{ name: 'drain', address: ADDRESS, port: RESPONDER_PORT, method: 'direct-routing' },
     servers: [{ member: NODE_A }, { member: NODE_B }],
-    spec: { persistence: { timeoutSeconds: HOUR } },
+    spec: { persistence: { timeoutSeconds: 300 } },
   });
   await untilUp(cluster, serviceId);
   await proveGraceful(cluster, serviceId, measure);

@@ -11,6 +11,7 @@ const ADDRESS = virtualIp('ipv4', 79);
 const FETCHES = 20;
 const NOTICE_MS = 10_000;
 const SILENCE_MS = 30_000;
+const LIMIT_MS = 60_000;
 
 /** The site is the only service whose servers keep the client's port, which ipvsadm writes as 0. */
 const isInRotation = (table: string): boolean => new RegExp(`-r ${NODE_A.ipv4}:0 -g -w [1-9]`).test(table);
@@ -42,7 +43,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const cutAt = Date.now();
   const hung = await storage.until(
     'the nodes to notice',
-    PATIENCE_MS,
+    LIMIT_MS,
     (status) => stateOn(status, NODE_A.name) === 'hung',
   );
   const seen = hung.mounts.find(({ name }) => name === NODE_A.name);
@@ -53,22 +54,22 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   const agent = cluster.agent(NODE_A);
   const startedAt = performance.now();
-  const answer = await node.exec(agent.argv('status', '--json'), { env: agent.environment, timeoutMs: PATIENCE_MS });
+  const answer = await node.exec(agent.argv('status', '--json'), { env: agent.environment, timeoutMs: LIMIT_MS });
   expect(answer.exitCode === 0 && answer.stdout.includes('"pid":'), `the agent does not answer: ${answer.stderr}`);
   measure(`meanwhile the agent answers, in ${Math.round(performance.now() - startedAt)} ms`);
-  await cluster.untilTable('the node to get no visitors', PATIENCE_MS, (table) => !isInRotation(table));
+  await cluster.untilTable('the node to get no visitors', LIMIT_MS, (table) => !isInRotation(table));
   expect(await areAllServed(cluster), 'a visitor was sent to the node whose store hangs');
   measure(`the node is out of the director's table: ${FETCHES} of ${FETCHES} visitors are served by the other one`);
   await sleep(Math.max(0, cutAt + SILENCE_MS - Date.now()));
 
   const backAt = Date.now();
   await nft('delete', 'table', 'inet', 'scenario');
-  const back = await storage.until('the mount to work again', PATIENCE_MS, (status) => {
+  const back = await storage.until('the mount to work again', LIMIT_MS, (status) => {
     return [NODE_A, NODE_B].every(({ name }) => stateOn(status, name) === 'mounted');
   });
   const healedMs = Date.parse(back.mounts.find(({ name }) => name === NODE_A.name)?.since ?? '') - backAt;
   measure(`the server is back: the mount works ${healedMs} ms later, without a restart of anything`);
-  await cluster.untilTable('the node to get visitors again', PATIENCE_MS, isInRotation);
+  await cluster.untilTable('the node to get visitors again', LIMIT_MS, isInRotation);
   await api.finish(await api.change('DELETE', `/sites/${made.body.object.id}`));
   await removeSiteService(cluster, ADDRESS);
 }

@@ -21,7 +21,7 @@ const body = (joinKey: string): Record<string, unknown> => ({ joinKey, roles: SP
 /** The code of a refusal, whether the route or the operation refused. */
 async function refusalOf(cluster: ScenarioCluster, answer: ApiAnswer): Promise<string> {
   if (answer.status >= 400) return String(answer.body['code']);
-  const ended: OperationView = await cluster.api.settle(answer, PATIENCE_MS);
+  const ended: OperationView = await cluster.api.settle(answer);
   if (ended.state === 'failed') return ended.error?.code ?? 'no code';
   const { checks, verdict } = (ended.result ?? {}) as { checks?: CheckLine[]; verdict?: string };
   const failed = checks?.find(({ result }) => result === 'fail');

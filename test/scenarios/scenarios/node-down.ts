@@ -2,7 +2,7 @@ import type { LabMachine } from '../../../lab/src/index.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, expect, PATIENCE_MS, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, sleep, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { countNames, steadyVisits } from '../support/traffic.js';
 
@@ -42,7 +42,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   } finally {
     await node.exec(['ip', 'link', 'set', 'eth0', 'up']);
   }
-  const { ms } = await eventually('the node to come back', PATIENCE_MS, async () => {
+  const { ms } = await eventually('the node to come back', 60_000, async () => {
     const seen = await countNames(cluster, ADDRESS, RESPONDER_PORT, 6);
     return (seen.counts[NODE_C.name] ?? 0) > 0;
   });
@@ -61,7 +61,7 @@ async function proveLeaving(
   await sleep(1500);
   const diedAt = Date.now();
   await node.exec(['ip', 'link', 'set', 'eth0', 'down']);
-  const outAfter = await cluster.untilTable('the dead node to leave rotation', PATIENCE_MS, (table) =>
+  const outAfter = await cluster.untilTable('the dead node to leave rotation', 15_000, (table) =>
     isQuiescent(table, NODE_C.ipv4),
   );
   const visits = await visiting;

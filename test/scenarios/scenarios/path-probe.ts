@@ -2,13 +2,14 @@ import type { ForwardingMethod } from '#libs/domain';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { echo } from '../support/traffic.js';
 
 const TIMES = { intervalMs: 1000, timeoutMs: 800, rise: 2, fall: 2 } as const;
 const DIRECT = { name: 'direct', kind: 'tcp', ...TIMES } as const;
 const PATH = { name: 'path', kind: 'tcp', path: 'virtual-service', ...TIMES } as const;
+const LIMIT_MS = 30_000;
 
 interface ServiceView {
   readonly realServers: readonly {
@@ -43,7 +44,7 @@ async function proveMethod(
   const node = cluster.lab.machine(NODE_A.name);
   await node.exec(['nft', faultOf(address)]);
   try {
-    const { value, ms } = await eventually('the path to be found broken', PATIENCE_MS, async () => {
+    const { value, ms } = await eventually('the path to be found broken', LIMIT_MS, async () => {
       const view = await cluster.api.get<ServiceView>(`/virtual-services/${serviceId}`);
       const server = view.realServers.find(({ spec }) => spec.address === rip);
       return server?.status.state === 'down' ? server.status : undefined;
@@ -69,7 +70,7 @@ async function proveMasquerading(cluster: ScenarioCluster, address: string, meas
     spec: { health: { checks: [PATH] } },
   });
   await untilUp(cluster, serviceId);
-  const { value: marks } = await eventually('probes to be counted on the private marks', PATIENCE_MS, async () => {
+  const { value: marks } = await eventually('probes to be counted on the private marks', 15_000, async () => {
     const stats = await cluster.ipvsadm('-Ln', '--stats', '--exact');
     const counted = stats.split('\n').filter((line) => line.startsWith('FWM') && !/\s0\s+0\s+0\s+0\s+0\s*$/.test(line));
     if (counted.length < 2) throw new Error(stats);
@@ -84,7 +85,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await proveMethod(cluster, 'direct-routing', virtualIp('ipv6', 71), measure);
   await proveMethod(cluster, 'tunneling', virtualIp('ipv4', 72), measure);
   await proveMasquerading(cluster, virtualIp('ipv4', 73), measure);
-  await eventually('the private marks to leave the kernel', PATIENCE_MS, async () => {
+  await eventually('the private marks to leave the kernel', 15_000, async () => {
     return !(await cluster.ipvsadm('-Sn')).includes('-f ');
   });
   measure('all checks gone: no private mark is left in the kernel');

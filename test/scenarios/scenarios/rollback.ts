@@ -106,7 +106,7 @@ async function proveHealth(cluster: ScenarioCluster, serviceId: string, measure:
   });
   const ms = Math.round(performance.now() - begun);
   await untilUp(cluster, serviceId);
-  await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the weights to be back', (weights) =>
+  await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the weights to be back', 20_000, (weights) =>
     [NODE_A, NODE_B, NODE_C].every(({ name }) => (weights[name] ?? 0) > 0),
   );
   measure(`a check that no server passes: rolled back after ${ms} ms of 600 s, "${value.title}"`);

@@ -38,13 +38,13 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
       },
     });
     await untilUp(cluster, serviceId);
-    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'full weights', (weights) =>
+    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'full weights', RAMP_SECONDS * 2000, (weights) =>
       [NODE_A, NODE_B].every(({ name }) => weights[name] === FULL),
     );
     await doors.get(NODE_A.name)?.close();
-    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the node to leave', (w) => w[NODE_A.name] === 0);
+    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the node to leave', 15_000, (w) => w[NODE_A.name] === 0);
     await doors.get(NODE_A.name)?.open();
-    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'it to come back', (w) => (w[NODE_A.name] ?? 0) > 0);
+    await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'it to come back', 15_000, (w) => (w[NODE_A.name] ?? 0) > 0);
     const early = await countNames(cluster, ADDRESS, RESPONDER_PORT, 40);
     expectEqual(early.failed, 0, 'failed connections');
     const { weights, ms } = await watchRamp(cluster);

@@ -2,13 +2,14 @@ import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { SideDoor } from '../support/side-door.js';
 import { countNames } from '../support/traffic.js';
 
 const ADDRESS = virtualIp('ipv4', 65);
 const DOOR = 9165;
+const LIMIT_MS = 20_000;
 /** What is meant to fail refuses at once; a guest that is late takes no server out. */
 const CHECK = { kind: 'tcp', port: DOOR, intervalMs: 500, timeoutMs: 10_000, rise: 2, fall: 2 } as const;
 
@@ -20,7 +21,7 @@ const serves = (weights: Readonly<Record<string, number>>, ...names: string[]): 
   [NODE_A, NODE_B, NODE_C].every(({ name }) => (weights[name] ?? 0) > 0 === names.includes(name));
 
 async function provePool(cluster: ScenarioCluster, id: string, state: string): Promise<string> {
-  const { value } = await eventually(`the pool to be ${state}`, PATIENCE_MS, async () => {
+  const { value } = await eventually(`the pool to be ${state}`, LIMIT_MS, async () => {
     const { status } = await cluster.api.get<PoolView>(`/virtual-services/${id}`);
     if (status.pool?.state !== state) throw new Error(JSON.stringify(status.pool));
     return status.pool;
@@ -55,7 +56,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     await proveWho(cluster, NODE_A.name, NODE_B.name);
 
     await door(NODE_A.name).close();
-    const apology = await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the sorry server', (weights) =>
+    const apology = await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the sorry server', LIMIT_MS, (weights) =>
       serves(weights, NODE_C.name),
     );
     await proveWho(cluster, NODE_C.name);
@@ -63,7 +64,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     measure(`pool: "${await provePool(cluster, serviceId, 'sorry')}"`);
 
     await door(NODE_A.name).open();
-    const back = await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the pool to serve again', (weights) =>
+    const back = await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'the pool to serve again', LIMIT_MS, (weights) =>
       serves(weights, NODE_A.name, NODE_B.name),
     );
     await proveWho(cluster, NODE_A.name, NODE_B.name);

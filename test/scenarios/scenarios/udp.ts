@@ -47,7 +47,14 @@ async function proveDrain(cluster: ScenarioCluster, serviceId: string, measure: 
     ignoreCapacity: true,
   });
   expect(answer.status === 202, `drain: ${answer.status} ${JSON.stringify(answer.body)}`);
-  await untilWeights(cluster, ADDRESS, RESPONDER_PORT, 'weight 0', (weights) => (weights[holder.name] ?? 0) === 0);
+  await untilWeights(
+    cluster,
+    ADDRESS,
+    RESPONDER_PORT,
+    'weight 0',
+    10_000,
+    (weights) => (weights[holder.name] ?? 0) === 0,
+  );
   const drainedAt = Date.now();
   const { value } = await eventually('the stream to move at the deadline', 30_000, () =>
     Promise.resolve(stream.answers.find(({ at, name }) => at > drainedAt && name !== holder.name)),

@@ -2,7 +2,7 @@ import type { IpvsService } from '#libs/domain';
 import { parseTable } from '#libs/ipvs';
 import type { ScenarioCluster } from './cluster.js';
 import { ALL_MEMBERS } from './machines.js';
-import { eventually, PATIENCE_MS } from './scenario.js';
+import { eventually } from './scenario.js';
 
 /** The service on the address as the director's kernel has it, read by Debian's own program; undefined when it is not there. */
 export async function kernelService(
@@ -35,12 +35,13 @@ export async function untilWeights(
   address: string,
   port: number,
   what: string,
+  limitMs: number,
   matches: (weights: Readonly<Record<string, number>>) => boolean,
 ): Promise<number> {
   let seen: Readonly<Record<string, number>> = {};
   const { ms } = await eventually(
     what,
-    PATIENCE_MS,
+    limitMs,
     async () => {
       seen = await kernelWeights(cluster, address, port);
       if (!matches(seen)) throw new Error(`the kernel has ${JSON.stringify(seen)}`);

@@ -96,13 +96,14 @@ export class SharedStorage {
 
   /** Sites with their folders on this store; `count` of them in one request. */
   async addSites(count: number): Promise<MadeSite[]> {
-    const address = SITES_ADDRESS;
-    await this.cluster.api.finish(await this.cluster.api.call('POST', '/addresses', { spec: { address } }));
+    await this.cluster.api.finish(
+      await this.cluster.api.call('POST', '/addresses', { spec: { address: SITES_ADDRESS } }),
+    );
     const sites = Array.from({ length: count }, (_, index) => ({
       name: `${this.name}-${index + 1}`,
       spec: {
         ...{ domains: [`site-${index + 1}.${this.name}.example`], store: this.name, php: false },
-        ...{ quotaBytes: QUOTA_BYTES, quotaFiles: 1000, virtualIp: address },
+        ...{ quotaBytes: QUOTA_BYTES, quotaFiles: 1000, virtualIp: SITES_ADDRESS },
       },
     }));
     const { status, body } = await this.cluster.api.call<{ items: { id: string }[] }>('POST', '/sites/bulk', { sites });
