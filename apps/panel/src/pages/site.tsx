@@ -168,7 +168,7 @@ function Content({ site }: { site: Site }): ReactElement {
       {spec.state !== 'archived' && <BackupsCard site={site} />}
       {spec.state !== 'archived' && <LogsCard siteId={site.id} />}
       <TrafficCard siteId={site.id} />
-      {spec.state === 'active' && <HtaccessCard siteId={site.id} />}
+      {spec.state === 'active' && <HtaccessCard site={site} />}
     </div>
   );
 }

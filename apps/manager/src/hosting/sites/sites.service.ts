@@ -78,6 +78,7 @@ function audited(site: SiteEntity): object {
     virtualIp,
     php,
     documentRoot: site.documentRoot,
+    usesApache: site.usesApache,
     phpSettings: site.phpSettings,
     limits: site.limits,
     state,

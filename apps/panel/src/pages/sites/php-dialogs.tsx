@@ -108,6 +108,17 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   );
 }
 
+/** Turns a site's Apache on if it is off, and off if it is on. */
+export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
+  const [usesApache] = useState(!site.spec.usesApache);
+  const { title, effect } = usesApache ? texts.htaccess.turnOn : texts.htaccess.turnOff;
+  return (
+    <SpecDialog site={site} title={title(site.title)} spec={{ usesApache }} isFit onClose={onClose}>
+      <p>{effect}</p>
+    </SpecDialog>
+  );
+}
+
 /** Changes what a site may use on each node. */
 export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
   const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);

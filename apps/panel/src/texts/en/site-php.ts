@@ -48,7 +48,19 @@ export const sitePhp = {
   },
   htaccess: {
     title: '.htaccess files',
-    about: 'What these files deny is not served. Their redirects, headers and passwords are not applied.',
+    about: 'What these files deny is not served. Their redirects, headers and passwords need Apache.',
+    aboutApache: 'Apache applies these files. PHP settings, such as php_value, belong in .user.ini instead.',
+    turnOn: {
+      button: 'Turn Apache on…',
+      title: (site: string) => `Turn Apache on for ${site}`,
+      effect:
+        'Each app server runs an Apache for this site behind nginx. The site then needs its own rewrite rules for permalinks, as on any Apache host.',
+    },
+    turnOff: {
+      button: 'Turn Apache off…',
+      title: (site: string) => `Turn Apache off for ${site}`,
+      effect: 'Redirects and headers stop applying, and directories with a password are closed to everybody.',
+    },
     check: 'Check .htaccess files',
     found: (files: number, lines: number) => `Files read: ${files}. Lines not applied: ${lines}.`,
     incomplete: 'The site is too large to search completely, so some files were not read.',
