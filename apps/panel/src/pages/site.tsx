@@ -4,6 +4,7 @@ import { useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { grantedSite, siteQuery } from '../api/hosting.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { day } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
@@ -43,6 +44,7 @@ const SHOWN: Readonly<Record<Schemas['SiteServingState'], ShownState>> = {
 function Actions({ site }: { site: Site }): ReactElement {
   const [asked, setAsked] = useState<SiteChange | null>(null);
   const [isMoving, setMoving] = useState(false);
+  const isCustomer = useIsCustomer();
   const button = (what: SiteChange, text: string, isDanger = false): ReactElement => (
     <ActionButton
       scope="sites:write"
@@ -66,16 +68,20 @@ function Actions({ site }: { site: Site }): ReactElement {
         <>
           {button('edit', t.edit)}
           {button('certificate', t.upload)}
-          {button('import', texts.siteImports.open)}
-          <ActionButton
-            scope="sites:write"
-            object={grantedSite(site)}
-            variant="secondary"
-            blocked={site.status.move === null ? null : texts.moves.onItsWay}
-            onClick={() => setMoving(true)}
-          >
-            {texts.moves.move}
-          </ActionButton>
+          {!isCustomer && (
+            <>
+              {button('import', texts.siteImports.open)}
+              <ActionButton
+                scope="sites:write"
+                object={grantedSite(site)}
+                variant="secondary"
+                blocked={site.status.move === null ? null : texts.moves.onItsWay}
+                onClick={() => setMoving(true)}
+              >
+                {texts.moves.move}
+              </ActionButton>
+            </>
+          )}
           {state === 'suspended' ? button('resume', t.resume) : button('suspend', t.suspend)}
           {button('remove', t.remove, true)}
         </>
@@ -120,6 +126,7 @@ function Content({ site }: { site: Site }): ReactElement {
   const { name, title, spec, status } = site;
   const { usedBytes } = status;
   const { state, reason } = siteHealth(site);
+  const isCustomer = useIsCustomer();
   const isBroken = state === 'down' || state === 'degraded';
   return (
     <div className="stack">
@@ -143,7 +150,7 @@ function Content({ site }: { site: Site }): ReactElement {
         />
       )}
       <div className="columns">
-        {status.move !== null && <MoveCard site={site} move={status.move} />}
+        {status.move !== null && !isCustomer && <MoveCard site={site} move={status.move} />}
         <Card isCompact>
           <CardTitle component="h2">{t.site}</CardTitle>
           <CardBody>
@@ -160,7 +167,7 @@ function Content({ site }: { site: Site }): ReactElement {
         </Card>
         <PhpCard site={site} />
         {spec.certificate === null && spec.state !== 'archived' && <HttpsCard site={site} />}
-        {status.copies.length > 0 && <CopiesCard site={site} />}
+        {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}
       </div>
       <UploadAccountsCard site={site} />
       <DatabaseCards site={site} />

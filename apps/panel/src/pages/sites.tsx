@@ -5,6 +5,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { storesQuery } from '../api/hosting.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { useUrlChoice } from '../ui/url-parameter.js';
@@ -104,9 +105,10 @@ export function SitesPage(): ReactElement {
   const [newSite, setNewSite] = useState<NewSite | null>(null);
   const navigate = useNavigate();
   const openSite = ({ id: siteId }: NewSite): void => void navigate({ to: '/sites/$siteId', params: { siteId } });
-  const stores = useQuery(storesQuery);
+  const isCustomer = useIsCustomer();
+  const stores = useQuery({ ...storesQuery, enabled: !isCustomer });
   const { query: sites, isSearched, partial } = useSiteList(isArchive);
-  const isBare = !isArchive && !isSearched && sites.data?.items.length === 0;
+  const isBare = !isCustomer && !isArchive && !isSearched && sites.data?.items.length === 0;
   const add = (
     <ActionButton scope="sites:write" onClick={() => setAdding(true)}>
       {t.add}
@@ -117,7 +119,7 @@ export function SitesPage(): ReactElement {
       title={t.title}
       about={t.about}
       actions={
-        isBare || sites.data === undefined ? undefined : (
+        isBare || isCustomer || sites.data === undefined ? undefined : (
           <>
             {add}
             <RollingApply />
@@ -125,7 +127,7 @@ export function SitesPage(): ReactElement {
         )
       }
     >
-      <AreaAlarms of={['/storage', '/sites']} />
+      {!isCustomer && <AreaAlarms of={['/storage', '/sites']} />}
       <div className="toolbar">
         <Switch
           id="archived"
@@ -147,12 +149,12 @@ export function SitesPage(): ReactElement {
               find={t.filter}
               wordsOf={wordsOf}
               partial={partial}
-              ticks={isArchive ? undefined : TICKS}
+              ticks={isArchive || isCustomer ? undefined : TICKS}
             />
           );
         }}
       </Loaded>
-      {!isBare && !isArchive && sites.data !== undefined && <SettingsCards />}
+      {!isBare && !isCustomer && !isArchive && sites.data !== undefined && <SettingsCards />}
       {isAdding && (
         <SiteDialog
           site={null}

@@ -49,8 +49,8 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   // A user who only has a grant for this site may not change the quota or the virtual IP, because those settings affect
   // shared resources.
   const mayShare = useMay('sites:write');
-  const stores = useQuery(storesQuery).data?.items ?? [];
-  const addresses = useQuery(addressesQuery).data?.items ?? [];
+  const stores = useQuery({ ...storesQuery, enabled: mayShare }).data?.items ?? [];
+  const addresses = useQuery({ ...addressesQuery, enabled: mayShare }).data?.items ?? [];
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const quotaBytes = quota.trim() === '' ? 0 : bytesIn(quota);
