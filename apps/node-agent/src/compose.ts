@@ -7,6 +7,7 @@ import { messageOf } from '#libs/errors';
 import { BackgroundProcesses, createProbeTools, type Host, ProcessTree } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
+import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
 import { AddressWatch } from './network/address-watch.js';
 import { Segment } from './network/segment.js';
@@ -49,6 +50,7 @@ import { Reporter } from './reports/reporter.js';
 import { ServiceCatalogue } from './services/service-catalogue.js';
 import { ServiceRecords } from './services/service-records.js';
 import { ServiceSupervisor, type ServiceStatus } from './services/service-supervisor.js';
+import { WordpressInstaller } from './sites/wordpress/wordpress-installer.js';
 import { composeBackups } from './storage/backup/compose-backups.js';
 import { composeStorage } from './storage/compose-storage.js';
 import type { Clock } from './shared/clock.js';
@@ -443,6 +445,15 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       cpanel: databases.cpanel,
       databaseBackups: databases.backups,
       storeBackups: storage.backups,
+      wordpress: new WordpressInstaller({
+        imports: new ImportDirectory(config.importsDir),
+        sites: () => documents.current()?.sections?.sites?.served ?? [],
+        port: host.sites,
+        commands: host.commands,
+        cgroupFilesOf: (user) => sites.cgroupFilesOf(user),
+        www: SITES_FOLDER,
+        clock,
+      }),
       imports: new SiteImports({
         folder: new ImportDirectory(config.importsDir),
         sections: () => documents.current()?.sections,

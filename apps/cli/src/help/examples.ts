@@ -154,6 +154,7 @@ export const EXAMPLES: readonly string[] = [
   'sites move shop --to fast --dry-run',
   'sites move-cancel shop',
   'sites move-cleanup shop',
+  'sites install-wordpress shop wordpress.tar.gz --database shop_wp --admin-email owner@shop.example',
   'sites import shop shop.tar.gz --wait',
   'sites verify shop',
   'sites logs shop --log php --follow',

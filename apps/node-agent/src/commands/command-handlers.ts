@@ -35,6 +35,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'import.examine': true,
   'htaccess.examine': true,
   'site.import': false,
+  'wordpress.install': false,
   'database.dump': true,
   'database.import': false,
   'cpanel.examine': true,

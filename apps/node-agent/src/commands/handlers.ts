@@ -13,6 +13,7 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { ManagerPair } from '../redundancy/manager-pair/compose-manager-pair.js';
 import type { Reporter } from '../reports/reporter.js';
+import type { WordpressInstaller } from '../sites/wordpress/wordpress-installer.js';
 import { checkNfsExport } from '../storage/check-nfs-export.js';
 import type { ServiceSupervisor } from '../services/service-supervisor.js';
 import type { SiteImports } from '../sites/import/site-imports.js';
@@ -42,6 +43,7 @@ export interface HandlerParts extends BackupParts {
   readonly segment: Segment;
   readonly cpanel: CpanelBackups;
   readonly imports: SiteImports;
+  readonly wordpress: WordpressInstaller;
   readonly sites: Pick<SitesPart, 'examineHtaccess'>;
   readonly system: SystemCommands;
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
@@ -103,6 +105,9 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'import.examine': (question) => parts.imports.examine(question),
     'htaccess.examine': ({ siteId }) => parts.sites.examineHtaccess(siteId),
     'site.import': (wanted, context) => parts.imports.make(wanted, (percent, line) => context.progress(percent, line)),
+    'wordpress.install': (order, context) =>
+      parts.wordpress.install(order, (percent, line) => context.progress(percent, line)),
+
     'database.dump': (order) => parts.databaseTransfers.dump(order),
     'database.import': (order) => parts.databaseTransfers.import(order),
     'cpanel.examine': (question) => parts.cpanel.examine(question),

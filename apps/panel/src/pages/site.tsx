@@ -29,6 +29,7 @@ import { SiteTest } from './sites/site-test.js';
 import { SiteChangeDialog, type SiteChange } from './sites/site-change.js';
 import { TrafficCard } from './sites/traffic-card.js';
 import { UploadAccountsCard } from './sites/uploads/upload-accounts-card.js';
+import { InstallWordpressButton } from './sites/wordpress.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sites;
@@ -71,6 +72,7 @@ function Actions({ site }: { site: Site }): ReactElement {
           {!isCustomer && (
             <>
               {button('import', texts.siteImports.open)}
+              <InstallWordpressButton site={site} />
               <ActionButton
                 scope="sites:write"
                 object={grantedSite(site)}

@@ -124,7 +124,7 @@ const listed = (leftOut: readonly LeftOut[]): LeftOut[] =>
 /**
  * Turns an expected error into a refusal that includes its hint, so that the hint reaches the user through the manager.
  */
-async function explaining<T>(work: () => Promise<T>): Promise<T> {
+export async function explaining<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
