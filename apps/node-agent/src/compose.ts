@@ -9,6 +9,7 @@ import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
+import { findMissingPackages } from './machine/missing-packages.js';
 import { AddressWatch } from './network/address-watch.js';
 import { Segment } from './network/segment.js';
 import { Agent } from './agent.js';
@@ -377,6 +378,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
           .filter((one) => one !== 'lo'),
       ),
   );
+  const findMissing = (): Promise<string[]> => findMissingPackages(documents.current()?.sections, host.sites);
   const reporter: Reporter = new Reporter({
     machine,
     identity,
@@ -399,6 +401,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     resources: async () => ({ ...(await readResources(config.stateDir)), links: [...(await links.read())] }),
     tunnels: new PresentModules(host.modules, clock, TUNNEL_MODULES),
     ipvs: new PresentModules(host.modules, clock, ['ip_vs']),
+    findMissingPackages: findMissing,
     abilities: await host.system.abilities(),
     outbox,
     leaveRequest: () => leaveRequest.current(),
@@ -434,6 +437,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
+      packages: { system: host.system, findMissing, restartPhp: () => sites.restartPhp() },
       system: new SystemCommands({ system: host.system, bootId: machine.bootId, agentVersion: AGENT_VERSION, clock }),
       probe: probeOnce,
       clock,

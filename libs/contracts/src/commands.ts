@@ -115,6 +115,8 @@ export const commandPayloads = {
     version: z.string().regex(RELEASE_VERSION).nullable(),
     until: instant,
   }),
+  /** Install those of these Debian packages that the node reports as missing. Repeatable. Needs the ability `upgrade`. */
+  'packages.install': z.strictObject({ packages: z.array(line(60)).min(1).max(200) }),
   /** Undo everything that the cluster changed on the node, and forget the cluster. Repeatable. */
   'node.leave': z.strictObject({}),
 } as const;

@@ -26,6 +26,7 @@ export const EXAMPLES: readonly string[] = [
   'nodes list --state down',
   'nodes sizing',
   'nodes show node-1',
+  'nodes install-packages node-1 --wait',
   `nodes test --request ${ID} --roles app-server`,
   `nodes add --request ${ID} --roles app-server --wait`,
   'nodes add - --roles director --name director-2 --wait',

@@ -43,5 +43,6 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'backup.list': true,
   'backup.create': true,
   'backup.restore': false,
+  'packages.install': true,
   'certificate.install': true,
 };

@@ -24,6 +24,7 @@ import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
 import { type CommandHandlers } from './command-handlers.js';
 import type { Diagnosis } from './diagnosis.js';
 import { directorCommands } from './director-commands.js';
+import { installPackages, type PackageParts } from './install-packages.js';
 import type { LeaveCluster } from './leave-cluster.js';
 import type { SystemCommands } from './system-commands.js';
 
@@ -45,6 +46,7 @@ export interface HandlerParts extends BackupParts {
   readonly imports: SiteImports;
   readonly wordpress: WordpressInstaller;
   readonly sites: Pick<SitesPart, 'examineHtaccess'>;
+  readonly packages: PackageParts;
   readonly system: SystemCommands;
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
 }
@@ -126,6 +128,8 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     },
     'node.reboot': (order) => parts.system.reboot(order),
     'node.upgrade': (order) => parts.system.upgrade(order),
+    'packages.install': (order) => installPackages(parts.packages, order).finally(() => parts.reporter.wake()),
+
     'node.leave': async (_payload, context) => {
       context.progress(10, "undoing the cluster's changes");
       const failures = await parts.leaveCluster.undo();

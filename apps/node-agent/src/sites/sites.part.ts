@@ -148,6 +148,11 @@ export class SitesPart implements MachinePart {
     return this.limits.cgroupFilesOf(user);
   }
 
+  /** Replaces the PHP of all sites. Running requests finish. */
+  restartPhp(): Promise<void> {
+    return this.options.servers.freePools();
+  }
+
   /** Lists the lines of a site's `.htaccess` files that are not applied. */
   examineHtaccess(siteId: string): ReturnType<HtaccessWatch['examine']> {
     return this.htaccess.examine(siteId);

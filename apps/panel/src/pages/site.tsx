@@ -9,6 +9,7 @@ import { texts } from '../texts/index.js';
 import { day } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { Fact } from '../ui/fact.js';
+import { MissingPackages } from '../ui/missing-packages.js';
 import { ObjectPage } from '../ui/object-page.js';
 import type { ShownState } from '../ui/shown-state.js';
 import { space } from '../ui/space.js';
@@ -143,6 +144,7 @@ function Content({ site }: { site: Site }): ReactElement {
         {state !== 'off' && !isBroken && <span className="soft">{reason}</span>}
       </p>
       {isBroken && <Alert isInline component="h2" variant={state === 'down' ? 'danger' : 'warning'} title={reason} />}
+      {!isCustomer && <MissingPackages />}
       {usedBytes !== null && spec.quotaBytes > 0 && (
         <Usage
           label={`${t.used}: ${title}`}

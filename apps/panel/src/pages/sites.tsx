@@ -8,6 +8,7 @@ import { storesQuery } from '../api/hosting.js';
 import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { MissingPackages } from '../ui/missing-packages.js';
 import { useUrlChoice } from '../ui/url-parameter.js';
 import { AreaAlarms } from '../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
@@ -127,6 +128,7 @@ export function SitesPage(): ReactElement {
         )
       }
     >
+      {!isCustomer && <MissingPackages />}
       {!isCustomer && <AreaAlarms of={['/storage', '/sites']} />}
       <div className="toolbar">
         <Switch

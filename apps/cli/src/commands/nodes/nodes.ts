@@ -169,6 +169,17 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
       await reportChange(session, unwrap(answer).body, options);
     });
 
+  noun
+    .command('install-packages <node>')
+    .description("install the Debian packages that the node's stores, sites and databases need")
+    .option(...WAIT_OPTION)
+    .action(async (node: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = { path: { id: await nodeIdOf(session, node) }, header: idempotent() };
+      const answer = await session.api.POST('/api/v1/nodes/{id}/install-packages', { params });
+      await reportChange(session, unwrap(answer).body, options);
+    });
+
   addJoinRequests(noun, sessionOf);
   addReadmit(noun, sessionOf);
 }

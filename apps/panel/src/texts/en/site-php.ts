@@ -70,6 +70,12 @@ export const sitePhp = {
     line: 'Line',
     effects: { exposed: 'Not enforced', closed: 'Closed to everybody', ignored: 'Ignored' },
   },
+  missingPackages: {
+    title: 'Packages are missing',
+    needs: (node: string, packages: string) => `${node} needs ${packages}.`,
+    more: (count: number) => `Further nodes that lack packages: ${count}.`,
+    install: 'Install the packages',
+  },
   wordpress: {
     open: 'Install WordPress…',
     install: 'Install WordPress',
