@@ -42,7 +42,7 @@ export {
   MAIL_SUBMITTER_SCRIPT,
   SENDMAIL_SCRIPT,
 } from './sites/mail-submitter.js';
-export type { CgroupCounters, CgroupLimits, CgroupPort } from './sites/site-cgroups.js';
+export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
 export { LinuxSites } from './sites/linux-sites.js';
 export type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {
