@@ -18,5 +18,5 @@ it.each([
   const { port } = server.address() as AddressInfo;
   const visit = await visitHttps({ virtualIp: '127.0.0.1', domain: 'shop.example', port, ownAddresses: [] });
   server.close();
-  expect(visit).toEqual({ state, reason: expect.stringContaining(reason) });
+  expect(visit).toEqual({ state, reason: expect.stringContaining(reason) as string });
 });

@@ -6,19 +6,24 @@ import { SmallCluster } from '../harness/small-cluster.js';
 const NODE = { id: '01J00000000000000000000001', name: 'node-1', role: 'app-server', address: '10.77.0.11' } as const;
 const ONE_TIME = 'good for one login';
 
+interface Changed {
+  readonly object: { readonly id: string };
+  readonly operation: { readonly id: string };
+}
+
 let cluster: SmallCluster;
 let customer: ApiClient;
 const own = { site: '', job: '', operation: '' };
 const foreign = { ...own };
 
 async function addSite(name: string, domain: string): Promise<typeof own> {
-  const site = (await cluster.admin.post('/sites', { name, spec: { domains: [domain] } })).body;
+  const site = (await cluster.admin.post('/sites', { name, spec: { domains: [domain] } })).body as Changed;
   const spec = { schedule: '@daily', command: 'true' };
-  const job = (await cluster.admin.post('/cron-jobs', { site: name, name: 'nightly', spec })).body;
+  const job = (await cluster.admin.post('/cron-jobs', { site: name, name: 'nightly', spec })).body as Changed;
   return { site: site.object.id, job: job.object.id, operation: site.operation.id };
 }
 const listNames = async (client: ApiClient, query = '') =>
-  (await client.get(`/sites${query}`)).body.items.map(({ name }) => name);
+  ((await client.get(`/sites${query}`)).body as { items: { name: string }[] }).items.map(({ name }) => name);
 
 beforeAll(async () => {
   cluster = await SmallCluster.start([NODE]);
@@ -28,7 +33,7 @@ beforeAll(async () => {
   Object.assign(own, await addSite('shop', 'shop.example'));
   Object.assign(foreign, await addSite('neighbour', 'taken.example'));
   const user = await admin.post('/users', { name: 'owner', password: ONE_TIME, spec: { role: 'customer' } });
-  await admin.put(`/users/${user.body.id}/grants`, {
+  await admin.put(`/users/${(user.body as { id: string }).id}/grants`, {
     items: [{ resource: 'site', id: own.site, scopes: ['sites:write'] }],
   });
   customer = await manager.firstLogIn('owner', ONE_TIME, 'a password of their own');
@@ -53,8 +58,8 @@ describe('a customer', () => {
 
   it('follows their own changes, but not those of others', async () => {
     const changed = await customer.patch(`/sites/${own.site}`, { spec: { usesApache: true } });
-    expect(changed.body.object.spec.usesApache).toBe(true);
-    expect((await customer.get(`/operations/${changed.body.operation.id}`)).status).toBe(200);
+    expect(changed.body).toMatchObject({ object: { spec: { usesApache: true } } });
+    expect((await customer.get(`/operations/${(changed.body as Changed).operation.id}`)).status).toBe(200);
     expect((await customer.get(`/operations/${foreign.operation}`)).status).toBe(404);
   });
 
@@ -93,11 +98,11 @@ describe('a customer', () => {
   });
 
   it('has no more with a token than its scopes allow', async () => {
-    const withToken = async (name: string, scopes: string[]) =>
-      customer.with(
-        (await customer.post('/tokens', { name, spec: { scopes, expiresAt: new Date(Date.now() + 86_400_000) } })).body
-          .secret,
-      );
+    const expiresAt = new Date(Date.now() + 86_400_000);
+    const withToken = async (name: string, scopes: string[]) => {
+      const made = await customer.post('/tokens', { name, spec: { scopes, expiresAt } });
+      return customer.with((made.body as { secret: string }).secret);
+    };
     const reader = await withToken('reader', ['sites:read']);
     expect(await listNames(reader)).toEqual(['shop']);
     expect((await reader.patch(`/sites/${own.site}`, { spec: { php: false } })).status).toBe(403);

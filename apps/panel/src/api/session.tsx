@@ -124,4 +124,4 @@ export function useMay(scope: Scope): boolean {
 }
 
 /** A customer sees only their own sites, so the panel must not ask for anything else. */
-export const useIsCustomer = (): boolean => useSession().role === 'customer';
+export const useIsCustomer = (): boolean => !useMay('sites:read');

@@ -31,7 +31,7 @@ export async function verifyParts(session: Session, site: Site, domain: string):
 
 async function checkCertificate({ spec, status }: Site, domain: string): Promise<Finding[]> {
   // Managers before release 0.3 have no automatic HTTPS.
-  const { automaticHttps: automatic }: Partial<Site['status']> = status;
+  const automatic = (status as Partial<Site['status']>).automaticHttps;
   const findings: Finding[] = [];
   if (automatic !== undefined && automatic.state !== 'off' && automatic.state !== 'secured')
     findings.push({ text: `Automatic HTTPS: ${automatic.reason}`, isFault: automatic.state === 'failing' });

@@ -10,11 +10,11 @@ import { canServe, WebRig } from '../../testing/web-rig.js';
 import { LogFiles } from '../logs/log-files.js';
 
 const ECHO = '<?php echo "ran $_SERVER[SCRIPT_NAME]", $_SERVER["PATH_INFO"] ?? "";';
-const toHttpsIf = (condition) =>
+const toHttpsIf = (condition: string) =>
   `RewriteEngine on\nRewriteCond ${condition}\nRewriteRule ^ https://%{HTTP_HOST}%{REQUEST_URI} [R=301,L]`;
 
 /** Each of these directories gets `a.txt`, `index.php` and this `.htaccess`. */
-const directoriesOf = ({ www, run }) => ({
+const directoriesOf = ({ www, run }: WebRig['places']) => ({
   plain: '',
   'by-https': toHttpsIf('%{HTTPS} !=on'),
   'by-port': toHttpsIf('%{SERVER_PORT} !=443'),
@@ -36,7 +36,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
   let shop: ServedSite;
   let other: ServedSite;
 
-  async function visit(path, ...options) {
+  async function visit(path: string, ...options: string[]) {
     const url = path.startsWith('/') ? `https://shop.example${path}` : path;
     const ports = [`shop.example:80:127.0.0.1:${rig.httpPort}`, `shop.example:443:127.0.0.1:${rig.httpsPort}`];
     const route = ['--noproxy', '*', ...ports.flatMap((one) => ['--connect-to', one])];
@@ -44,7 +44,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
     const { stdout, stderr } = await promisify(execFile)('curl', args);
     return { status: stderr.trim(), body: stdout };
   }
-  async function answer(path, ...options) {
+  async function answer(path: string, ...options: string[]) {
     const { status, body } = await visit(path, ...options);
     return status === '200' ? body : status;
   }
@@ -52,7 +52,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
 
   beforeAll(async () => {
     rig = await WebRig.create();
-    const files = Object.entries(directoriesOf(rig.places)).flatMap(([name, text]) => [
+    const files = Object.entries(directoriesOf(rig.places)).flatMap(([name, text]): [string, string][] => [
       [`${name}/.htaccess`, text],
       [`${name}/a.txt`, `in ${name}`],
       [`${name}/index.php`, ECHO],
@@ -196,7 +196,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
   it('is served by nginx with its closed paths, and names the package, on a node without Apache', async () => {
     vi.spyOn(rig.port, 'programs').mockResolvedValue({ ...(await rig.port.programs()), apache: undefined });
     const { failures } = await rig.serve(shop, other);
-    expect(failures).toMatchObject([{ message: expect.stringContaining('apt install apache2-bin') }]);
+    expect(failures).toMatchObject([{ message: expect.stringContaining('apt install apache2-bin') as string }]);
     await expect.poll(listApaches).toEqual([]);
     await vi.waitFor(async () => {
       await rig.reconcile();
