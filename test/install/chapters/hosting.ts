@@ -158,6 +158,14 @@ const untilRedirected = (): Promise<void> =>
     waitUnless(stdout.includes('http://shop.example/new'), stdout);
   });
 
+async function enforceQuota({ manager, nodes: [node] }: Installation): Promise<void> {
+  await manager.run('directorate sites update shop --quota 20M --wait');
+  const write = 'cd /srv/www/shop && touch big && chattr -p 0 big && head -c 30M /dev/zero >big; rm big';
+  await until('the quota stops the write', () =>
+    node.run(`setpriv --reuid shop --regid shop --clear-groups sh -c '${write}' 2>&1 | grep 'quota exceeded'`),
+  );
+}
+
 async function reboot({ manager, nodes: [node] }: Installation): Promise<void> {
   const before = await visit();
   await node.shutDown();
@@ -184,5 +192,6 @@ export const hosting: Chapter = {
     'a backup brings back the page and the database': backUpAndRestore,
     'Apache is installed on request, and applies an .htaccess': useApache,
     'all of it works after a reboot': reboot,
+    'a file that is taken out of its project still counts against the quota': enforceQuota,
   }),
 };
