@@ -267,7 +267,7 @@ export class SitesPart implements MachinePart {
     }));
     const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps, this.challenges);
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
-    if (troubles.size === 0) await this.health.write(null);
+    if (troubles.size === 0) await this.health.write(withoutPhp);
     await this.options.waitingRoom.keep(web.waiting);
     if (this.hasLongTroubleEnded(troubles)) await servers.freePools();
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));
