@@ -37127,7 +37127,10 @@ export interface operations {
     };
     "wordpress.install": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
             header?: {
                 /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
                 Prefer?: string;
@@ -58788,7 +58791,10 @@ export interface operations {
     };
     "packageInstallations.install": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
             header?: {
                 /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
                 Prefer?: string;

@@ -67,5 +67,7 @@ export async function cutWriters(cluster: HostingCluster, count: number, measure
 export const databaseFailover: Scenario<HostingCluster> = {
   name: 'database-failover',
   about: `the writer of a database pair dies ${POWER_CUTS} times: no confirmed row is lost, and each loser rejoins`,
-  run: async (cluster, measure) => void (await cutWriters(cluster, POWER_CUTS, measure)),
+  run: async (cluster, measure) => {
+    await cutWriters(cluster, POWER_CUTS, measure);
+  },
 };

@@ -20,10 +20,12 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
   const { api } = cluster.nodes;
   const site = await cluster.createSiteWithDatabase('odd', { domains: [DOMAIN], usesApache: true }, PASSWORD);
   const client = new SiteClient(cluster, DOMAIN);
-  const install = (change = {}): Promise<string> =>
-    api
-      .run('POST', `/sites/${site.id}/wordpress`, { body: { ...ORDER, ...change } })
-      .then(({ state }) => state, String);
+  const install = async (change = {}): Promise<string> => {
+    const answer = await api.call('POST', `/sites/${site.id}/wordpress`, { ...ORDER, ...change });
+    if (answer.status >= 400) return JSON.stringify(answer.body);
+    const { error, state } = await api.settle(answer);
+    return error?.message ?? state;
+  };
   const expectText = (text: string, wanted: string): void =>
     expect(text.includes(wanted), `no "${wanted}" in: ${text.slice(-1500)}`);
   await cluster.writePage(site, 'index.html', 'the former page');
@@ -31,6 +33,7 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
 
   await mkdir(join(cluster.directory, 'imports/other'));
   await writeFile(join(cluster.directory, 'imports/other/index.php'), 'another application');
+  await api.send('POST', `/sites/${site.id}/wordpress?dryRun=true`, ORDER);
   expectText(await install({ source: 'missing.tar.gz' }), 'No app server has missing.tar.gz');
   expectText(await install({ source: 'other' }), 'other does not contain WordPress');
   expectEqual((await client.request('/')).text, 'the former page', 'the page after the failed installations');

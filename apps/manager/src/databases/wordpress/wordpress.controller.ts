@@ -1,4 +1,4 @@
-import { Body, Controller, HttpCode, Post, Res } from '@nestjs/common';
+import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
@@ -7,6 +7,7 @@ import { SiteView } from '../../hosting/sites/site.dto.js';
 import { SiteViews } from '../../hosting/sites/site-views.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { ByRoleOnly, CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Creates } from '../../platform/http/openapi.js';
@@ -34,10 +35,11 @@ export class WordpressController {
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
     @Body() input: InstallWordpress,
+    @Query() { dryRun }: ChangeQuery,
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<SiteView>> {
-    const result = await this.installations.begin(actor, id, input);
+    const result = await this.installations.begin(actor, id, input, dryRun);
     return this.answers.respond(reply, result, { waitSeconds, view: (site) => this.views.view(site) });
   }
 }

@@ -36,7 +36,12 @@ export class WordpressInstallations {
     private readonly services: KindServices,
   ) {}
 
-  async begin(actor: Actor, siteId: string, input: InstallWordpress): Promise<ChangeResult<SiteEntity>> {
+  async begin(
+    actor: Actor,
+    siteId: string,
+    input: InstallWordpress,
+    dryRun: boolean,
+  ): Promise<ChangeResult<SiteEntity>> {
     const site = await this.sites.getUnarchived(siteId);
     const payload = await this.buildOrder(site, input);
     const node = await this.findNodeWith(actor, input.source);
@@ -45,12 +50,12 @@ export class WordpressInstallations {
     const audit: Change<unknown>['work'] = () => Promise.resolve({ subject, before: null, after, object: site });
     const cronJob = (await this.owns(site, 'cron-job', CRON_JOB.name))
       ? []
-      : [this.cronJobs.creation(actor, { site: siteId, ...CRON_JOB }, { dryRun: false })];
+      : [this.cronJobs.creation(actor, { site: siteId, ...CRON_JOB }, { dryRun })];
     const result = await this.changes.applyAll({
       actor,
       action,
       title: `Install WordPress in ${site.name}`,
-      dryRun: false,
+      dryRun,
       subject,
       prepare: async (tx) => {
         await lockUntilCommit(tx, 'hosting');

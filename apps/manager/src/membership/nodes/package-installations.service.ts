@@ -17,7 +17,7 @@ export class PackageInstallations {
   ) {}
 
   /** Returns the id of the operation. */
-  async begin(actor: Actor, id: string): Promise<string> {
+  async begin(actor: Actor, id: string, dryRun: boolean): Promise<string> {
     const node = await this.views.find(id);
     if (node === null) throw new DomainError('not-found', `There is no node ${id}.`);
     const { name, status } = node;
@@ -30,7 +30,7 @@ export class PackageInstallations {
       actor,
       action,
       title,
-      dryRun: false,
+      dryRun,
       work: async (tx) => {
         const operation = await this.operations.create(tx, {
           kind: action,
