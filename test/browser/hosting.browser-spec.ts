@@ -719,6 +719,8 @@ describe('a site', () => {
 
   it('is all that its customer sees, who can test it and turn Apache on', async () => {
     const { id } = await firstSite();
+    areAllUpgraded = true;
+    await tell();
     await manager.query(`UPDATE machine SET facts = jsonb_set(facts, '{agentVersion}', '"0.3.0"')`);
     const user = await admin.post('/users', {
       name: 'owner',
@@ -741,9 +743,11 @@ describe('a site', () => {
     await own.getByRole('button', { name: 'Test on every node' }).click();
     await own.getByRole('list', { name: 'Test on every node' }).waitFor();
     await expectFit(own, 'customer-site');
-    await own.getByRole('button', { name: 'Turn Apache on…' }).click();
+    await own.getByRole('button', { name: 'Change web server…' }).click();
+    await own.getByLabel('Use Apache behind nginx').check();
+    await expectFit(own, 'site-apache');
     await own.getByRole('button', { name: 'Save' }).click();
-    await own.getByRole('button', { name: 'Turn Apache off…' }).waitFor();
+    await own.getByText('Apache applies these files.').waitFor();
     await takePicture(own, 'customer-apache');
     for (const name of ['API tokens', 'Sessions']) {
       await links.getByText(name).click();

@@ -48,7 +48,7 @@ export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElem
             variant="secondary"
             onClick={() => setSwitching(true)}
           >
-            {(spec.usesApache ? t.turnOff : t.turnOn).button}
+            {t.apache.open}
           </ActionButton>
           <span className="soft grow" role="status">
             {found !== undefined &&

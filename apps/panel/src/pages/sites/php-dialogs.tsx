@@ -108,13 +108,19 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   );
 }
 
-/** Turns a site's Apache on if it is off, and off if it is on. */
+/** Turns a site's Apache on or off. */
 export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
-  const [usesApache] = useState(!site.spec.usesApache);
-  const { title, effect } = usesApache ? texts.htaccess.turnOn : texts.htaccess.turnOff;
+  const [usesApache, setUsesApache] = useState(site.spec.usesApache);
+  const { title, label, ifOn, ifOff } = texts.htaccess.apache;
   return (
     <SpecDialog site={site} title={title(site.title)} spec={{ usesApache }} isFit onClose={onClose}>
-      <p>{effect}</p>
+      <Checkbox
+        id="site-apache"
+        label={label}
+        description={usesApache ? ifOn : ifOff}
+        isChecked={usesApache}
+        onChange={(_event, checked) => setUsesApache(checked)}
+      />
     </SpecDialog>
   );
 }

@@ -50,16 +50,13 @@ export const sitePhp = {
     title: '.htaccess files',
     about: 'What these files deny is not served. Their redirects, headers and passwords need Apache.',
     aboutApache: 'Apache applies these files. PHP settings, such as php_value, belong in .user.ini instead.',
-    turnOn: {
-      button: 'Turn Apache on…',
-      title: (site: string) => `Turn Apache on for ${site}`,
-      effect:
-        'Each app server runs an Apache for this site behind nginx. The site then needs its own rewrite rules for permalinks, as on any Apache host.',
-    },
-    turnOff: {
-      button: 'Turn Apache off…',
-      title: (site: string) => `Turn Apache off for ${site}`,
-      effect: 'Redirects and headers stop applying, and directories with a password are closed to everybody.',
+    apache: {
+      open: 'Change web server…',
+      title: (site: string) => `Web server of ${site}`,
+      label: 'Use Apache behind nginx',
+      ifOn: 'Each app server runs an Apache for this site. The site needs its own rewrite rules for permalinks, as on any Apache host.',
+      ifOff:
+        'Without Apache, redirects and headers do not apply, and directories with a password are closed to everybody.',
     },
     check: 'Check .htaccess files',
     found: (files: number, lines: number) => `Files read: ${files}. Lines not applied: ${lines}.`,
