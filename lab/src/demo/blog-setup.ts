@@ -29,7 +29,7 @@ add_filter('comment_flood_filter', '__return_false', 99);
 add_filter('pre_comment_approved', fn() => 1);
 add_filter('notify_post_author', '__return_false');
 add_filter('pre_option_page_comments', '__return_true');
-// That visitor is told which node has stored its comment.
+// The answer to that visitor names the node that has stored its comment.
 if (isset($_POST['demo'])) add_action('set_comment_cookies', function () {
   foreach (net_get_interfaces() as $device)
     foreach ($device['unicast'] ?? [] as $own)

@@ -69,8 +69,7 @@ async function publishPage({ manager, nodes: [node] }: Installation): Promise<vo
   await manager.run('apt install openssh-client');
   await manager.run(`mkdir -p .ssh && ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519 && cp .ssh/id_ed25519.pub .`);
   await manager.run(`echo StrictHostKeyChecking accept-new >.ssh/config; echo ${VIRTUAL_IP} shop.example >>/etc/hosts`);
-  // The account is created, but the node cannot serve it yet.
-  await manager.run(`! ${guideCommand('uploads.md', 'directorate sites upload-accounts add')}`);
+  await follow(manager, 'uploads.md', 'directorate sites upload-accounts add');
   await installMissing(manager, 'proftpd-core');
   expectEqual(
     (await node.run('systemctl show -P ActiveState,UnitFileState proftpd')).split(/\s+/, 2),

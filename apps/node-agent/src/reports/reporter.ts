@@ -154,7 +154,7 @@ export class Reporter {
     const shared = failover.report();
     const isDirector = director.table.isDirector();
     const schedulers = isDirector ? await orFault('IPVS schedulers', director.capabilities.schedulerNames(), []) : [];
-    const missingPackages = await orFault('packages', this.options.findMissingPackages(), []);
+    const missingPackages = isKnown ? await orFault('packages', this.options.findMissingPackages(), []) : [];
     const ipvs = isDirector ? await orFault('IPVS', director.capabilities.report(), null) : null;
     return {
       kind: 'machine',

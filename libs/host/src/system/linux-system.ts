@@ -20,7 +20,6 @@ const APT_ENVIRONMENT = [
   '--setenv=NEEDRESTART_SUSPEND=1',
 ];
 const UNATTENDED_INSTALL = [
-  'install',
   '--yes',
   '--quiet',
   '--no-remove',
@@ -74,7 +73,7 @@ export class LinuxSystem implements SystemPort {
       `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
       ...APT_ENVIRONMENT,
     ];
-    const args = [...unit, '--', 'apt-get', ...UNATTENDED_INSTALL, '--only-upgrade', ...wanted];
+    const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });
   }
 
@@ -97,7 +96,7 @@ export class LinuxSystem implements SystemPort {
     ];
     const { exitCode, stderr } = await this.commands.run({
       program: 'systemd-run',
-      args: [...unit, '--', 'apt-get', ...UNATTENDED_INSTALL, '--no-install-recommends', ...packages],
+      args: [...unit, '--', 'apt-get', 'install', '--no-install-recommends', ...UNATTENDED_INSTALL, ...packages],
       timeoutMs: INSTALL_TIMEOUT_MS,
       // systemd-run ends with 1 if another installation is running, and apt with 100.
       expectedExitCodes: [0, 1, 100],
