@@ -29,6 +29,8 @@ add_filter('comment_flood_filter', '__return_false', 99);
 add_filter('pre_comment_approved', fn() => 1);
 add_filter('notify_post_author', '__return_false');
 add_filter('pre_option_page_comments', '__return_true');
+// The browser would fetch avatars from another host.
+add_filter('pre_option_show_avatars', '__return_zero');
 // The answer to that visitor names the node that has stored its comment.
 if (isset($_POST['demo'])) add_action('set_comment_cookies', function () {
   foreach (net_get_interfaces() as $device)
