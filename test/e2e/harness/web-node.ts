@@ -100,7 +100,6 @@ export class WebNode {
       troubleWith: () => null,
       phpProgramOf: () => null,
       usesMailRelay: false,
-      apacheOf: () => null,
       accessRulesOf: () => undefined,
       hasCertificate: () => true,
     });

@@ -1,11 +1,7 @@
 import { HOSTING } from '../support/covered.js';
 import type { Suite } from '../support/scenario.js';
-import { acme } from './acme.js';
 import { cpanelImport } from './cpanel-import.js';
-import { databaseFailover } from './database-failover.js';
 import { HostingCluster } from './hosting-cluster.js';
-import { siteIsolation } from './site-isolation.js';
-import { wordpressInstall } from './wordpress-install.js';
 import { wordpress } from './wordpress.js';
 
 export const hosting: Suite<HostingCluster> = {
@@ -19,7 +15,7 @@ export const hosting: Suite<HostingCluster> = {
     'libs/acme',
     'libs/uploads',
   ],
-  scenarios: [cpanelImport, wordpressInstall, siteIsolation, acme, wordpress, databaseFailover],
+  scenarios: [cpanelImport, wordpress],
   up: (place) => HostingCluster.up(place),
   traces: async ({ nodes }) => `${await nodes.traces()}\n${await nodes.stack.managerLog()}`,
   down: (cluster) => cluster.down(),

@@ -39,7 +39,6 @@ export const CORE: readonly string[] = [
   'vip-failover',
   'n-plus-one',
   'manager-failover',
-  'wordpress',
 ];
 
 /**

@@ -35,8 +35,6 @@ import { readServiceRoles } from './services/service-roles.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
-import { WordpressController } from './wordpress/wordpress.controller.js';
-import { WordpressInstallations } from './wordpress/wordpress.service.js';
 
 /** MariaDB for sites: the database services, and the databases and users that sites own. */
 @Module({
@@ -60,7 +58,6 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     DatabaseTransfersController,
     RemovedDatabasesController,
     CpanelImportsController,
-    WordpressController,
   ],
   providers: [
     DatabaseServices,
@@ -70,7 +67,6 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     RemovedDatabases,
     CpanelImports,
     CpanelObjects,
-    WordpressInstallations,
     ServiceConditions,
     SiteAccounts,
     DatabaseMeasures,

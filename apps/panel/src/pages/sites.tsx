@@ -5,10 +5,8 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { storesQuery } from '../api/hosting.js';
-import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
-import { MissingPackages } from '../ui/missing-packages.js';
 import { useUrlChoice } from '../ui/url-parameter.js';
 import { AreaAlarms } from '../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
@@ -106,10 +104,9 @@ export function SitesPage(): ReactElement {
   const [newSite, setNewSite] = useState<NewSite | null>(null);
   const navigate = useNavigate();
   const openSite = ({ id: siteId }: NewSite): void => void navigate({ to: '/sites/$siteId', params: { siteId } });
-  const isCustomer = useIsCustomer();
-  const stores = useQuery({ ...storesQuery, enabled: !isCustomer });
+  const stores = useQuery(storesQuery);
   const { query: sites, isSearched, partial } = useSiteList(isArchive);
-  const isBare = !isCustomer && !isArchive && !isSearched && sites.data?.items.length === 0;
+  const isBare = !isArchive && !isSearched && sites.data?.items.length === 0;
   const add = (
     <ActionButton scope="sites:write" onClick={() => setAdding(true)}>
       {t.add}
@@ -120,7 +117,7 @@ export function SitesPage(): ReactElement {
       title={t.title}
       about={t.about}
       actions={
-        isBare || isCustomer || sites.data === undefined ? undefined : (
+        isBare || sites.data === undefined ? undefined : (
           <>
             {add}
             <RollingApply />
@@ -128,8 +125,7 @@ export function SitesPage(): ReactElement {
         )
       }
     >
-      {!isCustomer && <MissingPackages />}
-      {!isCustomer && <AreaAlarms of={['/storage', '/sites']} />}
+      <AreaAlarms of={['/storage', '/sites']} />
       <div className="toolbar">
         <Switch
           id="archived"
@@ -151,12 +147,12 @@ export function SitesPage(): ReactElement {
               find={t.filter}
               wordsOf={wordsOf}
               partial={partial}
-              ticks={isArchive || isCustomer ? undefined : TICKS}
+              ticks={isArchive ? undefined : TICKS}
             />
           );
         }}
       </Loaded>
-      {!isBare && !isCustomer && !isArchive && sites.data !== undefined && <SettingsCards />}
+      {!isBare && !isArchive && sites.data !== undefined && <SettingsCards />}
       {isAdding && (
         <SiteDialog
           site={null}

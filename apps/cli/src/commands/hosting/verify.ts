@@ -8,7 +8,7 @@ import type { SessionOf } from '../../cli.js';
 import type { Session } from '../../session.js';
 import { waitForTrial, printTrial } from '../services/check-trials.js';
 import { siteOf } from './find-site.js';
-import { verifyParts } from './verify-parts.js';
+import { verifyUploads } from './verify-uploads.js';
 
 type Site = Schemas['SiteView'];
 
@@ -19,9 +19,7 @@ const POLL_MS = 1000;
 export function addVerify(noun: Command, sessionOf: SessionOf): void {
   noun
     .command('verify [site]')
-    .description(
-      'test the pages, certificate, databases, SFTP and cron jobs of a site; without a site, test with a temporary one',
-    )
+    .description('fetch a site from every node; without a site, test with a temporary one')
     .action(async (name: string | undefined, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       if (name !== undefined) return verifySite(session, (await siteOf(session, name)).body);
@@ -35,8 +33,7 @@ export function addVerify(noun: Command, sessionOf: SessionOf): void {
     });
 }
 
-async function verifySite(session: Session, site: Site): Promise<void> {
-  const { id, spec } = site;
+async function verifySite(session: Session, { id, spec }: Site): Promise<void> {
   const params = { path: { id }, header: idempotent() };
   const { object } = unwrap(await session.api.POST('/api/v1/sites/{id}/proof', { params })).body;
   if (object === null) return;
@@ -49,7 +46,7 @@ async function verifySite(session: Session, site: Site): Promise<void> {
     session.printer.note(object.visit.reason);
     session.printer.note(visited.reason);
   }
-  await verifyParts(session, site, domainToASCII(domain));
+  await verifyUploads(session, id);
 }
 
 /** The domain ends in `.invalid`, which is reserved (RFC 2606) and so cannot collide with a real site. */

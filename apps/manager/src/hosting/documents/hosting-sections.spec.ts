@@ -51,7 +51,6 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     certificateKey: null,
     redirectsToHttps: false,
     documentRoot: '',
-    usesApache: false,
     phpSettings: {},
     limits: {},
     state: 'active',

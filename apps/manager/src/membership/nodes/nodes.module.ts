@@ -37,8 +37,6 @@ import { NodeTestsController } from './node-tests.controller.js';
 import { NodeViews } from './node-views.js';
 import { NodesController } from './nodes.controller.js';
 import { NodesService } from './nodes.service.js';
-import { PackageInstallationsController } from './package-installations.controller.js';
-import { PackageInstallations } from './package-installations.service.js';
 import { QuarantineService } from './quarantine.service.js';
 import { QueueAlarms } from './queue-alarms.js';
 import { OutagesModule } from '../outages/outages.module.js';
@@ -94,7 +92,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
   controllers: [
     NodesController,
     NodeTestsController,
-    PackageInstallationsController,
     JoinKeysController,
     JoinRequestsController,
     JoinTokensController,
@@ -114,7 +111,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     NodeJoiningService,
     NodeViews,
     NodesService,
-    PackageInstallations,
     QuarantineService,
     QueueAlarms,
   ],

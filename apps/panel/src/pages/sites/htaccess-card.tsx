@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { grantedSite } from '../../api/hosting.js';
@@ -9,7 +9,6 @@ import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
-import { ApacheDialog } from './php-dialogs.js';
 
 const t = texts.htaccess;
 
@@ -19,10 +18,8 @@ const COLUMNS: readonly Column<Schemas['HtaccessNoteView']>[] = [
   { heading: t.line, isProse: true, cell: ({ text }) => <code>{text}</code> },
 ];
 
-/** Turns Apache on or off, and lists on request the lines of a site's `.htaccess` files that are not applied. */
-export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElement {
-  const { id, spec } = site;
-  const [isSwitching, setSwitching] = useState(false);
+/** Lists, on request, the lines of a site's `.htaccess` files that are not applied. */
+export function HtaccessCard({ siteId: id }: { siteId: string }): ReactElement {
   const check = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/htaccess/examine', { params: { path: { id } } })),
   });
@@ -31,7 +28,7 @@ export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElem
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
       <CardBody className="stack">
-        <p className="soft">{spec.usesApache ? t.aboutApache : t.about}</p>
+        <p className="soft">{t.about}</p>
         <div className="try-now">
           <ActionButton
             scope="sites:write"
@@ -41,14 +38,6 @@ export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElem
             onClick={() => check.mutate()}
           >
             {t.check}
-          </ActionButton>
-          <ActionButton
-            scope="sites:write"
-            object={grantedSite(site)}
-            variant="secondary"
-            onClick={() => setSwitching(true)}
-          >
-            {t.apache.open}
           </ActionButton>
           <span className="soft grow" role="status">
             {found !== undefined &&
@@ -62,15 +51,6 @@ export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElem
             columns={COLUMNS}
             rows={found.notes}
             keyOf={({ file, line }) => `${file}:${line}`}
-          />
-        )}
-        {isSwitching && (
-          <ApacheDialog
-            site={site}
-            onClose={() => {
-              setSwitching(false);
-              check.reset();
-            }}
           />
         )}
       </CardBody>

@@ -22,11 +22,10 @@ export const people = {
       oneTime: 'One-time password',
     },
     lockedUntil: (when: string) => `until ${when}, after too many failed logins`,
-    roles: { admin: 'Admin', operator: 'Operator', viewer: 'Viewer', customer: 'Customer' },
+    roles: { admin: 'Admin', operator: 'Operator', viewer: 'Viewer' },
     roleHelp: {
       admin: 'Has full access, including users and cluster settings.',
       operator: 'Manages services, nodes, addresses and commands, but not users or cluster settings.',
-      customer: 'Sees only the sites that you grant, and nothing else of the cluster.',
       viewer: 'Has read-only access. You can grant write access to individual services, nodes and sites.',
     },
     name: 'User name',
