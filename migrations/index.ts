@@ -70,6 +70,8 @@ import { UploadIdentity1798500040000 } from './1798500040000-upload-identity.js'
 import { OpenCommands1798500050000 } from './1798500050000-open-commands.js';
 import { SiteTraffic1798500060000 } from './1798500060000-site-traffic.js';
 import { BackupSchedule1798500070000 } from './1798500070000-backup-schedule.js';
+import { SiteApache1798500080000 } from './1798500080000-site-apache.js';
+import { CustomerRole1798500090000 } from './1798500090000-customer-role.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -145,4 +147,6 @@ export const MIGRATIONS = [
   OpenCommands1798500050000,
   SiteTraffic1798500060000,
   BackupSchedule1798500070000,
+  SiteApache1798500080000,
+  CustomerRole1798500090000,
 ];

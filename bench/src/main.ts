@@ -27,6 +27,7 @@ import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 import { takeover } from './takeover/takeover.js';
+import { hostingBenches } from './wordpress/wordpress.js';
 
 const BENCHES: readonly Bench[] = [
   ...failoverBenches,
@@ -44,6 +45,7 @@ const BENCHES: readonly Bench[] = [
   panelJobs,
   sites,
   siteBatch,
+  ...hostingBenches,
   growth,
   smppSession,
   smsIn,

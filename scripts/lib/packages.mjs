@@ -95,6 +95,8 @@ export const E2E = [
 export const SITES = [
   NGINX,
   { package: 'php-fpm', anyOf: ['8.2', '8.3', '8.4', '8.5'].map((version) => `/usr/sbin/php-fpm${version}`) },
+  { package: 'apache2-bin', anyOf: ['/usr/sbin/apache2'] },
+  { package: 'media-types', anyOf: ['/etc/mime.types'] },
   { package: 'msmtp', anyOf: ['/usr/bin/msmtp'] },
   { package: 'publicsuffix', anyOf: ['/usr/share/publicsuffix/public_suffix_list.dat'] },
   { package: 'zstd', anyOf: ['/usr/bin/zstd'] },
@@ -160,6 +162,9 @@ export const BENCH = [
   ...BROWSER,
   ...STORAGE,
   ...SITES,
+  ...UPLOADS,
+  ...DATABASES,
+  PEBBLE,
   KANNEL,
   ETCD,
   { package: 'wrk', anyOf: ['/usr/bin/wrk'] },

@@ -46,6 +46,8 @@ let copying: ObservedCopy['state'] = 'copying';
 /** Whether node-1 has an agent that runs cron jobs. */
 let isUpgraded = false;
 let areAllUpgraded = false;
+/** What node-2 lacks. */
+let missingPackages: string[] = [];
 const reporters: (() => Promise<void>)[] = [];
 /** Like real agents, the fake nodes report a change at once, and otherwise report rarely. */
 const tell = () => Promise.all(reporters.map((report) => report()));
@@ -84,6 +86,7 @@ function reportOf(name: string, state: MachineState | null): Partial<MachineRepo
     agentVersion: areAllUpgraded || (isUpgraded && name === 'node-1') ? '0.3.0' : '0.2.0',
     appliedRevision: state?.revision ?? 0,
     sections: SECTIONS,
+    missingPackages: name === 'node-2' ? missingPackages : [],
     databaseServers: (state?.sections?.databaseServers ?? []).map(({ id, databases }) => ({
       id,
       state: 'serving',
@@ -184,6 +187,7 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
   reporters.push(report);
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') ({ state } = payload as { state: MachineState });
+    if (type === 'packages.install') missingPackages = [];
     const results: Partial<Record<CommandType, object>> = {
       'addresses.ask': { answers: [] },
       ...(type === 'health.trial' ? { 'health.trial': triedAs(payload as CheckTrial) } : {}),
@@ -644,20 +648,42 @@ describe('a site', () => {
     await expectFit(page, 'site-logs');
   });
 
-  it('is created with a database and an SFTP account, whose passwords are shown once', async () => {
+  it('is created with a database, an SFTP account and WordPress, whose passwords are shown once', async () => {
     const dialog = page.getByRole('dialog');
     await open('Sites');
     await button('Add site').click();
     await dialog.getByLabel(/^Domains/).fill('wiki.example');
     await dialog.getByLabel('Create a database and its user').check();
     await dialog.getByLabel('Create an SFTP account').check();
+    await dialog.getByLabel('Install WordPress').check();
+    await dialog.getByLabel('Mail address of the WordPress admin').fill('owner@wiki.example');
+    await expectFit(page, 'new-site-wordpress');
     await button('Save').click();
     await dialog.getByText('Enter localhost as the database host').waitFor();
     expect(await dialog.getByRole('textbox', { name: 'SFTP user name' }).inputValue()).toBe('wiki.owner');
+    await dialog.getByText('No app server has wordpress.tar.gz').waitFor();
+    const databasePassword = await dialog.getByRole('textbox', { name: 'Database password' }).inputValue();
     await takePicture(page, 'new-site-logins');
     await dialog.locator('footer').getByRole('button').click();
     await heading('wiki.example');
     await page.getByRole('region', { name: 'Database users' }).getByText('Ready').waitFor();
+    await button('Install WordPress…').click();
+    await dialog.getByLabel('WordPress archive').fill('cpanel-shop.tar.gz');
+    await dialog.getByLabel('Mail address').fill('owner@wiki.example');
+    await dialog.getByLabel('Database name').fill('db_wiki');
+    await dialog.getByLabel(/^Database password/).fill(databasePassword);
+    await expectFit(page, 'install-wordpress');
+    await button('Install WordPress').click();
+    const adminPassword = await dialog.getByRole('textbox', { name: 'WordPress password' }).inputValue();
+    await dialog.locator('footer').getByRole('button').click();
+    await page.getByRole('region', { name: 'Cron jobs' }).getByText('php html/wp-cron.php').waitFor();
+    const readCommand = async () => (await manager.query(`SELECT * FROM command WHERE type = 'wordpress.install'`))[0];
+    await expect.poll(readCommand).toMatchObject({ state: 'acknowledged', payload: { url: 'http://wiki.example' } });
+    const command = await readCommand();
+    for (const password of [adminPassword, databasePassword]) expect(JSON.stringify(command)).not.toContain(password);
+    expect((await admin.get(`/commands/${String(command?.['id'])}`)).body).toMatchObject({
+      spec: { payload: { adminPassword: null, databasePassword: null } },
+    });
     const path = `/sites/${page.url().split('/').at(-1) ?? ''}`;
     await open('Sites');
     expect((await admin.delete(path)).status).toBe(202);
@@ -680,6 +706,54 @@ describe('a site', () => {
     expect(await manager.query(`SELECT payload FROM command WHERE type = 'backup.restore'`)).toMatchObject([
       { payload: { backup: '2026-12-20', store: null, databaseIds: [expect.any(String)] } },
     ]);
+  });
+
+  it('names the packages that a node lacks, and installs them', async () => {
+    missingPackages = ['apache2-bin', 'php8.2-mysql'];
+    await open('Sites');
+    await page.getByText('node-2 needs apache2-bin, php8.2-mysql.').waitFor();
+    await expectFit(page, 'missing-packages');
+    await button('Install the packages').click();
+    await page.getByText('Packages are missing').waitFor({ state: 'detached' });
+  });
+
+  it('is all that its customer sees, who can test it and turn Apache on', async () => {
+    const { id } = await firstSite();
+    areAllUpgraded = true;
+    await tell();
+    await manager.query(`UPDATE machine SET facts = jsonb_set(facts, '{agentVersion}', '"0.3.0"')`);
+    const user = await admin.post('/users', {
+      name: 'owner',
+      password: 'good for one login',
+      spec: { role: 'customer' },
+    });
+    await admin.put(`/users/${(user.body as { id: string }).id}/grants`, {
+      items: [{ resource: 'site', id, scopes: ['sites:write'] }],
+    });
+    await manager.firstLogIn('owner', 'good for one login', 'a password of their own');
+    const own = await browser.newPage({ baseURL: originOf(manager.server), reducedMotion: 'reduce' });
+    onTestFinished(() => own.close());
+    own.setDefaultTimeout(PATIENCE_MS);
+    const refused: string[] = [];
+    own.on('response', (response) => response.status() === 403 && refused.push(response.url()));
+    await logInAs(own, 'owner', 'a password of their own');
+    await own.getByRole('link', { name: 'shop.example' }).click();
+    const links = own.getByRole('navigation', { name: 'Main navigation' }).getByRole('link');
+    expect(await links.allInnerTexts()).toEqual(['Sites', 'API tokens', 'Sessions']);
+    await own.getByRole('button', { name: 'Test on every node' }).click();
+    await own.getByRole('list', { name: 'Test on every node' }).waitFor();
+    await expectFit(own, 'customer-site');
+    await own.getByRole('button', { name: 'Change web server…' }).click();
+    await own.getByLabel('Use Apache behind nginx').check();
+    await expectFit(own, 'site-apache');
+    await own.getByRole('button', { name: 'Save' }).click();
+    await own.getByText('Apache applies these files.').waitFor();
+    await takePicture(own, 'customer-apache');
+    for (const name of ['API tokens', 'Sessions']) {
+      await links.getByText(name).click();
+      await own.getByRole('heading', { name, level: 1 }).waitFor();
+    }
+    expect(refused).toEqual([]);
   });
 
   it('is suspended, deleted, restored and purged', async () => {

@@ -7,7 +7,9 @@ import { messageOf } from '#libs/errors';
 import { BackgroundProcesses, createProbeTools, type Host, ProcessTree } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
+import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
+import { findMissingPackages } from './machine/missing-packages.js';
 import { AddressWatch } from './network/address-watch.js';
 import { Segment } from './network/segment.js';
 import { Agent } from './agent.js';
@@ -49,6 +51,7 @@ import { Reporter } from './reports/reporter.js';
 import { ServiceCatalogue } from './services/service-catalogue.js';
 import { ServiceRecords } from './services/service-records.js';
 import { ServiceSupervisor, type ServiceStatus } from './services/service-supervisor.js';
+import { WordpressInstaller } from './sites/wordpress/wordpress-installer.js';
 import { composeBackups } from './storage/backup/compose-backups.js';
 import { composeStorage } from './storage/compose-storage.js';
 import type { Clock } from './shared/clock.js';
@@ -375,6 +378,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
           .filter((one) => one !== 'lo'),
       ),
   );
+  const findMissing = (): Promise<string[]> => findMissingPackages(documents.current()?.sections, host.sites);
   const reporter: Reporter = new Reporter({
     machine,
     identity,
@@ -397,6 +401,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     resources: async () => ({ ...(await readResources(config.stateDir)), links: [...(await links.read())] }),
     tunnels: new PresentModules(host.modules, clock, TUNNEL_MODULES),
     ipvs: new PresentModules(host.modules, clock, ['ip_vs']),
+    findMissingPackages: findMissing,
     abilities: await host.system.abilities(),
     outbox,
     leaveRequest: () => leaveRequest.current(),
@@ -432,6 +437,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
+      packages: { system: host.system, findMissing, restartPhp: () => sites.restartPhp() },
       system: new SystemCommands({ system: host.system, bootId: machine.bootId, agentVersion: AGENT_VERSION, clock }),
       probe: probeOnce,
       clock,
@@ -443,6 +449,15 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       cpanel: databases.cpanel,
       databaseBackups: databases.backups,
       storeBackups: storage.backups,
+      wordpress: new WordpressInstaller({
+        imports: new ImportDirectory(config.importsDir),
+        sites: () => documents.current()?.sections?.sites?.served ?? [],
+        port: host.sites,
+        commands: host.commands,
+        cgroupFilesOf: (user) => sites.cgroupFilesOf(user),
+        www: SITES_FOLDER,
+        clock,
+      }),
       imports: new SiteImports({
         folder: new ImportDirectory(config.importsDir),
         sections: () => documents.current()?.sections,

@@ -6,6 +6,9 @@ import type { LabMachine, LabProcess } from '../types.js';
 import { KeptProcess } from './kept-process.js';
 import { type Note, poll } from './poll.js';
 
+/** The `program` of an app server on a kernel without NFS. */
+export const BIND_MOUNT_AGENT = 'dist/lab/src/cluster/bind-mount-agent.js';
+
 /** A machine of the lab that an agent runs on. */
 export interface AgentSpec {
   readonly name: string;

@@ -226,6 +226,12 @@ export class ManagerStack {
   }
 
   #command(verb: 'init' | 'serve' | 'token', ...more: readonly string[]): { program: string; args: string[] } {
+    // The bundle starts much faster. The server itself runs as the manual describes it for a checkout.
+    if (verb !== 'serve')
+      return {
+        program: process.execPath,
+        args: [join(this.options.projectDir, 'dist/bundle/manager.mjs'), verb, ...more],
+      };
     const main = join(this.options.projectDir, 'dist/apps/manager/src/main.js');
     return { program: process.execPath, args: ['--enable-source-maps', main, verb, ...more] };
   }

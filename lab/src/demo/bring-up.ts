@@ -4,6 +4,7 @@ import { LabCluster, prepareCluster } from '../cluster/cluster.js';
 import { PAIR_MOUNT } from '../cluster/managers.js';
 import type { Step } from '../cluster/step.js';
 import { cleanUpLeftovers } from '../run/teardown.js';
+import { BlogSetup } from './blog-setup.js';
 import { Client, VISITS } from './client.js';
 import { ClusterSetup, WEB } from './cluster-setup.js';
 import { Credentials } from './credentials.js';
@@ -49,12 +50,14 @@ export interface DemoOptions {
 interface Result {
   readonly visits: VisitCount;
   readonly texts: VisitCount | undefined;
+  readonly blog: BlogSetup | null;
   readonly guidePath: string;
   readonly adminPassword: string | null;
 }
 
 const OFFERS: Readonly<Record<Variant, string>> = {
   plain: 'Kill a node and bring it back',
+  wordpress: 'Kill a node or the database writer while a visitor posts comments',
   sites: 'Change a file once and see it from every node',
   pairs: 'Kill the active director or manager and watch a client keep getting answers',
 };
@@ -80,7 +83,7 @@ export async function bringUp(
     quorumIp: QUORUM_IP,
     lab: { kernelDir: options.kernelDir, machines: labMachines(variant), onStep: showLabSteps(steps) },
     managers: managersOf(variant),
-    members: wanted.map((member) => describeAgent(member, projectDir)),
+    members: wanted.map((member) => describeAgent(member, projectDir, variant)),
     isDurable: true,
     testsNodes: true,
     projectDir,
@@ -99,10 +102,16 @@ export async function bringUp(
   const balance = (checks: readonly object[]): Promise<void> => setup.balance({ ...WEB, checks });
   const sms = variant === 'plain' ? new SmsSetup({ ...ground, setup }) : null;
   const site = variant === 'sites' ? new SiteSetup({ ...ground, balance }) : null;
+  const blog = variant === 'wordpress' ? new BlogSetup({ ...ground, balance, stateDir }) : null;
   const pairs = variant === 'pairs' ? new PairSetup(ground) : null;
 
   const credentials = new Credentials(prepared.clusterDir);
-  const door = new FrontDoor({ projectDir, guidePath, managerSocket: () => managers.inCharge.stack.httpSocket });
+  const door = new FrontDoor({
+    projectDir,
+    guidePath,
+    blogSocket: blog?.socket,
+    managerSocket: () => managers.inCharge.stack.httpSocket,
+  });
   let adminPassword: string | null = null;
   const logIn = async (): Promise<void> => {
     await door.open(options.port);
@@ -113,22 +122,22 @@ export async function bringUp(
     );
     await pairs?.finishFounding();
   };
-  await site?.prepare(prepared.machinesDir);
+  await (site ?? blog)?.prepare(prepared.machinesDir);
   await cluster.start({ logIn, onAdminPassword: (password) => credentials.keepPassword(password) });
 
   await setup.addVirtualIp();
   await pairs?.pairDirectors();
-  await (site ?? setup).serve();
+  await (site ?? blog ?? setup).serve();
   await pairs?.pairManagers();
   await pairs?.untilProtected();
-  const client = new Client(lab.machine(CLIENT_NAME), site?.domain);
+  const client = new Client(lab.machine(CLIENT_NAME), (site ?? blog)?.domain);
   const visits = await step('Send requests to the virtual IP', () => client.visit());
   const texts = await sms?.serve();
 
   const tally = new Tally();
   await client.keepVisiting((visit) => tally.add(visit));
-  door.guide = new Guide({ variant, tally, sms, site, pairs, power: machinePower(cluster, signal) });
-  printResult(options, { visits, texts, guidePath, adminPassword });
+  door.guide = new Guide({ variant, tally, sms, site, blog, pairs, power: machinePower(cluster, signal) });
+  printResult(options, { visits, texts, blog, guidePath, adminPassword });
   return { hasWorked: [visits, texts ?? visits].every(hasWorked) };
 }
 
@@ -148,12 +157,13 @@ function planTakeDown(cluster: LabCluster, variant: Variant, takeDown: TakeDown)
 
 function printResult(
   { steps, port, variant, isOnce }: DemoOptions,
-  { visits, texts, guidePath, adminPassword }: Result,
+  { visits, texts, blog, guidePath, adminPassword }: Result,
 ): void {
   const origin = `http://127.0.0.1:${port}`;
   steps.say('');
   steps.say(`${VISITS} requests to ${SERVICE_URL}: ${renderVisits(visits)}`);
   if (texts !== undefined) steps.say(renderTexts(texts));
+  if (blog !== null) steps.say(`WordPress: http://${blog.domain}:${port}/, user admin, password ${blog.password}`);
   if (!isOnce) steps.say(`${OFFERS[variant]}: ${origin}${guidePath}`);
   steps.say(
     adminPassword === null

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import type { MachineRole } from '#libs/domain';
-import type { AgentSpec } from '../cluster/agent.js';
+import { type AgentSpec, BIND_MOUNT_AGENT } from '../cluster/agent.js';
 import type { ClusterPlan } from '../cluster/cluster.js';
 import type { MachineSpec } from '../types.js';
 
-/** The demo's variants: a web service and SMS, a site on shared storage, or two directors and two managers. */
-export type Variant = 'plain' | 'sites' | 'pairs';
+/** The demo's variants: a web service and SMS, WordPress, a site on NFS, or two directors and two managers. */
+export type Variant = 'plain' | 'wordpress' | 'sites' | 'pairs';
 
 /** A demo machine that runs an agent. */
 export interface Member {
@@ -28,6 +28,15 @@ export const SERVICE_PORT = 80;
 export const SERVICE_URL = `http://${VIRTUAL_IP}/`;
 export const CLUSTER_NAME = 'demonstration';
 
+/** Browsers resolve every name below `localhost` to this host. */
+export const BLOG_DOMAIN = 'blog.localhost';
+/** Where the nodes see these parts of the state directory, which the users of sites and of MariaDB may not enter. */
+export const BLOG_DIRECTORIES = {
+  store: '/run/directorate-demo/store',
+  imports: '/run/directorate-demo/imports',
+  databases: '/run/directorate-demo/databases',
+} as const;
+
 function member(name: string, host: number, role: MachineRole, placement: Member['placement']): Member {
   return { name, address: `10.80.0.${host}`, roles: [role], placement };
 }
@@ -40,6 +49,13 @@ const MANAGER_PAIR = [member('manager-1', 10, 'standby', 'host'), member('manage
 export const MEMBERS: Readonly<Record<Variant, readonly Member[]>> = {
   // Balancing by direct routing needs a kernel with IPVS only on the director; everything else stays on the host.
   plain: [DIRECTOR, ...nodes('host')],
+  // WordPress would be too slow in the guest, so its nodes share a directory of the host instead of mounting NFS.
+  wordpress: [
+    DIRECTOR,
+    ...nodes('host').map((node): Member =>
+      node.name === 'node-3' ? { ...node, roles: ['app-server', 'witness'] } : node,
+    ),
+  ],
   // Few host kernels have NFS, so the NFS server and its clients run in the slower guest.
   sites: [DIRECTOR, member('filer', 40, 'storage', 'guest'), ...nodes('guest')],
   pairs: [
@@ -65,7 +81,7 @@ export function managersOf(variant: Variant): ClusterPlan['managers'] {
 export const isServer = ({ roles }: Member): boolean => roles.includes('app-server');
 
 /** Describes a member's agent. Application servers are allowed to run the responder. */
-export function describeAgent(one: Member, projectDir: string): AgentSpec {
+export function describeAgent(one: Member, projectDir: string, variant: Variant): AgentSpec {
   const responder = [
     process.execPath,
     join(projectDir, 'dist/lab/src/demo/responder.js'),
@@ -73,7 +89,13 @@ export function describeAgent(one: Member, projectDir: string): AgentSpec {
     String(SERVICE_PORT),
   ];
   const services = isServer(one) ? { [SERVICE_NAME]: responder } : {};
-  return { name: one.name, roles: one.roles, addresses: [one.address], services };
+  const agent = { name: one.name, roles: one.roles, addresses: [one.address], services };
+  if (variant !== 'wordpress' || !isServer(one)) return agent;
+  const settings = {
+    DIRECTORATE_AGENT_DATABASES_DIR: BLOG_DIRECTORIES.databases,
+    DIRECTORATE_AGENT_IMPORTS_DIR: BLOG_DIRECTORIES.imports,
+  };
+  return { ...agent, program: BIND_MOUNT_AGENT, settings };
 }
 
 /** The machines that the lab must create. */

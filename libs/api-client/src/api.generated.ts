@@ -1083,7 +1083,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the sites with their disk usage and the nodes that serve them. */
+        /** Lists the sites with their disk usage and the nodes that serve them. A customer gets only their own. */
         get: operations["sites.list"];
         put?: never;
         /**
@@ -1886,6 +1886,23 @@ export interface paths {
          *     are disabled. The log of the operation lists what was skipped. Import the pages with `POST /sites/{id}/import`.
          */
         post: operations["cpanelImports.begin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/wordpress": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Installs WordPress and its cron job. The site's previous pages are kept next to the new ones. */
+        post: operations["wordpress.install"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3523,6 +3540,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/nodes/{id}/install-packages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Installs the Debian packages in the node's `status.missingPackages`. */
+        post: operations["packageInstallations.install"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/join-keys/decode": {
         parameters: {
             query?: never;
@@ -3885,7 +3919,7 @@ export interface components {
         /** @enum {string} */
         Scope: "cluster:read" | "cluster:write" | "nodes:read" | "nodes:write" | "addresses:read" | "addresses:write" | "services:read" | "services:write" | "services:drain" | "storage:read" | "storage:write" | "sites:read" | "sites:write" | "sms:read" | "sms:write" | "operations:read" | "commands:read" | "commands:write" | "events:read" | "alarms:read" | "alarms:write" | "health:read" | "users:read" | "users:write" | "tokens:read" | "tokens:write" | "audit:read" | "statistics:read" | "metrics:read" | "webhooks:read" | "webhooks:write";
         /** @enum {string} */
-        UserRole: "admin" | "operator" | "viewer";
+        UserRole: "admin" | "operator" | "viewer" | "customer";
         UserSpecView: {
             role: components["schemas"]["UserRole"];
             displayName: string;
@@ -6543,6 +6577,7 @@ export interface components {
             description: string;
             php: boolean;
             documentRoot: string;
+            usesApache: boolean;
             /** @description Only the settings that the site has chosen. */
             phpSettings: components["schemas"]["SitePhpSettings"];
             /** @description All limits, including those that have their default. */
@@ -6788,6 +6823,11 @@ export interface components {
              */
             documentRoot?: string;
             /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
+            /**
              * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
              *     replaced by renaming a new file over the old file, as rsync does.
              * @default false
@@ -6893,6 +6933,11 @@ export interface components {
              * @example public
              */
             documentRoot?: string;
+            /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
             /**
              * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
              *     replaced by renaming a new file over the old file, as rsync does.
@@ -8213,6 +8258,32 @@ export interface components {
              * @example main
              */
             service?: string;
+        };
+        InstallWordpress: {
+            /**
+             * @description The name of a tar archive or directory with WordPress, in the import directory of any app server.
+             * @example wordpress.tar.gz
+             */
+            source: string;
+            /**
+             * @description One of the site's databases, which has no tables of WordPress.
+             * @example db_shop
+             */
+            database: string;
+            databasePassword: string;
+            /** @default admin */
+            adminName?: string;
+            /**
+             * Format: email
+             * @example owner@shop.example
+             */
+            adminEmail: string;
+            /** @example a long password */
+            adminPassword: string;
+            /** @description By default, the user with the name of the database. */
+            databaseUser?: string;
+            /** @description By default, the site's first domain. */
+            title?: string;
         };
         BackupScheduleView: {
             /**
@@ -10126,7 +10197,7 @@ export interface components {
             spec: components["schemas"]["SmsSettingsSpec"];
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -10414,6 +10485,13 @@ export interface components {
         };
         NodeStatusView: {
             state: components["schemas"]["ObservedState"];
+            /**
+             * @description The Debian packages that the node's stores, sites and databases need, and that it lacks.
+             * @example [
+             *       "php8.2-mysql"
+             *     ]
+             */
+            missingPackages: string[];
             /** @description `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted. */
             membership: components["schemas"]["MembershipState"];
             /** @description What the node holds now. Unlike `spec.roles`, this changes with a failover. */
@@ -37047,6 +37125,203 @@ export interface operations {
             };
         };
     };
+    "wordpress.install": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InstallWordpress"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `node-busy`: Another operation on this node is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "backupSchedules.list": {
         parameters: {
             query?: {
@@ -58474,6 +58749,199 @@ export interface operations {
             };
             /** @description `not-acceptable`: None of the accepted media types can be served. */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "packageInstallations.install": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["NodeView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["NodeView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };

@@ -9,6 +9,7 @@ import { listEdits } from './shared-lists.js';
 import { htaccessQuestion } from './htaccess.js';
 import { importQuestion, siteImport } from './site-import.js';
 import { device, id, instant, ip, line, name, port, virtualServiceKey } from './values.js';
+import { wordpressInstallation } from './wordpress.js';
 
 /** Where the manager can be reached, preferred address first. Both TCP ports use TLS under the cluster's CA. */
 export const managerEndpoints = z.strictObject({
@@ -82,6 +83,8 @@ export const commandPayloads = {
    * interruption.
    */
   'site.import': siteImport,
+  /** Install WordPress into a site that this node serves. Never repeated after an interruption. */
+  'wordpress.install': wordpressInstallation,
   /** Write a dump of a database into the node's import directory. Repeatable. Needs the `databaseServers` section. */
   'database.dump': databaseDump,
   /** Load a dump from the node's import directory into a database. Never repeated after an interruption. */
@@ -112,6 +115,8 @@ export const commandPayloads = {
     version: z.string().regex(RELEASE_VERSION).nullable(),
     until: instant,
   }),
+  /** Install those of these Debian packages that the node reports as missing. Repeatable. Needs the ability `upgrade`. */
+  'packages.install': z.strictObject({ packages: z.array(line(60)).min(1).max(200) }),
   /** Undo everything that the cluster changed on the node, and forget the cluster. Repeatable. */
   'node.leave': z.strictObject({}),
 } as const;

@@ -42,3 +42,4 @@ export * from './leaving.js';
 export * from './alarm-ways.js';
 export * from './manager-watchdog.js';
 export * from './uploads.js';
+export * from './wordpress.js';

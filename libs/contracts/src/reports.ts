@@ -212,6 +212,8 @@ export const machineReport = z.object({
   etcdVersion: etcdVersion.optional(),
   /** The programs that were updated, but that the agent cannot restart without an interruption. Absent if none. */
   restartsNeeded: z.array(restartNeeded).max(64).optional(),
+  /** The Debian packages that the node's stores, sites and databases need, and that it lacks. Absent if none. */
+  missingPackages: z.array(line(60)).max(200).optional(),
   /** Whether drbd-utils is installed. */
   hasDrbd: z.boolean().optional(),
   /** Each `NodeAbility` that the agent has on this host. Agents of releases 0.1 and 0.2 omit it. */

@@ -40,6 +40,8 @@ export const servedSite = z.object({
   phpSettings: phpSettings.optional(),
   /** The limits that differ from the defaults. */
   limits: siteLimits.partial().optional(),
+  /** Whether nginx passes requests to an Apache of the site's own. Agents before release 0.3 ignore this field. */
+  usesApache: z.boolean().optional(),
   /** Whether nginx keeps frequently requested files open. */
   keepsFilesOpen: z.boolean().optional(),
   /** The database service that `localhost` means for this site. Agents before release 0.3 ignore this field. */

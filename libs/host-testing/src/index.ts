@@ -8,3 +8,4 @@ export { FakeCopier } from './fake/fake-copier.js';
 export { FakeFiles, FakeHost } from './fake/fake-host.js';
 export { FakeModules } from './fake/fake-modules.js';
 export { FakeIpvs } from './fake/fake-ipvs.js';
+export { FakeSystem } from './fake/fake-system.js';

@@ -24,7 +24,7 @@ export { BackgroundProcesses, type BackgroundProcess, type BackgroundStart } fro
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
 export type { FilePort } from './files/file-port.js';
-export { type PackageUpgrade, type SystemPort, UPGRADE_LOG } from './system/system-port.js';
+export { type PackageUpgrade, type SystemPort, INSTALL_LOG, UPGRADE_LOG } from './system/system-port.js';
 export { syncDirectory, writeWhole } from './files/whole-file.js';
 export { isOutdated } from './processes/outdated.js';
 export { isSystemStopping } from './systemd/system-state.js';
@@ -42,7 +42,7 @@ export {
   MAIL_SUBMITTER_SCRIPT,
   SENDMAIL_SCRIPT,
 } from './sites/mail-submitter.js';
-export type { CgroupCounters, CgroupLimits, CgroupPort } from './sites/site-cgroups.js';
+export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
 export { LinuxSites } from './sites/linux-sites.js';
 export type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {

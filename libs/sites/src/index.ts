@@ -1,14 +1,31 @@
+export { APACHE_PORTS, apacheAddressOf, apacheCertificateOf, renderApache } from './apache.js';
 export * from './domain-input.js';
 export { type AccessRules, translateHtaccess } from './htaccess/rules.js';
-export { type AccessEntry, type LogEntry, parseAccessLine, parseErrorLine, parsePhpLine } from './log-lines.js';
+export { listNotesUnderApache } from './htaccess/under-apache.js';
+export {
+  type AccessEntry,
+  type LogEntry,
+  parseAccessLine,
+  parseApacheLine,
+  parseErrorLine,
+  parsePhpLine,
+} from './log-lines.js';
 export { renderNginx } from './nginx.js';
-export { mailDirectoryOf, PHP_GRACE_SECONDS, poolsDirectoryOf, renderPhpFpm, sendmailCommandOf } from './php-fpm.js';
+export {
+  apacheNameOf,
+  mailDirectoryOf,
+  PHP_GRACE_SECONDS,
+  poolsDirectoryOf,
+  renderPhpFpm,
+  sendmailCommandOf,
+} from './php-fpm.js';
 export {
   HEALTH_PATH,
   SITES_FOLDER,
   WEB_RUN_DIRECTORY,
   WEB_USER,
   type PhpPool,
+  type SiteApache,
   type SiteMode,
   type WebPlaces,
   type WebSite,

@@ -67,7 +67,14 @@ export function parsePhpLine(line: string): LogEntry | null {
   return atMs === null ? null : { atMs, text: PHP_WORKER_OUTPUT.exec(message)?.[1] ?? message };
 }
 
-/** Both programs log in the node's time zone. */
+/** Parses a line of the error log of a site's Apache. */
+export function parseApacheLine(line: string): LogEntry | null {
+  const [, day, time, text = ''] = /^\[([\d-]{10}) ([\d:]{8})\] (.*)$/s.exec(line) ?? [];
+  const atMs = parseLocalTime(`${day}T${time}`);
+  return atMs === null ? null : { atMs, text };
+}
+
+/** All these programs log in the node's time zone. */
 function parseLocalTime(text: string): number | null {
   const atMs = /^\d{4}-\d\d-\d\dT/.test(text) ? Date.parse(text) : Number.NaN;
   return atMs >= 0 ? atMs : null;

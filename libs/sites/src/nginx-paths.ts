@@ -1,4 +1,4 @@
-import type { PathRule } from './htaccess/rules.js';
+import { type PathRule, selectRulesBesideApache } from './htaccess/rules.js';
 import type { WebSite } from './site.js';
 import { word } from './word.js';
 
@@ -7,8 +7,11 @@ const PATTERN_OPTIONS = '(*LIMIT_MATCH=20000)(?s)';
 /** A directory that may hold an application. WordPress keeps an empty `index.php` in its own directories. */
 const DIRECTORY = String.raw`/(?!wp-(?:admin|content|includes)/)[\w-][\w.-]*`;
 
+/** Matches hidden files. What follows the name of a script is not a file, and WebDAV clients put hidden names there. */
+export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|\z))`;
+
 /** The backslash keeps a user such as `default` from being read as a keyword of the map. */
-const keyOf = ({ user }: WebSite): string => `\\${word(user)}`;
+export const keyOf = ({ user }: WebSite): string => `\\${word(user)}`;
 
 /** Refuses a request for a path that an `.htaccess` denies. It belongs in each location that serves a site's files. */
 export const REFUSE_CLOSED = `if ($directorate_closed) {
@@ -119,7 +122,9 @@ function renderClosedPaths(sites: readonly WebSite[]): string[] {
     return variable;
   };
   const entries = sites.flatMap((site) => {
-    const { byHost = [], byRequire = [], byPath = [] } = site.accessRules ?? {};
+    const { accessRules, apache } = site;
+    if (accessRules === undefined) return [];
+    const { byHost, byRequire, byPath } = apache === undefined ? accessRules : selectRulesBesideApache(accessRules);
     const value =
       variableOf('$directorate_file', byHost) + variableOf('$directorate_file', byRequire) + variableOf('$uri', byPath);
     return value === '' ? [] : [`  ${keyOf(site)} ${value};`];

@@ -1,4 +1,6 @@
-import { PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
+import { PHP_SOURCE } from './apache.js';
+import { renderApacheProxy } from './nginx-apache.js';
+import { HIDDEN_PATH, PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
 import { type ChallengedDomains, renderChallenges } from './acme-challenges.js';
 import { ACCESS_LOG_FORMAT } from './log-lines.js';
 import { PAGES } from './pages.js';
@@ -112,6 +114,7 @@ export function renderNginx(
   const names = sites.flatMap((site) => site.domains.map((domain) => ({ site, domain })));
   const before = [...head(places, names.length), 'map $host $directorate_site {', '  hostnames;', '  default "";'];
   const challenges = renderChallenges(serviceDomains === undefined ? sites : [...sites, serviceDomains]);
+  const apache = renderApacheProxy(sites, places);
   const text = [
     ...before,
     ...names.map(({ site, domain }) => `  ${domainWord(domain)} "${describe(site, domain)}";`),
@@ -131,7 +134,8 @@ export function renderNginx(
     // nginx accepts no variable here, so the largest limit applies, and PHP enforces the limit of each site.
     `client_max_body_size ${sites.reduce((most, site) => Math.max(most, site.uploadLimitMegabytes ?? 0), DEFAULT_UPLOAD_MEGABYTES)}m;`,
     ...challenges.maps,
-    ...server(places, challenges.rule),
+    ...apache.maps,
+    ...server(places, challenges.rule, apache.rule),
     '}',
     '',
   ].join('\n');
@@ -195,7 +199,7 @@ map_hash_max_size ${tableSize(names)};`.split('\n');
  * Renders the part that all sites share. `$directorate_site` is "user mode redirect", or empty for an unknown host
  * name.
  */
-function server(places: WebPlaces, challengeRule: readonly string[]): string[] {
+function server(places: WebPlaces, challengeRule: readonly string[], apacheRule: readonly string[]): string[] {
   const [run, www] = [word(places.run), word(places.www)];
   const listen = [
     ...places.http.map((one) => `  listen ${listenWord(one)} default_server;`),
@@ -247,7 +251,7 @@ ${[...listen, ...challengeRule].join('\n')}
   }
   if ($directorate_turn = redirect) {
     return 301 https://$host$request_uri;
-  }
+${['  }', ...apacheRule].join('\n')}
   location = ${HEALTH_PATH} {
     access_log off;
     root ${run}/health;
@@ -274,8 +278,7 @@ ${[...listen, ...challengeRule].join('\n')}
     return 404;
   }
   ${PATH_LOCATIONS}
-  # Hidden files. What follows the name of a script is not a file, and WebDAV clients put hidden names there.
-  location ~ \\.php/(*COMMIT)(*FAIL)|/\\.(?!well-known(/|\\z)) {
+  location ~ ${HIDDEN_PATH} {
     return 404;
   }
   location ~ [^/]\\.php(/|\\z) {
@@ -294,7 +297,7 @@ ${[...listen, ...challengeRule].join('\n')}
     fastcgi_pass unix:${run}/doors/$directorate_user.sock;
   }
   # Never serve PHP source files that are not executed.
-  location ~* \\.(ph(p[0-9s]?|tml|ar)|inc)([~.][^/]*)?\\z {
+  location ~* ${PHP_SOURCE} {
     return 404;
   }
   location ~* \\.(${LARGE.join('|')})\\z {

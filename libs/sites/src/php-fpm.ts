@@ -9,6 +9,9 @@ const REQUEST_SECONDS = 330;
 /** The directory with the socket `USER.sock` and the configuration `USER.conf` of each site's PHP-FPM. */
 export const poolsDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/pools`;
 
+/** The name of a site's Apache among the launcher's programs, and of its files. No user name has a dot. */
+export const apacheNameOf = (user: string): string => `${user}.apache`;
+
 /** The directory with the sendmail program of the sites, and its socket. */
 export const mailDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/mail`;
 

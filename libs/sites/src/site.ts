@@ -27,6 +27,22 @@ export interface WebSite {
   readonly uploadLimitMegabytes?: number;
   /** What the site's `.htaccess` files deny. */
   readonly accessRules?: AccessRules;
+  /** If set, nginx passes the site's requests to the site's own Apache. */
+  readonly apache?: Pick<SiteApache, 'uid' | 'key'>;
+}
+
+/** A site's own Apache, which runs as the site's user and applies its `.htaccess` files. */
+export interface SiteApache {
+  readonly user: string;
+  readonly uid: number;
+  /** The absolute path of Apache. */
+  readonly program: string;
+  /** The secret that nginx sends with each request. */
+  readonly key: string;
+  /** How many requests may run at once. */
+  readonly threads: number;
+  readonly hasPhp: boolean;
+  readonly documentRoot?: string | undefined;
 }
 
 /** A site's PHP-FPM master and its workers, which run as the site's user. */

@@ -101,6 +101,11 @@ describe('login through an OIDC provider', () => {
     expect((await manager.stranger().get('/sessions/oidc')).body).toEqual({ name: 'Test SSO' });
   });
 
+  it('works with a provider that accepts the client secret only by Basic authentication', async () => {
+    provider.fault = 'basic-only';
+    expect((await logIn()).headers.get('location')).toBe('/panel/');
+  });
+
   it('opens a cookie session with the role from the groups, and logout ends the session', async () => {
     const answer = await logIn();
     expect([answer.status, answer.headers.get('location')]).toEqual([302, '/panel/']);

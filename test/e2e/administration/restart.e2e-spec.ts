@@ -7,7 +7,7 @@ import { freePort } from '#libs/free-port';
 import { eventually } from '../harness/hand-machine.js';
 import { Stores } from '../harness/stores.js';
 
-const PROGRAM = fileURLToPath(new URL('../../../dist/apps/manager/src/main.js', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));
 
 let stores: Stores;
 let child: ChildProcess;

@@ -22,7 +22,7 @@ export class TestIdentityProvider {
   readonly client = CLIENT;
   visitor: Readonly<Record<string, unknown>> = {};
   /** The fault that the provider simulates. */
-  fault: 'nonce' | 'denied' | null = null;
+  fault: 'nonce' | 'denied' | 'basic-only' | null = null;
   private readonly visits = new Map<string, Visit>();
 
   private constructor(
@@ -55,6 +55,10 @@ export class TestIdentityProvider {
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? '/', this.issuer);
     const body = new URLSearchParams(await text(request));
+    if (this.fault === 'basic-only') {
+      const [, secret = ''] = atob(request.headers.authorization?.slice('Basic '.length) ?? '').split(':');
+      body.set('client_secret', decodeURIComponent(secret.replaceAll('+', ' ')));
+    }
     const answer = await this.answer(url, body).catch((error: unknown): Answer => [500, { error: String(error) }]);
     if (answer instanceof URL) response.writeHead(302, { location: answer.href }).end();
     else response.writeHead(answer[0], { 'content-type': 'application/json' }).end(JSON.stringify(answer[1]));
@@ -109,12 +113,12 @@ export class TestIdentityProvider {
   }
 
   private async token(body: URLSearchParams): Promise<Answer> {
+    if (body.get('client_secret') !== CLIENT.secret) return [401, { error: 'invalid_client' }];
     const visit = this.visits.get(body.get('code') ?? '');
     this.visits.delete(body.get('code') ?? '');
     const challenge = createHash('sha256')
       .update(body.get('code_verifier') ?? '')
       .digest('base64url');
-    if (body.get('client_secret') !== CLIENT.secret) return [401, { error: 'invalid_client' }];
     if (visit?.challenge !== challenge || visit.redirectUri !== body.get('redirect_uri')) {
       return [400, { error: 'invalid_grant' }];
     }

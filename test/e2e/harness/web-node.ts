@@ -100,6 +100,7 @@ export class WebNode {
       troubleWith: () => null,
       phpProgramOf: () => null,
       usesMailRelay: false,
+      apacheOf: () => null,
       accessRulesOf: () => undefined,
       hasCertificate: () => true,
     });

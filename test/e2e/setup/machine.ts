@@ -13,7 +13,7 @@ import type { Site } from '../../../apps/manager/src/installation/site.js';
 type Command = Parameters<CommandRunner['run']>[0];
 type Result = Awaited<ReturnType<CommandRunner['run']>>;
 
-const MANAGER = fileURLToPath(new URL('../../../dist/apps/manager/src/main.js', import.meta.url));
+const MANAGER = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));
 /** Stands in for the user `directorate` that the packages create. Any user of this host other than root would do. */
 const USER = 'redis';
 const TIMES = { stopTimeoutMs: 10_000, startTimeoutMs: 60_000 } as const;

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePort } from '#libs/free-port';
 import { Stores } from '../harness/stores.js';
 
-const PROGRAM = fileURLToPath(new URL('../../../dist/apps/manager/src/main.js', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));
 const TAKEOVER = { timeout: 60_000, interval: 200 };
 
 /** A manager in its own process. Both managers use the same database. */

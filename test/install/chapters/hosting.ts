@@ -35,6 +35,13 @@ const visit = (): Promise<{ readonly visits: number; readonly limits: readonly s
     return JSON.parse(stdout) as { visits: number; limits: string[] };
   });
 
+async function installMissing(manager: Machine, name: string): Promise<void> {
+  await until(`the node to report that it lacks ${name}`, () =>
+    manager.run(`directorate nodes show node-1 | grep 'missingPackages.*${name}'`),
+  );
+  await follow(manager, 'nodes.md', 'directorate nodes install-packages');
+}
+
 async function setUp({ manager, nodes: [node, other] }: Installation): Promise<void> {
   // A container cannot mount NFS, so the second node could not serve the site.
   await manager.run(`directorate nodes remove ${other.name} --wait`);
@@ -42,8 +49,6 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(node, 'user-guide.md', 'apt install nginx-light');
   await follow(node, 'databases.md', 'apt install mariadb-server');
   await follow(node, 'databases.md', 'apt install socat');
-  await follow(node, 'uploads.md', 'apt install');
-  await follow(node, 'uploads.md', 'systemctl disable');
   await follow(node, 'outgoing-mail.md', 'apt install');
   await follow(node, 'site-backups.md', 'apt install');
   await node.run('mkdir /backups && echo DIRECTORATE_AGENT_BACKUP_TO=/backups >>/etc/default/directorate-agent');
@@ -55,7 +60,7 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(manager, 'sites.md', 'directorate sites add shop.example');
 }
 
-async function publishPage({ manager }: Installation): Promise<void> {
+async function publishPage({ manager, nodes: [node] }: Installation): Promise<void> {
   await follow(manager, 'databases.md', 'directorate database-services add main');
   await follow(manager, 'databases.md', 'directorate sites databases add');
   const added = await follow(manager, 'databases.md', 'directorate sites database-users add');
@@ -65,6 +70,14 @@ async function publishPage({ manager }: Installation): Promise<void> {
   await manager.run(`mkdir -p .ssh && ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519 && cp .ssh/id_ed25519.pub .`);
   await manager.run(`echo StrictHostKeyChecking accept-new >.ssh/config; echo ${VIRTUAL_IP} shop.example >>/etc/hosts`);
   await follow(manager, 'uploads.md', 'directorate sites upload-accounts add');
+  await installMissing(manager, 'proftpd-core');
+  expectEqual(
+    (await node.run('systemctl show -P ActiveState,UnitFileState proftpd')).split(/\s+/, 2),
+    ['inactive', 'disabled'],
+    "Debian's FTP service",
+  );
+  await follow(node, 'uploads.md', 'apt install');
+  await follow(node, 'uploads.md', 'systemctl disable');
   await follow(manager, 'uploads.md', 'directorate sites upload-accounts show');
   await manager.run('cat >wp-cron.php', { stdin: renderPage(password) });
   await uploadPage(manager);
@@ -122,6 +135,36 @@ async function backUpAndRestore({ manager, nodes: [node] }: Installation): Promi
   expectEqual((await visit()).visits, visits + 1, 'the visits after the restore');
 }
 
+async function useApache({ manager, nodes: [node] }: Installation): Promise<void> {
+  await manager.run('directorate sites update shop --apache');
+  await installMissing(manager, 'apache2-bin');
+  await follow(manager, 'applications.md', 'directorate sites update shop --apache');
+  await node.run('echo Redirect 307 /old /new >/srv/www/shop/html/.htaccess');
+  await untilRedirected();
+}
+
+const untilRedirected = (): Promise<void> =>
+  until('Apache applies the .htaccess', async () => {
+    const { stdout } = await visitor.exec([
+      'curl',
+      '--silent',
+      '--max-time',
+      '25',
+      '-H',
+      'Host: shop.example',
+      `http://${VIRTUAL_IP}/old`,
+    ]);
+    waitUnless(stdout.includes('http://shop.example/new'), stdout);
+  });
+
+async function enforceQuota({ manager, nodes: [node] }: Installation): Promise<void> {
+  await manager.run('directorate sites update shop --quota 20M --wait');
+  const write = 'cd /srv/www/shop && touch big && chattr -p 0 big && head -c 30M /dev/zero >big; rm big';
+  await until('the quota stops the write', () =>
+    node.run(`setpriv --reuid shop --regid shop --clear-groups sh -c '${write}' 2>&1 | grep 'quota exceeded'`),
+  );
+}
+
 async function reboot({ manager, nodes: [node] }: Installation): Promise<void> {
   const before = await visit();
   await node.shutDown();
@@ -129,6 +172,7 @@ async function reboot({ manager, nodes: [node] }: Installation): Promise<void> {
   const after = await visit();
   expect(after.visits > before.visits, `only ${after.visits} of ${before.visits} visits are left`);
   expectEqual(after.limits, LIMITS, 'the limits after the reboot');
+  await untilRedirected();
   await uploadPage(manager);
   await until('the site passes its test', () => follow(manager, 'sites.md', 'directorate sites verify'));
   expectEqual(await node.run(`systemctl --failed --no-legend list-units 'directorate*'`), '', 'failed units');
@@ -145,6 +189,8 @@ export const hosting: Chapter = {
     'a cron job reaches the database, and the log has the visits': runCronJob,
     'a dump is imported again': dumpAndImport,
     'a backup brings back the page and the database': backUpAndRestore,
+    'Apache is installed on request, and applies an .htaccess': useApache,
     'all of it works after a reboot': reboot,
+    'a file that is taken out of its project still counts against the quota': enforceQuota,
   }),
 };

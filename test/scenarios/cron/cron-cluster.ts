@@ -2,6 +2,7 @@ import { chmod, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
+import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
 import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 import type { ClusterPlace } from '../support/cluster.js';
@@ -10,7 +11,7 @@ import { eventually, expect, PATIENCE_MS, waitUnlessEqual } from '../support/sce
 
 const appServer = (name: string, host: number): ScenarioMember => ({
   ...member(name, host, 'app-server', 'host'),
-  program: 'dist/test/scenarios/programs/bind-mount-agent.js',
+  program: BIND_MOUNT_AGENT,
 });
 
 export const SERVERS = [appServer('web-a', 31), appServer('web-b', 32), appServer('web-c', 33)] as const;

@@ -1,5 +1,6 @@
+import { VISITS } from '../../../lab/src/demo/client.js';
 import { PATIENCE_MS } from '../../browser/browser.js';
-import { eventually, type Scenario, type Suite, waitUnless } from '../support/scenario.js';
+import { eventually, expect, waitUnless, type Scenario, type Suite } from '../support/scenario.js';
 import { Demonstration } from './demonstration.js';
 import { Tour } from './tour.js';
 
@@ -69,9 +70,35 @@ const pairs: Scenario<Demonstration> = {
 
 const sites: Scenario<Demonstration> = {
   name: 'start-sites',
-  about: 'npm start -- --sites: a file that is written once comes from every node, also in a start after SIGKILL',
+  about:
+    'npm start -- --sites: WordPress keeps its comments when the database writer dies, and in a start after SIGKILL',
   async run(demonstration, measure) {
     await demonstration.start('--sites');
+    await demonstration.says(VISITED);
+    await Tour.take(demonstration, async (tour) => {
+      const [writer = ''] = (await tour.press('Kill the database writer')).split(' ');
+      await tour.counterGoesOn(10);
+      measure(`${writer} killed: ${await tour.counter()}`);
+      const confirmed = VISITS + Number(await tour.guide.innerText('#answered'));
+      await tour.panel.goto((await tour.guide.getByRole('link', { name: 'first post' }).getAttribute('href')) ?? '');
+      const title = await tour.panel.locator('#comments').innerText();
+      expect(Number.parseInt(title, 10) > confirmed, `${confirmed} comments were confirmed, but the post has ${title}`);
+      await tour.look('wordpress');
+      await tour.press(`Bring back ${writer}`);
+    });
+    await demonstration.end('SIGKILL');
+    await demonstration.start('--sites', '--once');
+    await demonstration.says(VISITED);
+    measure(`a later start is ready after ${await demonstration.says(READY)}`);
+    await demonstration.finish();
+  },
+};
+
+const nfs: Scenario<Demonstration> = {
+  name: 'start-nfs',
+  about: 'npm start -- --nfs: a file that is written once comes from every node, also in a start after SIGKILL',
+  async run(demonstration, measure) {
+    await demonstration.start('--nfs');
     await demonstration.says(VISITED);
     await Tour.take(demonstration, async (tour) => {
       await tour.guide.getByLabel('Headline').fill(HEADLINE);
@@ -80,7 +107,7 @@ const sites: Scenario<Demonstration> = {
       await tour.look('sites');
     });
     await demonstration.end('SIGKILL');
-    await demonstration.start('--sites');
+    await demonstration.start('--nfs');
     await demonstration.says(VISITED);
     measure(`a later start is ready after ${await demonstration.says(READY)}`);
     const guide = await demonstration.says(/(http:\S+\/guide\/\w+\/)\n/);
@@ -97,7 +124,7 @@ export const demonstrations: Suite<Demonstration> = {
   name: 'demo',
   file: 'test/scenarios/demonstration/demonstration-suite.ts',
   covers: ['lab/src', 'libs/stores', 'scripts/lib', 'scripts/start.mjs'],
-  scenarios: [plain, pairs, sites],
+  scenarios: [plain, pairs, sites, nfs],
   async up(place) {
     const demonstration = new Demonstration(place);
     await demonstration.clear();

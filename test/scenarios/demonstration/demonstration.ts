@@ -24,7 +24,8 @@ export class Demonstration {
 
   /** Removes the state of earlier starts. The parent directory is closed to other users, like root's home. */
   async clear(): Promise<void> {
-    for (const variant of ['.', 'sites', 'pairs']) await cleanUpLeftovers(join(this.stateDir, variant, 'lab'));
+    for (const variant of ['.', 'wordpress', 'nfs', 'pairs'])
+      await cleanUpLeftovers(join(this.stateDir, variant, 'lab'));
     await rm(this.stateDir, { recursive: true, force: true });
     await mkdir(join(this.stateDir, '..'), { recursive: true, mode: 0o700 });
     await mkdir(this.stateDir);

@@ -36,12 +36,8 @@ export class Blog {
     expect(page.text.includes('WordPress has been installed'), `installing: ${page.status} ${page.text.slice(-1500)}`);
   }
 
-  async logIn(): Promise<void> {
-    expectStatus(
-      await this.client.submit('/wp-login.php', { log: ADMIN.name, pwd: ADMIN.password }),
-      302,
-      'logging in',
-    );
+  async logIn({ name, password } = ADMIN): Promise<void> {
+    expectStatus(await this.client.submit('/wp-login.php', { log: name, pwd: password }), 302, 'logging in');
   }
 
   /** Adds a text file to the media library, and returns the path at which it is served. */

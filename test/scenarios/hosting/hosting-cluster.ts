@@ -1,16 +1,19 @@
-import { chmod, mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { chmod, chown, copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
+import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
 import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
+import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
 import { TOLERANCE_SECONDS } from '../redundancy/group.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 import type { ClusterPlace } from '../support/cluster.js';
-import { CLIENT, DIRECTOR, member, type ScenarioMember, virtualIp } from '../support/machines.js';
+import { CLIENT, DIRECTOR, MANAGER, member, virtualIp, type ScenarioMember } from '../support/machines.js';
 import { eventually, expect, PATIENCE_MS, waitUnless } from '../support/scenario.js';
 import { startTestCa, type TestCa } from './test-ca.js';
 
 export const SITES_ADDRESS = virtualIp('ipv4', 79);
+export const DATABASE_PASSWORD = 'a-password-for-the-lab';
 const DATABASE_ADDRESS = '10.86.0.60';
 
 /** The first two nodes run the database pair. The third is a witness, so that the director is not made a voter. */
@@ -63,12 +66,50 @@ export class HostingCluster {
     return answer.body['object'] as View;
   }
 
-  /** Waits until the standby could take over, and returns the writer. */
-  async untilDatabaseIsProtected(): Promise<ScenarioMember> {
+  /** Creates the site `NAME.example`, with a database and a database user of the same name. */
+  async createSiteWithDatabase(
+    name: string,
+    spec: object = {},
+    password = DATABASE_PASSWORD,
+  ): Promise<Schemas['SiteView']> {
+    const site = await this.create<Schemas['SiteView']>('/sites', {
+      name,
+      spec: { domains: [`${name}.example`], ...spec },
+    });
+    await this.create('/databases', { site: name, name, spec: {} });
+    await this.create('/database-users', { site: name, name, spec: { password, databases: [name] } });
+    return site;
+  }
+
+  async writePage({ name, uid }: Schemas['SiteView'], file: string, text: string): Promise<void> {
+    const path = join(this.directory, 'store', name, 'html', file);
+    await eventually(`the directory of ${name}`, PATIENCE_MS, () => writeFile(path, text).then(() => true));
+    await chown(path, uid, uid);
+  }
+
+  /** Runs a `directorate` command that must succeed, and returns all that it prints. */
+  async cli(...words: string[]): Promise<string> {
+    const options = { env: { NODE_EXTRA_CA_CERTS: this.ca.rootFile }, timeoutMs: PATIENCE_MS };
+    const argv = [...this.nodes.cliArgv(MANAGER.quorumIp), ...words];
+    const { exitCode, stdout, stderr } = await this.nodes.machine(CLIENT).exec(argv, options);
+    expect(exitCode === 0, `directorate ${words.join(' ')}: ${stderr}`);
+    return stdout + stderr;
+  }
+
+  /** Creates a site with WordPress in one command, and returns the login of its admin. */
+  async addWordpress(domain: string, ...flags: string[]): Promise<{ name: string; password: string }> {
+    const wordpress = ['--with-wordpress', 'wordpress.tar.gz', '--admin-email', `owner@${domain}`];
+    const output = await this.cli('sites', 'add', domain, ...wordpress, ...flags, '--wait');
+    const [, name = '', password = ''] = /WordPress: user (\w+), password (\S+)/.exec(output) ?? [];
+    return { name, password };
+  }
+
+  /** Waits until the standby could take over, and returns the writer, which must not be `former`. */
+  async untilDatabaseIsProtected(former?: ScenarioMember): Promise<ScenarioMember> {
     const { value } = await eventually('the database to have a current standby', PATIENCE_MS, async () => {
       const service = await this.nodes.api.byName<Schemas['DatabaseServiceView']>('/database-services', 'main');
       waitUnless(service?.status.state === 'up', JSON.stringify(service?.status));
-      return APP_SERVERS.find(({ name }) => name === service.status.writer);
+      return APP_SERVERS.find(({ name }) => name === service.status.writer && name !== former?.name);
     });
     return value;
   }
@@ -103,13 +144,15 @@ export class HostingCluster {
       name: 'main',
       spec: { nodeId: nodes.nodeId(first), standbyNodeId: nodes.nodeId(second), address: DATABASE_ADDRESS },
     });
+    const archive = await fetchWordpressArchive(join(nodes.place.projectDir, '.state'));
+    await copyFile(archive, join(this.directory, 'imports/wordpress.tar.gz'));
     await this.untilDatabaseIsProtected();
   }
 }
 
 const withDirectories = (server: ScenarioMember, directory: string): ScenarioMember => ({
   ...server,
-  program: 'dist/test/scenarios/programs/bind-mount-agent.js',
+  program: BIND_MOUNT_AGENT,
   settings: {
     DIRECTORATE_AGENT_DATABASES_DIR: join(directory, server.name),
     DIRECTORATE_AGENT_IMPORTS_DIR: join(directory, 'imports'),

@@ -1,7 +1,11 @@
 import { HOSTING } from '../support/covered.js';
 import type { Suite } from '../support/scenario.js';
+import { acme } from './acme.js';
 import { cpanelImport } from './cpanel-import.js';
+import { databaseFailover } from './database-failover.js';
 import { HostingCluster } from './hosting-cluster.js';
+import { siteIsolation } from './site-isolation.js';
+import { wordpressInstall } from './wordpress-install.js';
 import { wordpress } from './wordpress.js';
 
 export const hosting: Suite<HostingCluster> = {
@@ -15,7 +19,7 @@ export const hosting: Suite<HostingCluster> = {
     'libs/acme',
     'libs/uploads',
   ],
-  scenarios: [cpanelImport, wordpress],
+  scenarios: [cpanelImport, wordpressInstall, siteIsolation, acme, wordpress, databaseFailover],
   up: (place) => HostingCluster.up(place),
   traces: async ({ nodes }) => `${await nodes.traces()}\n${await nodes.stack.managerLog()}`,
   down: (cluster) => cluster.down(),

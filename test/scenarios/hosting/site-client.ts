@@ -16,6 +16,8 @@ export class SiteClient {
   constructor(
     private readonly cluster: HostingCluster,
     private readonly domain: string,
+    /** The address of one node, to get past the director. */
+    private readonly address = SITES_ADDRESS,
   ) {
     this.machine = cluster.nodes.machine(CLIENT);
   }
@@ -28,7 +30,7 @@ export class SiteClient {
   /** Verifies the site's certificate. `options` are those of curl. */
   async request(path: string, ...options: string[]): Promise<Page> {
     const cookies = ['--cookie', this.pathOf('cookies'), '--cookie-jar', this.pathOf('cookies')];
-    const route = ['--resolve', `${this.domain}:443:${SITES_ADDRESS}`, '--cacert', this.cluster.ca.rootFile];
+    const route = ['--resolve', `${this.domain}:443:${this.address}`, '--cacert', this.cluster.ca.rootFile];
     const limits = ['--connect-timeout', '3', '--max-time', '120'];
     const output = ['--silent', '--show-error', '--write-out', '%{http_code}'];
     const url = `https://${this.domain}${path}`;

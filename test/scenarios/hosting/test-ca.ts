@@ -14,6 +14,8 @@ export interface TestCa {
   readonly spec: object;
   /** The file with the root certificate that a visitor must trust. */
   readonly rootFile: string;
+  /** Calls the management API of pebble-challtestsrv, for example `add-a`. */
+  readonly changeDns: (action: string, body: object) => Promise<unknown>;
 }
 
 /** Starts Pebble on the client, with a name server that resolves every name to `address`. Both end with the lab. */
@@ -43,5 +45,11 @@ export async function startTestCa(client: LabMachine, directory: string, address
   const rootFile = pathOf('root.pem');
   const fetchRoot = ['curl', '-fsS', '--cacert', pathOf('ca.pem'), '-o', rootFile, `https://${MANAGEMENT}/roots/0`];
   await eventually('Pebble to start', PATIENCE_MS, () => mustRun(client, fetchRoot).then(() => true));
-  return { spec: { directoryUrl: `https://${ACME}/dir`, trustedRoots: ca.caPem, nameServers: NAME_SERVER }, rootFile };
+  const changeDns: TestCa['changeDns'] = (action, body) =>
+    mustRun(client, ['curl', '-fsS', '--data', JSON.stringify(body), `http://${CLIENT.ipv4}:8055/${action}`]);
+  return {
+    spec: { directoryUrl: `https://${ACME}/dir`, trustedRoots: ca.caPem, nameServers: NAME_SERVER },
+    rootFile,
+    changeDns,
+  };
 }

@@ -1,7 +1,5 @@
-import { copyFile, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import type { Schemas } from '#libs/api-client';
-import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
 import { CLIENT, type ScenarioMember } from '../support/machines.js';
 import {
   eventually,
@@ -13,12 +11,11 @@ import {
   waitUnlessEqual,
 } from '../support/scenario.js';
 import { SftpClient } from '../support/sftp-client.js';
-import { Blog, renderWordpressConfig } from './blog.js';
+import { Blog } from './blog.js';
 import { APP_SERVERS, type HostingCluster } from './hosting-cluster.js';
 import { SiteClient } from './site-client.js';
 
 const [SITE, DOMAIN] = ['blog', 'blog.example'];
-const DATABASE = { name: 'blog_wp', password: 'a-password-for-the-lab' };
 const UPLOAD = 'a file in the media library\n';
 const GOOD_IN_A_ROW = 5;
 
@@ -32,33 +29,25 @@ interface Hosted {
 }
 
 async function createSite(cluster: HostingCluster): Promise<Hosted> {
-  const { api, place } = cluster.nodes;
+  const { api } = cluster.nodes;
   const client = new SiteClient(cluster, DOMAIN);
   const sftp = await SftpClient.create(cluster.nodes.machine(CLIENT), client.pathOf('key'));
-  const { name, password } = DATABASE;
-  const site = await cluster.create<Schemas['SiteView']>('/sites', { name: SITE, spec: { domains: [DOMAIN] } });
-  await cluster.create('/databases', { site: SITE, name, spec: {} });
-  await cluster.create('/database-users', { site: SITE, name, spec: { password, databases: [name] } });
+  const login = await cluster.addWordpress(DOMAIN, '--user', SITE);
+  const site = await api.byName<Schemas['SiteView']>('/sites', SITE);
   const account = await cluster.create<Schemas['UploadAccountView']>('/upload-accounts', {
     site: SITE,
     name: 'owner',
     spec: { publicKeys: [sftp.publicKey] },
   });
-  const hosted = { cluster, client, sftp, blog: new Blog(client), siteId: site.id, account };
+  const hosted = { cluster, client, sftp, blog: new Blog(client), siteId: site?.id ?? '', account };
   await cluster.untilServedByHttps(hosted.siteId);
 
-  const archive = await fetchWordpressArchive(join(place.projectDir, '.state'));
-  await copyFile(archive, join(cluster.directory, 'imports/wordpress.tar.gz'));
-  await api.run('POST', `/sites/${site.id}/import`, { body: { source: 'wordpress.tar.gz' } });
-  await writeFile(client.pathOf('wp-config.php'), renderWordpressConfig(name, password));
-  await eventually('wp-config.php to be uploaded by SFTP', PATIENCE_MS, () =>
-    sftp.run(account, `put ${client.pathOf('wp-config.php')} /${SITE}/html/wp-config.php`).then(() => true),
-  );
-  await eventually('the installer to reach the database', PATIENCE_MS, async () => {
-    const { status, text } = await client.request('/wp-admin/install.php');
+  await eventually('the first post', PATIENCE_MS, async () => {
+    const { status, text } = await client.request('/hello-world/');
     waitUnless(status === 200, `status ${status}: ${text.slice(-500)}`);
-    return true;
+    return text.includes('Welcome to WordPress');
   });
+  await hosted.blog.logIn(login);
   return hosted;
 }
 
@@ -125,8 +114,6 @@ async function checkLogsAndTraffic({ cluster, siteId }: Hosted, confirmedCount: 
 async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
   const hosted = await createSite(cluster);
   const { blog } = hosted;
-  await blog.install();
-  await blog.logIn();
   await blog.usePermalinks();
   const uploadPath = await blog.upload(UPLOAD);
   measure('WordPress is installed, and its admin has logged in and uploaded a file by HTTPS');

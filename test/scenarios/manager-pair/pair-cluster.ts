@@ -79,17 +79,7 @@ export class PairCluster {
 
   /** Runs a `directorate` command on the client's machine, and returns its output. */
   cli(address: string, ...words: string[]): Promise<string> {
-    const { stack, place } = this.roles;
-    return this.roles.run(
-      CLIENT,
-      'env',
-      `DIRECTORATE_URL=https://${address}:${MANAGER.apiPort}`,
-      `DIRECTORATE_TOKEN=${this.#token}`,
-      `DIRECTORATE_CA_FILE=${stack.caFile}`,
-      process.execPath,
-      join(place.projectDir, 'dist/bundle/cli.mjs'),
-      ...words,
-    );
+    return this.roles.run(CLIENT, ...this.roles.cliArgv(address, this.#token), ...words);
   }
 
   /** Sends a request like a browser on the client machine that trusts the cluster's CA and keeps cookies. */

@@ -44,6 +44,8 @@ function machinesOf(members: readonly ScenarioMember[]): MachineSpec[] {
  * it needs no guest.
  */
 export class RoleCluster extends LabCluster {
+  #token = '';
+
   private constructor(
     prepared: PreparedCluster,
     readonly place: ClusterPlace,
@@ -68,7 +70,10 @@ export class RoleCluster extends LabCluster {
       machinesDir,
     });
     const cluster = new RoleCluster(prepared, place, plan);
-    const logIn = async (): Promise<void> => cluster.api.useToken(await cluster.stack.issueToken('scenarios'));
+    const logIn = async (): Promise<void> => {
+      cluster.#token = await cluster.stack.issueToken('scenarios');
+      cluster.api.useToken(cluster.#token);
+    };
     await startOrTakeDown(cluster, place, () => cluster.start({ logIn }));
     return cluster;
   }
@@ -80,6 +85,16 @@ export class RoleCluster extends LabCluster {
     if (argv[0] === 'curl' && exitCode === CURL_TIMED_OUT) throw new OutOfTime(message);
     if (exitCode !== 0) throw new Error(message);
     return stdout;
+  }
+
+  /** The command that runs `directorate` on the client's machine, against the manager at this address. */
+  cliArgv(address: string, token = this.#token): string[] {
+    const settings = [
+      `DIRECTORATE_URL=https://${address}:${MANAGER.apiPort}`,
+      `DIRECTORATE_TOKEN=${token}`,
+      `DIRECTORATE_CA_FILE=${this.stack.caFile}`,
+    ];
+    return ['env', ...settings, process.execPath, join(this.place.projectDir, 'dist/bundle/cli.mjs')];
   }
 
   /** Cuts a member's cables at the switch, so that its links stay up and the machine notices nothing. */

@@ -38,6 +38,8 @@ const fencing: Scenario<FilerPair> = {
 
     await pair.run('a', CUT);
     await pair.run('b', write('alone'));
+    // Each side notices the cut by a timeout of its own.
+    await pair.run('a', 'until grep -q ro:Secondary/Unknown /proc/drbd; do sleep 1; done');
     pair.order({ holderId: null });
     await pair.until('a', 'to stand back', isBehind);
     pair.order({ holderId: 'a' });

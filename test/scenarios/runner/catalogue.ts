@@ -39,6 +39,7 @@ export const CORE: readonly string[] = [
   'vip-failover',
   'n-plus-one',
   'manager-failover',
+  'wordpress',
 ];
 
 /**

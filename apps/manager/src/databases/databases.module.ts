@@ -35,6 +35,8 @@ import { readServiceRoles } from './services/service-roles.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
+import { WordpressController } from './wordpress/wordpress.controller.js';
+import { WordpressInstallations } from './wordpress/wordpress.service.js';
 
 /** MariaDB for sites: the database services, and the databases and users that sites own. */
 @Module({
@@ -58,6 +60,7 @@ import { ServiceConditions } from './status/service-conditions.js';
     DatabaseTransfersController,
     RemovedDatabasesController,
     CpanelImportsController,
+    WordpressController,
   ],
   providers: [
     DatabaseServices,
@@ -67,6 +70,7 @@ import { ServiceConditions } from './status/service-conditions.js';
     RemovedDatabases,
     CpanelImports,
     CpanelObjects,
+    WordpressInstallations,
     ServiceConditions,
     SiteAccounts,
     DatabaseMeasures,

@@ -98,6 +98,13 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     expect(await readOrders()).toMatchObject([{ item: 'spoilt' }]);
   });
 
+  it('keeps the routines of a database without tables', async () => {
+    await inShop('DROP VIEW items', 'DROP TABLE orders', 'CREATE PROCEDURE keep_me() SELECT 1');
+    lines.length = 0;
+    await restore({ store: null });
+    expect(lines.join(' ')).toContain('Its previous contents are in');
+  });
+
   it('goes on at night without a dump that would fill the disk, and skips empty databases', async () => {
     const dumps = join(node.directory, 'db/dumps');
     await run('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'dumps', dumps]);

@@ -35,6 +35,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'import.examine': true,
   'htaccess.examine': true,
   'site.import': false,
+  'wordpress.install': false,
   'database.dump': true,
   'database.import': false,
   'cpanel.examine': true,
@@ -42,5 +43,6 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'backup.list': true,
   'backup.create': true,
   'backup.restore': false,
+  'packages.install': true,
   'certificate.install': true,
 };

@@ -13,6 +13,7 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { ManagerPair } from '../redundancy/manager-pair/compose-manager-pair.js';
 import type { Reporter } from '../reports/reporter.js';
+import type { WordpressInstaller } from '../sites/wordpress/wordpress-installer.js';
 import { checkNfsExport } from '../storage/check-nfs-export.js';
 import type { ServiceSupervisor } from '../services/service-supervisor.js';
 import type { SiteImports } from '../sites/import/site-imports.js';
@@ -23,6 +24,7 @@ import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
 import { type CommandHandlers } from './command-handlers.js';
 import type { Diagnosis } from './diagnosis.js';
 import { directorCommands } from './director-commands.js';
+import { installPackages, type PackageParts } from './install-packages.js';
 import type { LeaveCluster } from './leave-cluster.js';
 import type { SystemCommands } from './system-commands.js';
 
@@ -42,7 +44,9 @@ export interface HandlerParts extends BackupParts {
   readonly segment: Segment;
   readonly cpanel: CpanelBackups;
   readonly imports: SiteImports;
+  readonly wordpress: WordpressInstaller;
   readonly sites: Pick<SitesPart, 'examineHtaccess'>;
+  readonly packages: PackageParts;
   readonly system: SystemCommands;
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
 }
@@ -103,6 +107,9 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'import.examine': (question) => parts.imports.examine(question),
     'htaccess.examine': ({ siteId }) => parts.sites.examineHtaccess(siteId),
     'site.import': (wanted, context) => parts.imports.make(wanted, (percent, line) => context.progress(percent, line)),
+    'wordpress.install': (order, context) =>
+      parts.wordpress.install(order, (percent, line) => context.progress(percent, line)),
+
     'database.dump': (order) => parts.databaseTransfers.dump(order),
     'database.import': (order) => parts.databaseTransfers.import(order),
     'cpanel.examine': (question) => parts.cpanel.examine(question),
@@ -121,6 +128,8 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     },
     'node.reboot': (order) => parts.system.reboot(order),
     'node.upgrade': (order) => parts.system.upgrade(order),
+    'packages.install': (order) => installPackages(parts.packages, order).finally(() => parts.reporter.wake()),
+
     'node.leave': async (_payload, context) => {
       context.progress(10, "undoing the cluster's changes");
       const failures = await parts.leaveCluster.undo();

@@ -98,7 +98,7 @@ export class SystemCommands {
 }
 
 /** apt prints its errors last. A report has no line breaks, so the lines are separated by bars. */
-function lastLinesOf(output: string): string {
+export function lastLinesOf(output: string): string {
   const lines = output.split(/[\r\n]+/).filter((line) => line.trim() !== '');
   return lines.slice(-12).join(' | ').slice(-SHOWN_OUTPUT_CHARACTERS);
 }

@@ -49,6 +49,8 @@ class Rig {
     'site.import': () => Promise.resolve(null),
     'database.dump': () => Promise.resolve(null),
     'database.import': () => Promise.resolve(null),
+    'wordpress.install': () => Promise.resolve(null),
+    'packages.install': () => Promise.resolve(null),
     'cpanel.examine': () => Promise.resolve(null),
     'cpanel.import': () => Promise.resolve(null),
     'backup.list': () => Promise.resolve(null),

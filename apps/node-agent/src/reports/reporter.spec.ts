@@ -87,6 +87,7 @@ it.each([
     network: { isManaged: () => false },
     services: { status: () => [] },
     storage: { report: () => ({}) },
+    findMissingPackages: () => Promise.resolve([]),
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },

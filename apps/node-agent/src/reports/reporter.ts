@@ -62,6 +62,7 @@ export interface ReporterOptions {
   /** Lists `ip_vs` if the node could be a director. */
   readonly ipvs: Pick<PresentModules, 'names'>;
   readonly abilities: readonly NodeAbility[];
+  readonly findMissingPackages: () => Promise<string[]>;
   readonly outbox: ReportOutbox;
   /** The ID of the admin's request to leave the cluster. Null if there is none. */
   readonly leaveRequest: () => string | null;
@@ -153,6 +154,7 @@ export class Reporter {
     const shared = failover.report();
     const isDirector = director.table.isDirector();
     const schedulers = isDirector ? await orFault('IPVS schedulers', director.capabilities.schedulerNames(), []) : [];
+    const missingPackages = isKnown ? await orFault('packages', this.options.findMissingPackages(), []) : [];
     const ipvs = isDirector ? await orFault('IPVS', director.capabilities.report(), null) : null;
     return {
       kind: 'machine',
@@ -190,6 +192,7 @@ export class Reporter {
       ...(certificate === null ? {} : { certificate }),
       ...(held === null ? {} : { held: oneLine(held, 1000) }),
       ...(etcdVersion === undefined ? {} : { etcdVersion }),
+      ...(missingPackages.length === 0 ? {} : { missingPackages }),
       ...(restartsNeeded.length === 0 ? {} : { restartsNeeded }),
       ...(isKnown ? { abilities: [...this.options.abilities] } : {}),
       ...(resources === null ? {} : { resources }),

@@ -21,6 +21,7 @@ function listSocketSettings(site: ServedSite): string[] {
     troubleWith: () => null,
     phpProgramOf: () => '/usr/sbin/php-fpm8.2',
     usesMailRelay: false,
+    apacheOf: () => null,
     accessRulesOf: () => undefined,
     hasCertificate: () => false,
   });

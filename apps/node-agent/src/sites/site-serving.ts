@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ChallengesSection } from '#libs/contracts';
-import { PHP_GRACE_SECONDS, renderNginx, type WebPlaces, type WebSite } from '#libs/sites';
+import { apacheNameOf, PHP_GRACE_SECONDS, renderNginx, type WebPlaces, type WebSite } from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { PhpPools } from './php/php-pools.js';
@@ -21,7 +21,8 @@ export interface Serving {
 
 /** Configures nginx and PHP-FPM, in an order that never lets nginx send a request to a pool that does not exist. */
 export class SiteServing {
-  private users: ReadonlySet<string> | null = null;
+  /** The names of the programs that the launcher last got. */
+  private launched: ReadonlySet<string> | null = null;
   /** The sites in the last configuration that nginx accepted. */
   private accepted: readonly WebSite[] = [];
 
@@ -35,7 +36,8 @@ export class SiteServing {
 
   async serve(web: Web, steps: string[], challenges?: ChallengesSection): Promise<Serving> {
     const nginx = renderNginx(web.sites, this.places, challenges);
-    const users = new Set(web.pools.map(({ user }) => user));
+    const users = web.pools.map(({ user }) => user);
+    const launched = new Set([...users, ...web.apaches.map(({ user }) => apacheNameOf(user))]);
     const [ofNginx, ofPhp]: [Failure[], Failure[]] = [[], []];
     const startNginx = async (): Promise<void> => {
       const siteIn = (objection: string): string | null =>
@@ -43,33 +45,36 @@ export class SiteServing {
       ofNginx.push(...(await this.start('nginx', nginx.text, siteIn, steps)));
     };
     const startPools = async (): Promise<void> => {
-      if (users.size === 0) return this.servers.end('php-launcher');
-      ofPhp.push(...(await this.start('php-launcher', await this.pools.write(web.pools), () => null, steps)));
+      if (launched.size === 0) return this.servers.end('php-launcher');
+      ofPhp.push(
+        ...(await this.start('php-launcher', await this.pools.write(web.pools, web.apaches), () => null, steps)),
+      );
     };
     // Start new pools before nginx uses them, and remove old pools only after nginx has stopped using them.
-    const isGrowing = this.users === null || [...users].some((user) => this.users?.has(user) !== true);
+    const added = [...launched].filter((name) => this.launched?.has(name) !== true);
+    const isGrowing = this.launched === null || added.length > 0;
     if (isGrowing) {
       await startPools();
       if (await this.servers.isRunning('php-launcher'))
-        await until(() => this.pools.areListening(users), PHP_GRACE_SECONDS, this.clock);
+        await until(() => this.pools.areListening(added), PHP_GRACE_SECONDS, this.clock);
     }
-    await this.links.point([...users], web.waiting);
+    await this.links.point(users, web.waiting);
     await startNginx();
     if (!isGrowing) await startPools();
     await this.servers.endSharedPhp();
-    await this.links.keep([...users]);
-    await this.pools.keep(users);
-    this.users = users;
+    await this.links.keep(users);
+    await this.pools.keep(launched);
+    this.launched = launched;
     return {
       failures: [...ofNginx, ...ofPhp],
       refused: new Map([...(await this.pools.readFailures()), ...this.refusedByNginx(web.sites, ofNginx)]),
       withoutNginx: await this.absence('nginx', ofNginx),
-      withoutPhp: users.size === 0 ? null : await this.absence('php-launcher', ofPhp),
+      withoutPhp: launched.size === 0 ? null : await this.absence('php-launcher', ofPhp),
     };
   }
 
   forget(): void {
-    this.users = null;
+    this.launched = null;
     this.accepted = [];
   }
 

@@ -421,6 +421,15 @@ describe(SitesPart.name, () => {
     expect(part.report().sites).toMatchObject([{ state: 'failed', detail: 'Its server does not answer.' }]);
   });
 
+  it('asks the directors for no visitors while no site can run PHP', async () => {
+    const start = processes.start.bind(processes);
+    vi.spyOn(processes, 'start').mockImplementation((wanted) =>
+      wanted.program.endsWith('perl') ? Promise.reject(new Error('Cannot allocate memory')) : start(wanted),
+    );
+    await serve({ ...one, php: true });
+    expect(host.sites.shared.has('/run/web/health/well')).toBe(false);
+  });
+
   it('invites visitors back only after nginx was told to serve them again', async () => {
     await serve(one);
     stores.see('s1', 'Its server does not answer.');

@@ -18,11 +18,12 @@ import type { StoreStates } from '../storage/store-states.js';
 import { CertificateFiles } from './certificate-files.js';
 import { freePorts } from './free-ports.js';
 import { HealthFile } from './health-file.js';
+import { ApacheSecrets } from './htaccess/apache-secrets.js';
 import { HtaccessWatch } from './htaccess/htaccess-watch.js';
 import { ExternalDirectories } from './external-directories.js';
 import { OutgoingMail } from './mail/outgoing-mail.js';
 import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
-import { describeMissingPhp, findPhpProgram } from './php/php-versions.js';
+import { describeMissingProgram, findPhpProgram } from './php/php-versions.js';
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
@@ -93,6 +94,7 @@ export class SitesPart implements MachinePart {
   private readonly serving: SiteServing;
   private readonly outside: ExternalDirectories;
   private readonly htaccess: HtaccessWatch;
+  private readonly apacheSecrets: ApacheSecrets;
   private readonly mail: OutgoingMail;
   private readonly pools: PhpPools;
   private readonly limits: ResourceLimits;
@@ -118,6 +120,7 @@ export class SitesPart implements MachinePart {
     this.limits = new ResourceLimits(cgroups, port, phpLogDirectoryOf(places), clock);
     const directory = new StateDirectory(places.state);
     this.htaccess = new HtaccessWatch({ port, directory, www: places.www, clock, log: options.log });
+    this.apacheSecrets = new ApacheSecrets(port, places, options.ownCertificate);
     this.mail = new OutgoingMail(servers, port, places, clock);
     this.pools = new PhpPools(port, places, (user) => this.cgroupFilesOf(user));
     this.serving = new SiteServing(servers, this.pools, new PhpSocketLinks(port, places.run), places, clock);
@@ -143,6 +146,11 @@ export class SitesPart implements MachinePart {
   /** The files through which a process joins the site's cgroup. Empty if the site has none. */
   cgroupFilesOf(user: string): readonly string[] {
     return this.limits.cgroupFilesOf(user);
+  }
+
+  /** Replaces the PHP of all sites. Running requests finish. */
+  restartPhp(): Promise<void> {
+    return this.options.servers.freePools();
   }
 
   /** Lists the lines of a site's `.htaccess` files that are not applied. */
@@ -239,7 +247,11 @@ export class SitesPart implements MachinePart {
     const certificateFaults = await this.certificates.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     await this.htaccess.setSites(served, readable);
+    if (served.some(({ usesApache }) => usesApache === true)) await this.apacheSecrets.prepare();
+    const { apache } = programs;
     const web = webOfSites(served, {
+      apacheOf: ({ id, usesApache }) =>
+        usesApache === true && apache !== undefined ? { program: apache, key: this.apacheSecrets.deriveKey(id) } : null,
       faults,
       usesMailRelay: mailRelay !== undefined,
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
@@ -249,10 +261,13 @@ export class SitesPart implements MachinePart {
     });
     const limitFaults = await this.limits.apply(served);
     const mailFailures = await this.mail.apply(mailRelay, served, programs);
-    await this.options.waitingRoom.open(web.waiting);
+    await this.options.waitingRoom.open(web.waiting, (user) => ({
+      uid: accounts.users.get(WEB_USER) ?? 0,
+      gid: web.apaches.find((one) => one.user === user)?.uid ?? 0,
+    }));
     const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps, this.challenges);
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
-    if (troubles.size === 0) await this.health.write(null);
+    if (troubles.size === 0) await this.health.write(withoutPhp);
     await this.options.waitingRoom.keep(web.waiting);
     if (this.hasLongTroubleEnded(troubles)) await servers.freePools();
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));
@@ -270,27 +285,28 @@ export class SitesPart implements MachinePart {
     await servers.keepLogsSmall();
 
     const ofSites = new Map([...limitFaults, ...web.doubles, ...certificateFaults, ...writing, ...faults]);
-    const lackingPhp = new Map(
-      served
-        .filter((site) => site.php && site.state === 'active' && findPhpProgram(programs, site) === null)
-        .map((site) => [site.id, describeMissingPhp(site)]),
+    const lacking = new Map(
+      served.flatMap((site) => {
+        const message = site.state === 'active' ? describeMissingProgram(programs, site) : null;
+        return message === null ? [] : [[site.id, message] as const];
+      }),
     );
-    const failing = ({ id, user, store, state, php }: ServedSite): string | null =>
+    const failing = ({ id, user, store, state, php, usesApache = false }: ServedSite): string | null =>
       withoutNginx ??
       ofSites.get(id) ??
       (state === 'suspended' ? null : troubles.get(store)) ??
       refused.get(user) ??
-      lackingPhp.get(id) ??
-      (php && state === 'active' ? withoutPhp : null);
+      lacking.get(id) ??
+      ((php || usesApache) && state === 'active' ? withoutPhp : null);
     this.reports.observe(served, failing, clock.now(), this.listHash);
     const users = new Map(served.map(({ id, user }) => [id, user]));
     return [
       ...failures,
       ...mailFailures,
-      ...[...new Set(lackingPhp.values())].map((message) => ({
-        subject: 'PHP',
+      ...[...new Set(lacking.values())].map((message) => ({
+        subject: message.startsWith('Apache') ? 'Apache' : 'PHP',
         message,
-        concerns: [...lackingPhp.keys()].filter((id) => lackingPhp.get(id) === message),
+        concerns: [...lacking.keys()].filter((id) => lacking.get(id) === message),
       })),
       ...[...ofSites].map(([id, message]) => ({ subject: `site ${users.get(id) ?? id}`, message, concerns: [id] })),
       ...(await this.steps.applyPostponed()),
@@ -374,13 +390,14 @@ export class SitesPart implements MachinePart {
       places.run,
       poolsDirectoryOf(places),
       `${places.run}/doors`,
+      `${places.run}/waiting`,
       `${places.run}/health`,
       `${places.state}/log`,
       phpLogDirectoryOf(places),
     ]) {
       await port.makeFolder(folder);
     }
-    for (const folder of ['tls', 'waiting']) await port.makeFolder(`${places.run}/${folder}`, group);
+    await port.makeFolder(`${places.run}/tls`, group);
     if ((await port.entries(`${places.run}/tls`)).has('unknown.pem')) return;
     await port.share(this.certificates.pathOf('unknown'), await ownCertificate(), group);
   }

@@ -1,8 +1,14 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { rm } from 'node:fs/promises';
+import { chmod, chown, rm } from 'node:fs/promises';
 
 /** The maximum number of waiting connections per site. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
+
+/** Who may connect to a site's socket: nginx as its owner, and the site's Apache through its group. */
+interface SocketOwner {
+  readonly uid: number;
+  readonly gid: number;
+}
 
 interface Listener {
   readonly server: Server;
@@ -16,18 +22,20 @@ interface Listener {
 export class WaitingRoom {
   private readonly listeners = new Map<string, Listener>();
 
-  /**
-   * `folder` holds the waiting sockets; only root and nginx may enter it. `programs` is the directory with the PHP-FPM
-   * sockets.
-   */
+  /** `folder` holds the waiting sockets. `programs` is the directory with the PHP-FPM sockets. */
   constructor(
     private readonly folder: string,
     private readonly programs: string,
   ) {}
 
   /** Starts accepting and holding requests for these sites. */
-  async open(users: readonly string[]): Promise<void> {
-    for (const user of users) if (!this.listeners.has(user)) this.listeners.set(user, await this.listenFor(user));
+  async open(users: readonly string[], ownerOf: (user: string) => SocketOwner): Promise<void> {
+    for (const user of users) {
+      if (!this.listeners.has(user)) this.listeners.set(user, await this.listenFor(user));
+      const { uid, gid } = ownerOf(user);
+      await chown(this.pathOf(user), uid, gid);
+      await chmod(this.pathOf(user), 0o660);
+    }
   }
 
   /** Forwards the waiting requests of all sites except these to PHP-FPM, and closes their sockets. */
@@ -53,7 +61,7 @@ export class WaitingRoom {
     const path = this.pathOf(user);
     await rm(path, { force: true });
     await new Promise<void>((resolve, reject) => {
-      server.on('error', reject).listen({ path, writableAll: true }, resolve);
+      server.on('error', reject).listen(path, resolve);
     });
     server.unref();
     return { server, waiting };

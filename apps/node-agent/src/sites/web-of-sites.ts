@@ -1,5 +1,5 @@
 import { databaseSocketPath, type ServedSite } from '#libs/contracts';
-import type { AccessRules, PhpPool, SiteMode, WebSite } from '#libs/sites';
+import type { AccessRules, PhpPool, SiteApache, SiteMode, WebSite } from '#libs/sites';
 import { limitsOf } from './php/resource-limits.js';
 
 export interface SiteCircumstances {
@@ -9,6 +9,8 @@ export interface SiteCircumstances {
   readonly troubleWith: (store: string) => string | null;
   /** Returns the path of the site's PHP-FPM, or null if its version is not installed. */
   readonly phpProgramOf: (site: ServedSite) => string | null;
+  /** Returns null if the site does not use Apache, or if Apache is not installed. */
+  readonly apacheOf: (site: ServedSite) => Pick<SiteApache, 'program' | 'key'> | null;
   readonly usesMailRelay: boolean;
   readonly accessRulesOf: (siteId: string) => AccessRules | undefined;
   /** Whether the site's certificate file has been written. */
@@ -18,6 +20,7 @@ export interface SiteCircumstances {
 export interface Web {
   readonly sites: readonly WebSite[];
   readonly pools: readonly PhpPool[];
+  readonly apaches: readonly SiteApache[];
   /** The users of paused sites, whose PHP requests wait until the site resumes. */
   readonly waiting: readonly string[];
   /** Errors about domains that an earlier site already has, by the id of the later site. */
@@ -30,6 +33,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
   const doubles = new Map<string, string>();
   const sites: WebSite[] = [];
   const pools: PhpPool[] = [];
+  const apaches: SiteApache[] = [];
   const waiting: string[] = [];
   for (const site of served) {
     const domains = [...new Set(site.domains)].filter((domain) => {
@@ -42,6 +46,9 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
     const settings = site.phpSettings ?? {};
     const { uploadLimitMegabytes } = settings;
     const accessRules = circumstances.accessRulesOf(site.id);
+    const runsPrograms = site.state !== 'suspended' && !circumstances.faults.has(site.id);
+    const apache = runsPrograms ? planApache(site, circumstances) : null;
+    if (apache !== null) apaches.push(apache);
     sites.push({
       user: site.user,
       domains,
@@ -56,10 +63,11 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       ...(site.documentRoot === undefined ? {} : { documentRoot: site.documentRoot }),
       ...(uploadLimitMegabytes === undefined ? {} : { uploadLimitMegabytes }),
       ...(accessRules === undefined ? {} : { accessRules }),
+      ...(apache === null ? {} : { apache }),
     });
     // A site keeps its PHP pool while it is paused or its store is unavailable, so that the requests that wait for
     // it are not lost.
-    const runsPhp = site.php && site.state !== 'suspended' && !circumstances.faults.has(site.id);
+    const runsPhp = site.php && runsPrograms;
     const program = circumstances.phpProgramOf(site);
     if (!runsPhp || program === null) continue;
     const database =
@@ -75,7 +83,17 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
     });
     if (site.state === 'paused') waiting.push(site.user);
   }
-  return { sites, pools, waiting, doubles };
+  return { sites, pools, apaches, waiting, doubles };
+}
+
+function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApache | null {
+  const apache = apacheOf(site);
+  if (apache === null) return null;
+  const { user, uid, php, documentRoot } = site;
+  const { processes, phpWorkers } = limitsOf(site);
+  // Threads count against the limit on processes, twice while Apache is replaced.
+  const threads = Math.min(phpWorkers * 2, Math.ceil(processes / 8));
+  return { ...apache, user, uid, threads, hasPhp: php, documentRoot };
 }
 
 function modeOf(site: ServedSite, { faults, troubleWith, phpProgramOf }: SiteCircumstances): SiteMode {

@@ -31,7 +31,10 @@ export async function endWriters(
   let busy: ReadonlySet<number> | null = null;
   const writers = async (): Promise<readonly UserProcess[]> => {
     const present = await port.processesOf(uids);
-    return present.filter(({ pid, uid, isPhp }) => !isPhp || !idle.has(uid) || busy?.has(pid) !== false);
+    // Apache only reads, and goes on serving the static files of a paused site.
+    return present
+      .filter(({ uid, isApache }) => isApache !== true || !idle.has(uid))
+      .filter(({ pid, uid, isPhp }) => !isPhp || !idle.has(uid) || busy?.has(pid) !== false);
   };
   const isQuiet = async (): Promise<boolean> => {
     if (busy === null) {

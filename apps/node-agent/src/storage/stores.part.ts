@@ -198,6 +198,7 @@ export class StoresPart implements MachinePart {
           since: before?.state === state ? before.since : this.options.clock.now().toISOString(),
           totalBytes: room?.totalBytes ?? null,
           freeBytes: room?.freeBytes ?? null,
+          usedInodesPercent: room?.usedInodesPercent,
           folders: store.folders.flatMap(({ name, uid, state: wanted }) => {
             const use = used.get(uid);
             if (wanted !== 'present' || use === undefined) return [];

@@ -64,10 +64,11 @@ export class WebRig {
 
   private constructor(
     readonly root: string,
-    private readonly httpPort: number,
+    readonly httpPort: number,
+    readonly httpsPort: number,
   ) {
     const [state, run, www] = [join(root, 'web'), join(root, 'run'), join(root, 'www')];
-    this.places = { state, run, www, http: [`127.0.0.1:${httpPort}`], https: [] };
+    this.places = { state, run, www, http: [`127.0.0.1:${httpPort}`], https: [`127.0.0.1:${httpsPort}`] };
     this.part = this.createPart();
   }
 
@@ -75,7 +76,7 @@ export class WebRig {
     // Not in /tmp, of which each site gets its own.
     const root = await mkdtemp('/run/directorate-test-');
     await chmod(root, 0o755);
-    const rig = new WebRig(root, await freePort());
+    const rig = new WebRig(root, await freePort(), await freePort());
     await rig.part.load();
     return rig;
   }

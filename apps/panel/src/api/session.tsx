@@ -122,3 +122,6 @@ export function useSession(): Session {
 export function useMay(scope: Scope): boolean {
   return useSession().scopes.includes(scope);
 }
+
+/** A customer sees only their own sites, so the panel must not ask for anything else. */
+export const useIsCustomer = (): boolean => !useMay('sites:read');

@@ -1,6 +1,6 @@
 import type { RegisteredRouter } from '@tanstack/react-router';
 import type { Scope } from '../api/right.js';
-import { useSession } from '../api/session.js';
+import { useIsCustomer, useSession } from '../api/session.js';
 import { texts } from '../texts/index.js';
 
 /** The path of a page that has no route parameters. */
@@ -107,12 +107,21 @@ const NAVIGATION: readonly Group[] = [
   },
 ];
 
+const CUSTOMER_PAGES: readonly PagePath[] = ['/sites', '/tokens', '/sessions', '/account'];
+
+export const isCustomerPage = (path: string): boolean =>
+  CUSTOMER_PAGES.some((page) => `${path}/`.startsWith(`${page}/`));
+
 /** Returns the navigation without the pages that the user may not see. */
 export function useNavigation(): Group[] {
   const { scopes } = useSession();
+  const isCustomer = useIsCustomer();
   const open = (entries: readonly Entry[]): Entry[] =>
     entries
       .filter(({ scope }) => scope === undefined || scopes.includes(scope))
+      .filter(({ to }) => !isCustomer || isCustomerPage(to))
       .map((entry) => (entry.views === undefined ? entry : { ...entry, views: open(entry.views) }));
-  return NAVIGATION.map(({ text, entries }) => ({ text, entries: open(entries) }));
+  return NAVIGATION.map(({ text, entries }) => ({ text, entries: open(entries) })).filter(
+    ({ entries }) => entries.length > 0,
+  );
 }

@@ -1,3 +1,4 @@
+import { useIsCustomer } from '../api/session.js';
 import './frame.css';
 import {
   Masthead,
@@ -13,7 +14,7 @@ import {
   SkipToContent,
 } from '@patternfly/react-core';
 import { BarsIcon } from '@patternfly/react-icons';
-import { Link, Outlet } from '@tanstack/react-router';
+import { Link, Navigate, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState, type ReactElement } from 'react';
 import { LiveProvider, useLive } from '../api/live.js';
 import { useReadOnly } from '../api/rights.js';
@@ -29,6 +30,7 @@ import { GuideBanner } from './guide-banner.js';
 import { LiveLabel } from './live-label.js';
 import { LostBanner } from './lost-banner.js';
 import { MainNavigation, Views } from './navigation-links.js';
+import { isCustomerPage } from './navigation.js';
 import { OperationsButton } from './operations-button.js';
 import { PaletteHost } from './palette/palette-host.js';
 import { SessionWarning } from './session-warning.js';
@@ -38,11 +40,17 @@ const CONTENT = 'content';
 const ChangeBar = lazy(async () => ({ default: (await import('../changes/change-bar.js')).ChangeBar }));
 const OperationsDrawer = lazy(async () => ({ default: (await import('./operations-drawer.js')).OperationsDrawer }));
 
+function CustomerOutlet(): ReactElement {
+  const isOpen = useRouterState({ select: ({ matches }) => isCustomerPage(matches.at(-1)?.pathname ?? '') });
+  return isOpen ? <Outlet /> : <Navigate to="/sites" replace />;
+}
+
 function PageFrame(): ReactElement {
   const [isDrawerOpen, setDrawerOpen] = useState(false);
   const { isStale } = useLive();
   const isIdle = useIdle();
   const isReadOnly = useReadOnly();
+  const isCustomer = useIsCustomer();
   useFocusHome();
   const masthead = (
     <Masthead display={{ default: 'inline' }} className="head">
@@ -61,17 +69,21 @@ function PageFrame(): ReactElement {
       </MastheadMain>
       <MastheadContent>
         <div className="masthead-end">
-          <ClusterLabel />
+          {!isCustomer && <ClusterLabel />}
           {isIdle && <span className="soft wide-only">{texts.shell.zone(zone())}</span>}
           {isReadOnly && <span className="mark mark-said">{texts.shell.readOnly}</span>}
-          <Contained>
-            <PaletteHost />
-          </Contained>
-          <OperationsButton isOpen={isDrawerOpen} onToggle={() => setDrawerOpen(!isDrawerOpen)} />
+          {!isCustomer && (
+            <>
+              <Contained>
+                <PaletteHost />
+              </Contained>
+              <OperationsButton isOpen={isDrawerOpen} onToggle={() => setDrawerOpen(!isDrawerOpen)} />
 
-          <span className="wide-only">
-            <LiveLabel />
-          </span>
+              <span className="wide-only">
+                <LiveLabel />
+              </span>
+            </>
+          )}
           <Contained>
             <UserButton />
           </Contained>
@@ -96,14 +108,20 @@ function PageFrame(): ReactElement {
       mainContainerId={CONTENT}
       skipToContent={<SkipToContent href={`#${CONTENT}`}>{texts.shell.skip}</SkipToContent>}
     >
-      <GuideBanner />
-      <LostBanner />
-      <Contained>
-        <MaintenanceBanner />
-        <Suspense>{isIdle && <ChangeBar />}</Suspense>
-      </Contained>
-      <Views />
-      <Outlet />
+      {isCustomer ? (
+        <CustomerOutlet />
+      ) : (
+        <>
+          <GuideBanner />
+          <LostBanner />
+          <Contained>
+            <MaintenanceBanner />
+            <Suspense>{isIdle && <ChangeBar />}</Suspense>
+          </Contained>
+          <Views />
+          <Outlet />
+        </>
+      )}
       <SessionWarning />
       {isDrawerOpen && (
         <Contained>
@@ -118,11 +136,11 @@ function PageFrame(): ReactElement {
 
 /** The header, navigation and banners around every page. */
 export function Shell(): ReactElement {
-  return (
-    <LiveProvider>
-      <ToastsProvider>
-        <PageFrame />
-      </ToastsProvider>
-    </LiveProvider>
+  const frame = (
+    <ToastsProvider>
+      <PageFrame />
+    </ToastsProvider>
   );
+  // The event stream is about the whole cluster, so the pages of a customer only poll.
+  return useIsCustomer() ? frame : <LiveProvider>{frame}</LiveProvider>;
 }

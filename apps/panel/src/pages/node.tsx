@@ -9,6 +9,7 @@ import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
 import { MaintenanceDialog } from '../ui/maintenance/maintenance-dialog.js';
 import { MaintenancePanel } from '../ui/maintenance/maintenance-panel.js';
+import { MissingPackagesOn } from '../ui/missing-packages.js';
 import { ObjectPage } from '../ui/object-page.js';
 import { ProblemCard } from '../ui/problem-card.js';
 import { shownNodeState } from '../ui/shown-state.js';
@@ -79,6 +80,7 @@ function Content({ node }: { node: Node }): ReactElement {
         {status.membership !== 'member' && <Label isCompact>{t.membership[status.membership]}</Label>}{' '}
         <span className="soft">{status.reason}</span>
       </p>
+      <MissingPackagesOn nodes={[node]} />
       {maintenance !== undefined && <MaintenancePanel maintenance={maintenance} />}
       <Tabs
         activeKey={tab}

@@ -4,10 +4,12 @@ import { useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { grantedSite, siteQuery } from '../api/hosting.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { day } from '../texts/times.js';
 import { ActionButton } from '../ui/action-button.js';
 import { Fact } from '../ui/fact.js';
+import { MissingPackages } from '../ui/missing-packages.js';
 import { ObjectPage } from '../ui/object-page.js';
 import type { ShownState } from '../ui/shown-state.js';
 import { space } from '../ui/space.js';
@@ -28,6 +30,7 @@ import { SiteTest } from './sites/site-test.js';
 import { SiteChangeDialog, type SiteChange } from './sites/site-change.js';
 import { TrafficCard } from './sites/traffic-card.js';
 import { UploadAccountsCard } from './sites/uploads/upload-accounts-card.js';
+import { InstallWordpressButton } from './sites/wordpress.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sites;
@@ -43,6 +46,7 @@ const SHOWN: Readonly<Record<Schemas['SiteServingState'], ShownState>> = {
 function Actions({ site }: { site: Site }): ReactElement {
   const [asked, setAsked] = useState<SiteChange | null>(null);
   const [isMoving, setMoving] = useState(false);
+  const isCustomer = useIsCustomer();
   const button = (what: SiteChange, text: string, isDanger = false): ReactElement => (
     <ActionButton
       scope="sites:write"
@@ -66,16 +70,21 @@ function Actions({ site }: { site: Site }): ReactElement {
         <>
           {button('edit', t.edit)}
           {button('certificate', t.upload)}
-          {button('import', texts.siteImports.open)}
-          <ActionButton
-            scope="sites:write"
-            object={grantedSite(site)}
-            variant="secondary"
-            blocked={site.status.move === null ? null : texts.moves.onItsWay}
-            onClick={() => setMoving(true)}
-          >
-            {texts.moves.move}
-          </ActionButton>
+          {!isCustomer && (
+            <>
+              {button('import', texts.siteImports.open)}
+              <InstallWordpressButton site={site} />
+              <ActionButton
+                scope="sites:write"
+                object={grantedSite(site)}
+                variant="secondary"
+                blocked={site.status.move === null ? null : texts.moves.onItsWay}
+                onClick={() => setMoving(true)}
+              >
+                {texts.moves.move}
+              </ActionButton>
+            </>
+          )}
           {state === 'suspended' ? button('resume', t.resume) : button('suspend', t.suspend)}
           {button('remove', t.remove, true)}
         </>
@@ -120,6 +129,7 @@ function Content({ site }: { site: Site }): ReactElement {
   const { name, title, spec, status } = site;
   const { usedBytes } = status;
   const { state, reason } = siteHealth(site);
+  const isCustomer = useIsCustomer();
   const isBroken = state === 'down' || state === 'degraded';
   return (
     <div className="stack">
@@ -134,6 +144,7 @@ function Content({ site }: { site: Site }): ReactElement {
         {state !== 'off' && !isBroken && <span className="soft">{reason}</span>}
       </p>
       {isBroken && <Alert isInline component="h2" variant={state === 'down' ? 'danger' : 'warning'} title={reason} />}
+      {!isCustomer && <MissingPackages />}
       {usedBytes !== null && spec.quotaBytes > 0 && (
         <Usage
           label={`${t.used}: ${title}`}
@@ -143,7 +154,7 @@ function Content({ site }: { site: Site }): ReactElement {
         />
       )}
       <div className="columns">
-        {status.move !== null && <MoveCard site={site} move={status.move} />}
+        {status.move !== null && !isCustomer && <MoveCard site={site} move={status.move} />}
         <Card isCompact>
           <CardTitle component="h2">{t.site}</CardTitle>
           <CardBody>
@@ -160,7 +171,7 @@ function Content({ site }: { site: Site }): ReactElement {
         </Card>
         <PhpCard site={site} />
         {spec.certificate === null && spec.state !== 'archived' && <HttpsCard site={site} />}
-        {status.copies.length > 0 && <CopiesCard site={site} />}
+        {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}
       </div>
       <UploadAccountsCard site={site} />
       <DatabaseCards site={site} />
@@ -168,7 +179,7 @@ function Content({ site }: { site: Site }): ReactElement {
       {spec.state !== 'archived' && <BackupsCard site={site} />}
       {spec.state !== 'archived' && <LogsCard siteId={site.id} />}
       <TrafficCard siteId={site.id} />
-      {spec.state === 'active' && <HtaccessCard siteId={site.id} />}
+      {spec.state === 'active' && <HtaccessCard site={site} />}
     </div>
   );
 }

@@ -5,8 +5,10 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { storesQuery } from '../api/hosting.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { ActionButton } from '../ui/action-button.js';
+import { MissingPackages } from '../ui/missing-packages.js';
 import { useUrlChoice } from '../ui/url-parameter.js';
 import { AreaAlarms } from '../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../ui/page.js';
@@ -104,9 +106,10 @@ export function SitesPage(): ReactElement {
   const [newSite, setNewSite] = useState<NewSite | null>(null);
   const navigate = useNavigate();
   const openSite = ({ id: siteId }: NewSite): void => void navigate({ to: '/sites/$siteId', params: { siteId } });
-  const stores = useQuery(storesQuery);
+  const isCustomer = useIsCustomer();
+  const stores = useQuery({ ...storesQuery, enabled: !isCustomer });
   const { query: sites, isSearched, partial } = useSiteList(isArchive);
-  const isBare = !isArchive && !isSearched && sites.data?.items.length === 0;
+  const isBare = !isCustomer && !isArchive && !isSearched && sites.data?.items.length === 0;
   const add = (
     <ActionButton scope="sites:write" onClick={() => setAdding(true)}>
       {t.add}
@@ -117,7 +120,7 @@ export function SitesPage(): ReactElement {
       title={t.title}
       about={t.about}
       actions={
-        isBare || sites.data === undefined ? undefined : (
+        isBare || isCustomer || sites.data === undefined ? undefined : (
           <>
             {add}
             <RollingApply />
@@ -125,7 +128,8 @@ export function SitesPage(): ReactElement {
         )
       }
     >
-      <AreaAlarms of={['/storage', '/sites']} />
+      {!isCustomer && <MissingPackages />}
+      {!isCustomer && <AreaAlarms of={['/storage', '/sites']} />}
       <div className="toolbar">
         <Switch
           id="archived"
@@ -147,12 +151,12 @@ export function SitesPage(): ReactElement {
               find={t.filter}
               wordsOf={wordsOf}
               partial={partial}
-              ticks={isArchive ? undefined : TICKS}
+              ticks={isArchive || isCustomer ? undefined : TICKS}
             />
           );
         }}
       </Loaded>
-      {!isBare && !isArchive && sites.data !== undefined && <SettingsCards />}
+      {!isBare && !isCustomer && !isArchive && sites.data !== undefined && <SettingsCards />}
       {isAdding && (
         <SiteDialog
           site={null}

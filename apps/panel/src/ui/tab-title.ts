@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { AS_KNOWN, clusterQuery, healthQuery } from '../api/machines.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 
 /**
@@ -8,8 +9,9 @@ import { texts } from '../texts/index.js';
  * distinguishable.
  */
 export function useTabTitle(page: string): void {
-  const cluster = useQuery({ ...clusterQuery, refetchOnMount: false }).data?.name ?? texts.product;
-  const health = useQuery({ ...healthQuery, ...AS_KNOWN }).data;
+  const enabled = !useIsCustomer();
+  const cluster = useQuery({ ...clusterQuery, refetchOnMount: false, enabled }).data?.name ?? texts.product;
+  const health = useQuery({ ...healthQuery, enabled, ...AS_KNOWN }).data;
   const down = health === undefined ? 0 : health.virtualServices.down + health.outages;
   const title = [...(down > 0 ? [texts.shell.down(down)] : []), page, cluster].join(' – ');
   useEffect(() => {

@@ -22,6 +22,7 @@ beforeEach(async () => {
   const door = new FrontDoor({ projectDir: process.cwd(), guidePath, managerSocket: () => socket });
   door.guide = new Guide({
     variant: 'pairs',
+    blog: null,
     tally: new Tally(),
     power: { off: ({ name }) => note(`${name} off`), on: ({ name }) => note(`${name} on`) },
     pairs: {

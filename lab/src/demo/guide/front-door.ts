@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { DomainError, ERROR_CATALOGUE, messageOf } from '#libs/errors';
+import { BLOG_DOMAIN } from '../topology.js';
 import type { Guide } from './guide.js';
 
 const PREFIX = '/guide/';
@@ -35,9 +36,11 @@ export interface FrontDoorOptions {
    * The active manager's Unix socket. Machines on the host share files, so it is reachable from any network namespace.
    */
   readonly managerSocket: () => string;
+  /** Gets the requests for the blog's domain, if the demo has a blog. */
+  readonly blogSocket?: string | undefined;
 }
 
-/** The demo's only listener, on 127.0.0.1. It serves the guide and proxies everything else to the manager. */
+/** The demo's only listener, on 127.0.0.1. It serves the guide and proxies everything else to the manager or the blog. */
 export class FrontDoor {
   /** Null until the cluster is up. */
   guide: Guide | null = null;
@@ -63,13 +66,13 @@ export class FrontDoor {
 
   async #pass(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method, url: path, headers } = request;
-    const call = ask({ socketPath: this.options.managerSocket(), agent: false, method, path, headers });
+    const blogSocket = headers.host?.split(':')[0] === BLOG_DOMAIN ? this.options.blogSocket : undefined;
+    const outage = blogSocket === undefined ? 'No manager is active at the moment.' : 'The blog did not answer.';
+    const call = ask({ socketPath: blogSocket ?? this.options.managerSocket(), agent: false, method, path, headers });
     response.once('close', () => call.destroy());
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       call.on('error', (cause) => {
-        reject(
-          new DomainError('unavailable', 'No manager is active at the moment. Try again in a few seconds.', { cause }),
-        );
+        reject(new DomainError('unavailable', `${outage} Try again in a few seconds.`, { cause }));
       });
       request.pipe(call.once('response', resolve));
     });

@@ -14,6 +14,7 @@ export interface GuideParts {
   readonly power: Power;
   readonly sms: { sendAgain(): Promise<string> } | null;
   readonly site: { writeHeadline(text: string): Promise<string> } | null;
+  readonly blog: { findWriter(): Promise<string> } | null;
   readonly pairs: Pick<PairSetup, 'standings' | 'active'> | null;
 }
 
@@ -66,8 +67,10 @@ export class Guide {
 
   /** Performs an action and returns a sentence that describes the result. */
   async act(action: string, text: string): Promise<string> {
-    const { sms, site } = this.parts;
+    const { sms, site, blog } = this.parts;
     const [verb, name = ''] = action.split('/');
+    if (action === 'kill/database-writer' && blog !== null)
+      return this.#kill(await this.#find(await blog.findWriter()));
     if (verb === 'kill') return this.#kill(await this.#find(name));
     if (verb === 'revive') return this.#revive(await this.#find(name));
     if (action === 'sms' && sms !== null) return sms.sendAgain();
@@ -132,10 +135,15 @@ export class Guide {
   }
 
   /**
-   * The machines that may be killed. The nodes that serve a site may not be killed, because their mounts would stay in
+   * The machines that may be killed. The nodes that mount NFS may not be killed, because their mounts would stay in
    * the shared kernel.
    */
   get #mortals(): readonly Member[] {
-    return { plain: MEMBERS.plain.filter(isServer), sites: [], pairs: MEMBERS.pairs }[this.parts.variant];
+    return {
+      plain: MEMBERS.plain.filter(isServer),
+      wordpress: MEMBERS.wordpress.filter(isServer),
+      sites: [],
+      pairs: MEMBERS.pairs,
+    }[this.parts.variant];
   }
 }

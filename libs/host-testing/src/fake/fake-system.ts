@@ -9,6 +9,9 @@ export class FakeSystem implements SystemPort {
   readonly upgradesStarted: (string | null)[] = [];
   /** If set, updating the package lists fails with this message. */
   listFault: string | null = null;
+  readonly installed: string[] = [];
+  /** If set, installing packages fails with this output. */
+  installFault: string | null = null;
   agentPackageVersion = '0.3.0';
   private upgrade: PackageUpgrade | null = null;
   private output = '';
@@ -32,6 +35,11 @@ export class FakeSystem implements SystemPort {
     this.upgrade = { attemptId, state: 'running' };
     this.upgradesStarted.push(version);
     return Promise.resolve();
+  }
+
+  installPackages(packages: readonly string[]): ReturnType<SystemPort['installPackages']> {
+    if (this.installFault === null) this.installed.push(...packages);
+    return Promise.resolve({ hasSucceeded: this.installFault === null, output: this.installFault ?? '' });
   }
 
   endUpgrade(state: 'succeeded' | 'failed', output = ''): void {

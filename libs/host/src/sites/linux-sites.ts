@@ -16,6 +16,7 @@ import { type CgroupPort, SiteCgroups } from './site-cgroups.js';
 import type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './site-port.js';
 
 const NGINX = '/usr/sbin/nginx';
+const APACHE = '/usr/sbin/apache2';
 /** The time limit for a configuration test, which reads no site certificates and no store. */
 const TEST_TIMEOUT_MS = 60_000;
 const USER_TIMEOUT_MS = 30_000;
@@ -118,7 +119,12 @@ export class LinuxSites implements SitePort {
       .filter((name) => /^php-fpm\d{1,2}\.\d{1,2}$/.test(name))
       .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
       .map((name) => [name.slice('php-fpm'.length), `/usr/sbin/${name}`] as const);
-    return { nginx: existsSync(NGINX) ? NGINX : null, phpFpm: new Map(phpFpm), hasMsmtp: existsSync('/usr/bin/msmtp') };
+    return {
+      nginx: existsSync(NGINX) ? NGINX : null,
+      phpFpm: new Map(phpFpm),
+      apache: existsSync(APACHE) && existsSync('/etc/mime.types') ? APACHE : undefined,
+      hasMsmtp: existsSync('/usr/bin/msmtp'),
+    };
   }
 
   async objection(program: string, args: readonly string[]): Promise<string | null> {
@@ -156,7 +162,12 @@ export class LinuxSites implements SitePort {
       const status = statusOf(pid, buffer);
       const uid = Number(/^Uid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? Number.NaN);
       if (!uids.has(uid) || /^State:\t[ZX]/m.test(status)) continue;
-      found.push({ pid: Number(pid), uid, isPhp: /^Name:\tphp-fpm/m.test(status) });
+      found.push({
+        pid: Number(pid),
+        uid,
+        isPhp: /^Name:\tphp-fpm/m.test(status),
+        isApache: /^Name:\tapache2$/m.test(status),
+      });
     }
     return found;
   }

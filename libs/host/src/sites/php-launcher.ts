@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 
-/** How the launcher starts the PHP-FPM master of one site. */
+/** How the launcher starts the PHP-FPM master of one site, or its Apache. */
 export interface LaunchedPool {
+  /** The site's user, followed by `.apache` for its Apache. */
   readonly user: string;
   readonly uid: number;
-  /** The absolute path of PHP-FPM. */
+  /** The absolute path of PHP-FPM or Apache. */
   readonly program: string;
   /** The size of the OPcache, which a pool's configuration cannot set. Null keeps the value from `php.ini`. */
   readonly opcacheMegabytes: number | null;
@@ -47,7 +48,8 @@ export function renderLauncherTable(settings: LauncherSettings, pools: readonly 
 
 /**
  * The program that holds the PHP socket of every site, and starts a site's PHP-FPM master when a request arrives. It
- * never reads a request or touches a store. ADR 0035 gives the reasons for it.
+ * never reads a request or touches a store. ADR 0035 gives the reasons for it. It also keeps the Apaches of sites
+ * running, which have no socket in the launcher (ADR 0039).
  *
  * - SIGHUP: read the table again, and replace the masters whose line has changed.
  * - SIGUSR2: replace all masters and the launcher itself. The sockets stay open.
@@ -63,6 +65,9 @@ use Socket;
 my ($table_file) = @ARGV;
 my $GRACE_SECONDS = 8;
 my $START_SECONDS = 5;
+my $OVERLAP_SECONDS = 3;
+# Only the Apaches have this group, so that they can write their pid files and logs, and the sites' own code cannot.
+my $APACHE_GROUP = 65534;
 my $LOG_BYTES = 4 * 1024 * 1024;
 my ($directory, $log_directory, $web_user, $idle_seconds);
 # By user: line, socket, and while a master runs its pid. A replaced master stays in %user_of_pid until it has exited.
@@ -75,6 +80,8 @@ sub read_file {
 }
 
 sub now { int((POSIX::times())[0] / POSIX::sysconf(POSIX::_SC_CLK_TCK())) }
+
+sub is_apache { $_[0] =~ /\.apache\z/ }
 
 sub keep_across_exec { fcntl $_[0], F_SETFD, 0 }
 
@@ -114,7 +121,16 @@ sub mark_failed {
 # The master finishes its running requests. The next request starts a new master at once.
 sub retire {
   my $pid = delete $_[0]{pid} or return;
-  kill 'QUIT', $pid;
+  return kill 'QUIT', $pid if $_[0]{socket};
+  # Apache goes on until its successor listens, or until nginx has stopped using it.
+  system "(sleep $OVERLAP_SECONDS; kill -s WINCH $pid) 2>/dev/null &";
+}
+
+# A site's Apache runs as the site's user, and reaches PHP through the group of the socket.
+sub set_socket_group {
+  my ($user, $apache_line) = @_;
+  chown -1, (split /\t/, $apache_line)[1], "$directory/$user.sock" if $apache_line;
+  chmod $apache_line ? 0660 : 0600, "$directory/$user.sock";
 }
 
 sub load_table {
@@ -124,15 +140,17 @@ sub load_table {
   my %wanted = map { (split /\t/)[0] => $_ } @lines;
   for my $user (grep { !$wanted{$_} } keys %pools) {
     retire(delete $pools{$user});
-    unlink "$directory/$user.sock", "$directory/$user.failed";
+    unlink "$directory/$user.sock", "$directory/$user.failed", "$directory/apache/$user.pid";
   }
   for my $user (keys %wanted) {
     next if $pools{$user} && $pools{$user}{line} eq $wanted{$user};
     unlink "$directory/$user.failed";
-    my $socket = $pools{$user} ? $pools{$user}{socket} : listen_for($user) or next;
+    my $socket = $pools{$user} && $pools{$user}{socket};
+    next if !is_apache($user) && !($socket ||= listen_for($user));
     retire($pools{$user}) if $pools{$user};
     $pools{$user} = { socket => $socket, line => $wanted{$user} };
   }
+  set_socket_group($_, $wanted{"$_.apache"}) for grep { !is_apache($_) } keys %pools;
 }
 
 # Returns a command prefix that gives a master its own temporary directories and hides the processes of other users.
@@ -147,6 +165,20 @@ sub find_isolation {
   return system(@prefix, 'true') == 0 ? @prefix : ();
 }
 
+sub become_apache {
+  my ($name, $program, @as_user) = @_;
+  mkdir "$directory/apache";
+  chown 0, $APACHE_GROUP, "$directory/apache", "$log_directory/$name.log";
+  chmod 01730, "$directory/apache";
+  chmod 0620, "$log_directory/$name.log";
+  # Apache does not start while the file names its predecessor.
+  unlink "$directory/apache/$name.pid";
+  %ENV = (PATH => $ENV{PATH});
+  my @rights = ("--groups=$APACHE_GROUP", '--inh-caps=+net_bind_service', '--ambient-caps=+net_bind_service');
+  # With -T, Apache does not touch the store when it starts.
+  exec @isolation, @as_user, @rights, $program, '-T', '-d', '/', '-D', 'FOREGROUND', '-f', "$directory/$name.conf";
+}
+
 sub become_master {
   my ($pool) = @_;
   my ($user, $uid, $program, $opcache_megabytes, undef, @cgroup_files) = split /\t/, $pool->{line};
@@ -157,13 +189,14 @@ sub become_master {
     my $file;
     sysopen $file, $name, O_WRONLY and syswrite $file, $$ or warn "cannot join $name: $!\n";
   }
-  keep_across_exec($pool->{socket});
-  %ENV = (PATH => $ENV{PATH}, FPM_SOCKETS => "$directory/$user.sock=" . fileno $pool->{socket});
   umask 022;
   # As the site's user, the master cannot delete the socket when it exits.
-  my @as_user = ('setpriv', "--reuid=$uid", "--regid=$uid", '--clear-groups', '--no-new-privs', '--pdeathsig=TERM');
+  my @as_user = ('setpriv', "--reuid=$uid", "--regid=$uid", '--no-new-privs', '--pdeathsig=TERM');
+  return become_apache($user, $program, @as_user) if is_apache($user);
+  keep_across_exec($pool->{socket});
+  %ENV = (PATH => $ENV{PATH}, FPM_SOCKETS => "$directory/$user.sock=" . fileno $pool->{socket});
   my @opcache = $opcache_megabytes ? ('-d', "opcache.memory_consumption=$opcache_megabytes") : ();
-  exec @isolation, @as_user, $program, @opcache, '--force-stderr', '--fpm-config', "$directory/$user.conf";
+  exec @isolation, @as_user, '--clear-groups', $program, @opcache, '--force-stderr', '--fpm-config', "$directory/$user.conf";
 }
 
 sub start_master {
@@ -208,7 +241,7 @@ sub reap_masters {
     $pool->{exited} = now();
     next if $pool->{early_exits} < 3;
     $pool->{refuse_until} = now() + 2;
-    mark_failed($user, "PHP-FPM keeps exiting (wait status $status)");
+    mark_failed($user, "keeps exiting (wait status $status)");
     $pool->{has_failed} = 1;
   }
 }
@@ -247,7 +280,7 @@ sub limit_logs {
 sub restart {
   for my $pool (values %pools) {
     retire($pool);
-    keep_across_exec($pool->{socket});
+    keep_across_exec($pool->{socket}) if $pool->{socket};
   }
   # Ignored signals stay ignored across exec, so none of them can kill the launcher while it starts.
   $SIG{$_} = 'IGNORE' for qw(HUP USR2);
@@ -284,7 +317,9 @@ while (1) {
   }
   clear_failures();
   limit_logs();
-  my @waiting = grep { !$pools{$_}{pid} } keys %pools;
+  my @stopped = grep { !$pools{$_}{pid} } keys %pools;
+  start_master($_) for grep { !$pools{$_}{socket} && now() >= ($pools{$_}{refuse_until} // 0) } @stopped;
+  my @waiting = grep { $pools{$_}{socket} } @stopped;
   my $ready = '';
   vec($ready, fileno $_, 1) = 1 for $wake_reader, map { $pools{$_}{socket} } @waiting;
   next if select($ready, undef, undef, 1) <= 0;

@@ -24,6 +24,7 @@ export interface UserProcess {
   readonly uid: number;
   /** True for a PHP-FPM master or worker. */
   readonly isPhp: boolean;
+  readonly isApache?: boolean;
 }
 
 /** The absolute paths of the installed servers. */
@@ -31,6 +32,7 @@ export interface WebPrograms {
   readonly nginx: string | null;
   /** By version, such as `8.2`, from the oldest to the newest. */
   readonly phpFpm: ReadonlyMap<string, string>;
+  readonly apache?: string | undefined;
   readonly hasMsmtp?: boolean;
 }
 

@@ -127,7 +127,9 @@ export class LinuxStoreServer implements StoreServerPort {
         await this.run('rm', ['-r', '-f', '--one-file-system', `${step.target}/${ARCHIVE}/${step.archive}`], MAKING_MS);
         return;
       case 'set-quotas':
-        await this.run('setquota', ['-P', '-b', step.target], TIMEOUT_MS, renderQuotas(step.quotas));
+        // On this node, the owner of a file can take it out of its project. The user quota has the same id, and still holds.
+        for (const kind of ['-u', '-P'])
+          await this.run('setquota', [kind, '-b', step.target], TIMEOUT_MS, renderQuotas(step.quotas));
         return;
       case 'write-settings':
         await this.files.write(SETTINGS_FILE, step.text);
@@ -150,10 +152,14 @@ export class LinuxStoreServer implements StoreServerPort {
     }
   }
 
-  async room(store: string): Promise<{ totalBytes: number; freeBytes: number } | null> {
+  async room(store: string): ReturnType<StoreServerPort['room']> {
     if (mountAt(await readMounts(), keptAt(store)) === undefined) return null;
-    const { bsize, blocks, bavail } = await statfs(keptAt(store));
-    return { totalBytes: bsize * blocks, freeBytes: bsize * bavail };
+    const { bsize, blocks, bavail, files, ffree } = await statfs(keptAt(store));
+    return {
+      totalBytes: bsize * blocks,
+      freeBytes: bsize * bavail,
+      usedInodesPercent: Math.floor(((files - ffree) / files) * 100),
+    };
   }
 
   private async readFileSystem(store: KeptStore, mounts: readonly Mount[]): Promise<ObservedFileSystem> {

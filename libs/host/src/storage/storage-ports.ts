@@ -75,6 +75,7 @@ export interface ReplicaPort {
 export interface DiskSpace {
   readonly totalBytes: number;
   readonly freeBytes: number;
+  readonly usedInodesPercent?: number;
 }
 
 /** The result of checking a mount. `words` is the error message for a stale one. */

@@ -1,6 +1,6 @@
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
-import { type PackageUpgrade, type SystemPort, UPGRADE_LOG } from './system-port.js';
+import { INSTALL_LOG, UPGRADE_LOG, type PackageUpgrade, type SystemPort } from './system-port.js';
 
 const AGENT = 'directorate-agent';
 /** Its version is that of Node.js, so it cannot be pinned to a release of Directorate. */
@@ -12,11 +12,16 @@ const DESCRIPTION = 'Directorate upgrade ';
 const SYSTEMD_TIMEOUT_MS = 60_000;
 const UPDATE_TIMEOUT_MS = 180_000;
 
+const INSTALL_TIMEOUT_MS = 1_800_000;
+const APT_ENVIRONMENT = [
+  '--setenv=LC_ALL=C',
+  '--setenv=DEBIAN_FRONTEND=noninteractive',
+  // needrestart would restart other services, such as PostgreSQL, for which the node was not prepared.
+  '--setenv=NEEDRESTART_SUSPEND=1',
+];
 const UNATTENDED_INSTALL = [
-  'install',
   '--yes',
   '--quiet',
-  '--only-upgrade',
   '--no-remove',
   // unattended-upgrades may hold the lock for minutes.
   '--option=DPkg::Lock::Timeout=300',
@@ -66,13 +71,37 @@ export class LinuxSystem implements SystemPort {
       `--description=${DESCRIPTION}${attemptId}`,
       '--remain-after-exit',
       `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
-      '--setenv=LC_ALL=C',
-      '--setenv=DEBIAN_FRONTEND=noninteractive',
-      // needrestart would restart other services, such as PostgreSQL, for which the node was not prepared.
-      '--setenv=NEEDRESTART_SUSPEND=1',
+      ...APT_ENVIRONMENT,
     ];
-    const args = [...unit, '--', 'apt-get', ...UNATTENDED_INSTALL, ...wanted];
+    const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });
+  }
+
+  async installPackages(
+    packages: readonly string[],
+    unwantedUnits: readonly string[],
+  ): ReturnType<SystemPort['installPackages']> {
+    const unit = [
+      '--unit=directorate-install.service',
+      '--wait',
+      '--collect',
+      '--quiet',
+      `--property=StandardOutput=append:${INSTALL_LOG}`,
+      ...APT_ENVIRONMENT,
+      ...unwantedUnits.flatMap((name) => [
+        `--property=ExecStartPre=systemctl mask --quiet --runtime ${name}`,
+        `--property=ExecStopPost=systemctl unmask --quiet --runtime ${name}`,
+        `--property=ExecStopPost=-systemctl disable --quiet ${name}`,
+      ]),
+    ];
+    const { exitCode, stderr } = await this.commands.run({
+      program: 'systemd-run',
+      args: [...unit, '--', 'apt-get', 'install', '--no-install-recommends', ...UNATTENDED_INSTALL, ...packages],
+      timeoutMs: INSTALL_TIMEOUT_MS,
+      // systemd-run ends with 1 if another installation is running, and apt with 100.
+      expectedExitCodes: [0, 1, 100],
+    });
+    return { hasSucceeded: exitCode === 0, output: stderr || ((await this.files.read(INSTALL_LOG)) ?? '') };
   }
 
   async readUpgrade(): Promise<PackageUpgrade | null> {

@@ -4,7 +4,7 @@ export interface PackageUpgrade {
   readonly state: 'running' | 'succeeded' | 'failed';
 }
 
-/** Reboots the host, and upgrades Directorate's packages on it. */
+/** Reboots the host, upgrades Directorate's packages on it, and installs those that its roles need. */
 export interface SystemPort {
   /** What this process may do to the host. */
   abilities(): Promise<readonly ('reboot' | 'upgrade')[]>;
@@ -17,6 +17,11 @@ export interface SystemPort {
    * continues when this process ends.
    */
   startUpgrade(attemptId: string, version: string | null): Promise<void>;
+  /** Installs Debian packages, and keeps these of their units from starting. apt continues when this process ends. */
+  installPackages(
+    packages: readonly string[],
+    unwantedUnits: readonly string[],
+  ): Promise<{ readonly hasSucceeded: boolean; readonly output: string }>;
   readUpgrade(): Promise<PackageUpgrade | null>;
   /** Returns what apt printed in the latest upgrade. */
   readUpgradeOutput(): Promise<string>;
@@ -25,3 +30,4 @@ export interface SystemPort {
 }
 
 export const UPGRADE_LOG = '/var/log/directorate-upgrade.log';
+export const INSTALL_LOG = '/var/log/directorate-install.log';

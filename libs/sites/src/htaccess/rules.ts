@@ -35,12 +35,21 @@ const MAX_DIRECTORIES = 1000;
 /** Lines that have no effect of their own, or ask for what nginx does anyway. */
 const HARMLESS =
   /^(Rewrite(Engine|Base|Cond|Rule)\b|Auth\w+ |Options( +(None|-\w+|\+?FollowSymLinks|\+?SymLinksIfOwnerMatch))+$|DirectoryIndex( +index\.(php|html?))+$)/i;
-const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandler +(none|default-handler|Drupal_))/i;
+export const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandler +(none|default-handler|Drupal_))/i;
+
+const ANY_PHP_FILE = String.raw`.*\x2ephp(?:/|\z)`;
 
 const fromBytes = (text: string): string =>
   new TextDecoder().decode(Uint8Array.from(text, (letter) => letter.charCodeAt(0)));
 const printable = (text: string): string =>
   fromBytes(text.slice(0, 200)).replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, ' ');
+
+export const noteOn = (directory: string, { line, text }: Directive, effect: HtaccessNote['effect']): HtaccessNote => ({
+  file: `${printable(directory.slice(1))}.htaccess`,
+  line,
+  text: printable(text),
+  effect,
+});
 
 /** Finds what a site's `.htaccess` files deny, and which of their lines have no effect without Apache. */
 export function translateHtaccess(files: readonly HtaccessFile[]): { rules: AccessRules; notes: HtaccessNote[] } {
@@ -52,6 +61,19 @@ export function translateHtaccess(files: readonly HtaccessFile[]): { rules: Acce
   for (const file of sorted) translation.addFile(file);
   return { rules: translation.finish(), notes: translation.notes };
 }
+
+/** Keeps the rules that turn PHP off in a directory. Apache ignores `php_flag engine off`, so nginx enforces it. */
+export const selectRulesBesideApache = ({ byPath }: AccessRules): AccessRules => ({
+  byHost: [],
+  byRequire: [],
+  byPath: byPath
+    .filter(({ pattern, isClosed }) => isClosed && pattern.endsWith(ANY_PHP_FILE))
+    // nginx cannot see whether Apache answers for a directory with its index.php.
+    .map(({ pattern }) => ({
+      pattern: pattern.replace(ANY_PHP_FILE, String.raw`(?:${ANY_PHP_FILE}|(?:.*/)?\z)`),
+      isClosed: true,
+    })),
+});
 
 /** Collects rules in the order in which Apache merges them, in which a later rule overrides an earlier one. */
 class Translation {
@@ -104,7 +126,7 @@ class Translation {
       const pattern = translatePattern(isWildcard ? wildcardsToPattern(source) : source, '(?<=/)');
       this.addSection(children, pattern === null ? null : `^${base}(?:.*/)?(?=[^/]*\\z)[^/]*?${pattern}`, 'patterns');
     } else if (WITHOUT_PHP.test(text) && this.directory !== '/') {
-      this.close(directive, `^${base}.*\\x2ephp(?:/|\\z)`, 'directories');
+      this.close(directive, `^${base}${ANY_PHP_FILE}`, 'directories');
     } else if (name === 'redirectmatch' && /^(4\d\d|gone)$/i.test(args[0] ?? '')) {
       const pattern = translatePattern(args[1] ?? '', '^');
       this.close(directive, pattern === null ? null : `^(?=${base}).*?${pattern}`, 'patterns');
@@ -141,8 +163,8 @@ class Translation {
     return true;
   }
 
-  private note({ line, text }: Directive, effect: HtaccessNote['effect']): void {
-    this.notes.push({ file: `${printable(this.directory.slice(1))}.htaccess`, line, text: printable(text), effect });
+  private note(directive: Directive, effect: HtaccessNote['effect']): void {
+    this.notes.push(noteOn(this.directory, directive, effect));
   }
 }
 

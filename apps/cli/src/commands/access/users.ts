@@ -51,7 +51,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
 
   asChange(noun.command('add <name>'))
     .description('add a user; prompts for a password, which must be changed at the first login')
-    .requiredOption('--role <role>', 'viewer, operator or admin')
+    .requiredOption('--role <role>', 'customer, viewer, operator or admin')
     .option('--display-name <text>', 'full name')
     .action(async (name: string, options: AddOptions, command: Command) => {
       const session = sessionOf(command);
@@ -65,7 +65,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
 
   asChange(noun.command('update <name>'))
     .description("change a user's role, display name or password, or disable the user")
-    .option('--role <role>', 'viewer, operator or admin')
+    .option('--role <role>', 'customer, viewer, operator or admin')
     .option('--display-name <text>', 'full name')
     .option('--enable', 'allow the user to log in')
     .option('--disable', "block the user and all of the user's tokens")

@@ -1,22 +1,28 @@
-import { randomBytes } from 'node:crypto';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { SFTP_PORT } from '#libs/contracts';
 import { type NewSiteBody, planSiteWithExtras, type SiteExtras } from '#libs/kinds';
 import { controlledQuery, type ControlledOptions, idempotent, reportChange } from '../../change.js';
+import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
+import { generatePassword, installWordpress } from './wordpress.js';
 
-const PASSWORD_BYTES = 18;
-
-const generatePassword = (): string => randomBytes(PASSWORD_BYTES).toString('base64url');
+export interface WordpressOptions {
+  /** The name of the archive. */
+  readonly withWordpress?: string;
+  readonly adminEmail?: string;
+}
 
 /** Creates a site together with a database or an upload account in one change, and prints their passwords. */
 export async function addSiteWithExtras(
   session: Session,
   body: NewSiteBody & Schemas['CreateSite'],
   extras: SiteExtras,
-  options: ControlledOptions,
+  options: ControlledOptions & WordpressOptions,
 ): Promise<void> {
   const { api, printer } = session;
+  const { withWordpress: source, adminEmail = '' } = options;
+  if (source !== undefined && !adminEmail.includes('@'))
+    throw new UsageError('--with-wordpress needs --admin-email with a mail address.');
   const trial = { header: idempotent(), query: { ...controlledQuery(options), dryRun: true } };
   const site = unwrap(await api.POST('/api/v1/sites', { params: trial, body })).body.object;
   if (site === null) throw new Error('The API did not return the new site');
@@ -37,5 +43,17 @@ export async function addSiteWithExtras(
       );
     }
   }
-  await reportChange(session, answer, options);
+  if (source === undefined || database === null || answer.operation === null) {
+    await reportChange(session, answer, options);
+    return;
+  }
+  const installation = { source, adminEmail, database: database.name, databasePassword: database.password };
+  try {
+    await installWordpress(session, answer.object?.items[0]?.objectId ?? '', installation, options);
+  } catch (error) {
+    printer.note(
+      `The site ${site.name} was created. If WordPress is missing, use "directorate sites install-wordpress".`,
+    );
+    throw error;
+  }
 }

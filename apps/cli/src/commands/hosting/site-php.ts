@@ -9,6 +9,7 @@ type Setting<T> = T | typeof DEFAULT;
 
 export interface PhpOptions {
   readonly documentRoot?: string;
+  readonly apache?: boolean;
   readonly phpVersion?: string;
   readonly phpMemory?: Setting<number>;
   readonly phpUpload?: Setting<number>;
@@ -34,6 +35,8 @@ const orDefault =
 export const withPhpFlags = (command: Command): Command =>
   command
     .option('--document-root <directory>', 'the directory below html that is served, such as public; . for html')
+    .option('--apache', 'serve the site with Apache behind nginx, which applies its .htaccess files')
+    .option('--no-apache', 'serve the site with nginx alone')
     .option('--php-version <version>', 'PHP version, such as 8.2, or "default" for the newest')
     .option('--php-memory <size>', 'memory_limit, such as 256M, or "default"', orDefault(megabytes))
     .option('--php-upload <size>', 'largest upload, such as 512M, or "default"', orDefault(megabytes))
@@ -58,9 +61,10 @@ function groupOf(name: string, values: Record<string, unknown>): object {
 
 export function phpSpecOf(
   options: PhpOptions,
-): Pick<Schemas['SiteSpecPatch'], 'documentRoot' | 'phpSettings' | 'limits'> {
-  const { documentRoot } = options;
+): Pick<Schemas['SiteSpecPatch'], 'documentRoot' | 'usesApache' | 'phpSettings' | 'limits'> {
+  const { documentRoot, apache } = options;
   return {
+    ...(apache === undefined ? {} : { usesApache: apache }),
     ...(documentRoot === undefined ? {} : { documentRoot: documentRoot.replace(/^\.$|(?<=.)\/$/, '') }),
     ...groupOf('phpSettings', {
       version: options.phpVersion,

@@ -10,7 +10,7 @@ import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
 import { readText } from '../../text-file.js';
-import { addSiteWithExtras } from './add-with-extras.js';
+import { addSiteWithExtras, type WordpressOptions } from './add-with-extras.js';
 import { addCronJobs } from './cron-jobs.js';
 import { addDatabases } from './databases.js';
 import { siteOf, sitesPage, type SiteState } from './find-site.js';
@@ -25,6 +25,7 @@ import { type PhpOptions, phpSpecOf, withPhpFlags } from './site-php.js';
 import { addUploadAccounts } from './upload-accounts.js';
 import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
+import { addWordpress } from './wordpress.js';
 
 type Site = Schemas['SiteView'];
 
@@ -41,7 +42,7 @@ const COLUMNS: readonly Column<Site>[] = [
 
 const more = (text: string, others: number): string => (others === 0 ? text : `${text} +${others}`);
 
-interface SiteOptions extends ControlledOptions, PhpOptions {
+interface SiteOptions extends ControlledOptions, PhpOptions, WordpressOptions {
   readonly user?: string;
   readonly domains?: string[];
   readonly store?: string;
@@ -87,12 +88,20 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .option('--store <name>', "the store for the site's files")
     .option('--with-database', 'also create a database and its user, and show the password once')
     .option('--with-upload-account', 'also create an SFTP account, and show the password once')
+    .option(
+      '--with-wordpress <archive>',
+      "also create a database, and install WordPress from an app server's import directory",
+    )
+    .option('--admin-email <address>', 'mail address of the admin of WordPress')
     .action(async (domains: string[], options: SiteOptions, command: Command) => {
       const session = sessionOf(command);
       const { user, store } = options;
       const spec = { ...specOf(options), domains, ...(store === undefined ? {} : { store }) };
       const body = { ...(user === undefined ? {} : { name: user }), spec };
-      const { withDatabase: hasDatabase = false, withUploadAccount: hasUploadAccount = false } = options;
+      const {
+        withDatabase: hasDatabase = options.withWordpress !== undefined,
+        withUploadAccount: hasUploadAccount = false,
+      } = options;
       if (hasDatabase || hasUploadAccount)
         return addSiteWithExtras(session, body, { hasDatabase, hasUploadAccount }, options);
       const params = { header: idempotent(), query: controlledQuery(options) };
@@ -170,6 +179,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addHttps(noun, sessionOf);
   addMoves(noun, sessionOf);
   addImports(noun, sessionOf);
+  addWordpress(noun, sessionOf, prompt);
   addLogs(noun, sessionOf);
   addHtaccess(noun, sessionOf);
   addSiteBackups(noun, sessionOf, prompt);

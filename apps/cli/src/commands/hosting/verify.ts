@@ -8,7 +8,7 @@ import type { SessionOf } from '../../cli.js';
 import type { Session } from '../../session.js';
 import { waitForTrial, printTrial } from '../services/check-trials.js';
 import { siteOf } from './find-site.js';
-import { verifyUploads } from './verify-uploads.js';
+import { verifyParts } from './verify-parts.js';
 
 type Site = Schemas['SiteView'];
 
@@ -19,7 +19,9 @@ const POLL_MS = 1000;
 export function addVerify(noun: Command, sessionOf: SessionOf): void {
   noun
     .command('verify [site]')
-    .description('fetch a site from every node; without a site, test with a temporary one')
+    .description(
+      'test the pages, certificate, databases, SFTP and cron jobs of a site; without a site, test with a temporary one',
+    )
     .action(async (name: string | undefined, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       if (name !== undefined) return verifySite(session, (await siteOf(session, name)).body);
@@ -33,7 +35,8 @@ export function addVerify(noun: Command, sessionOf: SessionOf): void {
     });
 }
 
-async function verifySite(session: Session, { id, spec }: Site): Promise<void> {
+async function verifySite(session: Session, site: Site): Promise<void> {
+  const { id, spec } = site;
   const params = { path: { id }, header: idempotent() };
   const { object } = unwrap(await session.api.POST('/api/v1/sites/{id}/proof', { params })).body;
   if (object === null) return;
@@ -46,7 +49,7 @@ async function verifySite(session: Session, { id, spec }: Site): Promise<void> {
     session.printer.note(object.visit.reason);
     session.printer.note(visited.reason);
   }
-  await verifyUploads(session, id);
+  await verifyParts(session, site, domainToASCII(domain));
 }
 
 /** The domain ends in `.invalid`, which is reserved (RFC 2606) and so cannot collide with a real site. */

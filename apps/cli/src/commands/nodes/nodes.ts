@@ -169,6 +169,17 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
       await reportChange(session, unwrap(answer).body, options);
     });
 
+  asChange(noun.command('install-packages <node>'))
+    .description("install the Debian packages that the node's stores, sites and databases need")
+    .action(async (node: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = { path: { id: await nodeIdOf(session, node) }, header: idempotent(), query: changeQuery(options) };
+      const { body } = unwrap(await session.api.POST('/api/v1/nodes/{id}/install-packages', { params }));
+      const packages = body.object?.status.missingPackages ?? [];
+      if (body.operation === null) session.printer.text(`Would install: ${packages.join(', ')}`, { packages });
+      else await reportChange(session, body, options);
+    });
+
   addJoinRequests(noun, sessionOf);
   addReadmit(noun, sessionOf);
 }

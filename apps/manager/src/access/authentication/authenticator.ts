@@ -28,6 +28,7 @@ export interface Credentials {
 }
 
 const SCOPES_OF: Readonly<Record<UserRole, ReadonlySet<Scope>>> = {
+  customer: new Set(ROLE_SCOPES.customer),
   viewer: new Set(ROLE_SCOPES.viewer),
   operator: new Set(ROLE_SCOPES.operator),
   admin: new Set(ROLE_SCOPES.admin),

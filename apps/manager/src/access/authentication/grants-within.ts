@@ -11,9 +11,9 @@ export function grantsWithin(
   within: readonly Scope[] | null = null,
 ): Actor['grants'] {
   return new Map(
-    grants.map(([resource, resourceId, scopes]) => [
-      objectName(resource, resourceId),
-      new Set(within === null ? scopes : scopes.filter((scope) => within.includes(scope))),
-    ]),
+    grants.map(([resource, resourceId, granted]) => {
+      const scopes: readonly Scope[] = granted.includes('sites:write') ? [...granted, 'sites:read'] : granted;
+      return [objectName(resource, resourceId), new Set(scopes.filter((scope) => within?.includes(scope) ?? true))];
+    }),
   );
 }

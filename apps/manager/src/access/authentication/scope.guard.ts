@@ -4,7 +4,13 @@ import type { FastifyRequest } from 'fastify';
 import { DomainError } from '#libs/errors';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
-import { ANY_SCOPE, GRANTED_BY, ONE_TIME_PASSWORD, REQUIRED_SCOPE } from '../../platform/actor/auth.decorators.js';
+import {
+  ANY_SCOPE,
+  GRANTED_BY,
+  ONE_TIME_PASSWORD,
+  OPEN_TO_CUSTOMERS,
+  REQUIRED_SCOPE,
+} from '../../platform/actor/auth.decorators.js';
 import { grantedObject, type GrantedThing } from '../../platform/actor/granted-object.js';
 import { assertOwnPassword } from './one-time-password.js';
 import type { Scope } from '../../platform/actor/scopes.js';
@@ -38,6 +44,7 @@ export class ScopeGuard implements CanActivate {
     if (required === ANY_SCOPE) return true;
     if (required === undefined) throw new DomainError('forbidden', 'This route is closed.');
     if (required.some((scope) => mayDo(actor, scope, null))) return true;
+    if (actor.role === 'customer' && this.reflector.get(OPEN_TO_CUSTOMERS, context.getHandler()) === true) return true;
     if (actor.grants.size > 0) {
       const object = await this.objectOf(context, request);
       if (required.some((scope) => mayDo(actor, scope, object))) return true;
@@ -51,7 +58,10 @@ export class ScopeGuard implements CanActivate {
 
   /** Returns the name under which grants refer to the object of this request. */
   private objectOf(context: ExecutionContext, request: FastifyRequest): Promise<string | null> | string | null {
-    const thing = this.reflector.get<Type<GrantedThing> | null | undefined>(GRANTED_BY, context.getClass());
+    const thing = this.reflector.getAllAndOverride<Type<GrantedThing> | null | undefined>(GRANTED_BY, [
+      context.getHandler(),
+      context.getClass(),
+    ]);
     if (thing === null) return null;
     return thing === undefined
       ? grantedObject(request.url)

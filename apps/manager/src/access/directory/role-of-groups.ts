@@ -2,7 +2,7 @@ import type { UserRole } from '../../platform/actor/scopes.js';
 import { foldCase, parseDn } from './distinguished-name.js';
 
 /** Maps each role to the groups whose members get it. */
-export type RoleGroups = Readonly<Record<UserRole, readonly string[]>>;
+export type RoleGroups = Readonly<Record<Exclude<UserRole, 'customer'>, readonly string[]>>;
 
 const HIGHEST_FIRST = ['admin', 'operator', 'viewer'] as const satisfies readonly UserRole[];
 

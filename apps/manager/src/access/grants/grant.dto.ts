@@ -12,7 +12,7 @@ import {
 } from 'class-validator';
 import { SCOPES, type Scope, GRANTED_RESOURCES, type GrantedResource } from '../../platform/actor/scopes.js';
 
-/** The scopes that can be granted on a single object. Read scopes are missing because every role has them. */
+/** The scopes that can be granted on a single object. A grant on a site includes reading that site. */
 export const GRANTABLE: Readonly<Record<GrantedResource, readonly Scope[]>> = {
   'virtual-service': ['services:write', 'services:drain'],
   node: ['nodes:write', 'services:drain'],

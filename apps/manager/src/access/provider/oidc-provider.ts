@@ -1,4 +1,4 @@
-import type { Configuration } from 'openid-client';
+import type { ClientAuth, Configuration } from 'openid-client';
 import { messageOf } from '#libs/errors';
 import { certificateFault, networkFault } from '../directory/network-errors.js';
 import type { OutsideUser } from '../directory/outside-user.js';
@@ -21,7 +21,11 @@ export interface Begun {
 const library = () => import('openid-client');
 
 /** Fetches the provider's discovery document. */
-export async function discover({ settings, clientSecret }: OidcAccess, reportStep: ReportStep): Promise<Configuration> {
+export async function discover(
+  { settings, clientSecret }: OidcAccess,
+  reportStep: ReportStep,
+  authentication?: ClientAuth,
+): Promise<Configuration> {
   const { issuer, clientId, ca, timeoutSeconds } = settings;
   const { customFetch, discovery } = await library();
   try {
@@ -29,7 +33,7 @@ export async function discover({ settings, clientSecret }: OidcAccess, reportSte
       new URL(issuer),
       clientId,
       clientSecret === '' ? undefined : clientSecret,
-      undefined,
+      authentication,
       {
         [customFetch]: httpsFetch(ca),
         timeout: timeoutSeconds,
@@ -74,7 +78,16 @@ export async function finish(access: OidcAccess, begun: Begun, query: string): P
   const { state: expectedState, nonce: expectedNonce, verifier: pkceCodeVerifier } = begun;
   const checks = { expectedState, expectedNonce, pkceCodeVerifier, idTokenExpected: true };
   try {
-    const tokens = await oidc.authorizationCodeGrant(provider, new URL(`${begun.redirectUri}${query}`), checks);
+    const callback = new URL(`${begun.redirectUri}${query}`);
+    const tokens = await oidc.authorizationCodeGrant(provider, callback, checks).catch(async (error: unknown) => {
+      // A provider may accept the secret of a client only by Basic authentication, and discovery does not show that.
+      const isClientRefused =
+        error instanceof oidc.WWWAuthenticateChallengeError ||
+        (error instanceof oidc.ResponseBodyError && error.error === 'invalid_client');
+      if (!isClientRefused || access.clientSecret === '') throw error;
+      const withBasic = await discover(access, () => undefined, oidc.ClientSecretBasic(access.clientSecret));
+      return oidc.authorizationCodeGrant(withBasic, callback, checks);
+    });
     const claims: Claims = { ...tokens.claims() };
     const isWhole = [settings.groupsClaim, settings.nameClaim].every((name) => claimAt(claims, name) !== undefined);
     if (isWhole || provider.serverMetadata().userinfo_endpoint === undefined) return outsideUserOf(claims, settings);

@@ -4,8 +4,9 @@ import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
 import { ChangesService } from '../../changes/changes.service.js';
 import { Operates } from '../../changes/operates.js';
+import { OwningSiteOfRequest } from '../../hosting/site-objects/owning-site.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { CurrentActor, GrantedBy, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
@@ -24,6 +25,7 @@ export class RemovedDatabasesController {
 
   /** Lists the databases that were deleted, and whose data is still kept. */
   @Get()
+  @GrantedBy(OwningSiteOfRequest)
   @RequireScope('sites:read')
   @Shows(RemovedDatabasesView)
   @Refuses('invalid-input')

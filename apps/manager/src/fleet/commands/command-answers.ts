@@ -21,6 +21,7 @@ const ASKED: readonly CommandType[] = [
   'import.examine',
   'htaccess.examine',
   'site.import',
+  'wordpress.install',
   'database.dump',
   'database.import',
   'cpanel.examine',

@@ -24,6 +24,17 @@ type Secretive = { readonly state: MachineState } | Trial;
 const isSecretive = (type: CommandType, _payload: unknown): _payload is Secretive =>
   type === 'machine-state.apply' || type === 'health.trial';
 
+/** The fields of other payloads that hold an encrypted password. */
+const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
+  'wordpress.install': ['databasePassword', 'adminPassword'],
+};
+
+const listPasswords = (type: CommandType, payload: unknown): [field: string, encrypted: string][] =>
+  (PASSWORD_FIELDS[type] ?? []).map((field) => [field, String(Reflect.get(payload as object, field))]);
+
+const mapPasswords = <T>(type: CommandType, payload: T, replace: (encrypted: string) => string | null): T =>
+  listPasswords(type, payload).reduce((mapped, [field, text]) => ({ ...mapped, [field]: replace(text) }), payload);
+
 /** Replaces the encrypted secrets with placeholders, so that the payload passes schema validation. */
 export function withPayloadStandIns(type: CommandType, payload: object): object {
   if (!isSecretive(type, payload)) return payload;
@@ -33,21 +44,21 @@ export function withPayloadStandIns(type: CommandType, payload: object): object 
 
 /** Lists the encrypted secrets in a payload. */
 export function listEncryptedSecrets(type: CommandType, payload: unknown): ReadonlySet<string> {
-  if (!isSecretive(type, payload)) return new Set();
+  if (!isSecretive(type, payload)) return new Set(listPasswords(type, payload).map(([, encrypted]) => encrypted));
   if ('state' in payload) return sealedSecretsOf(payload.state);
   return new Set([...secretsIn([payload])].filter((secret) => secret.startsWith(SEALED)));
 }
 
 /** Replaces each encrypted secret with its plain text from `opened`. */
 export function openedPayload(type: CommandType, payload: unknown, opened: ReadonlyMap<string, string>): unknown {
-  if (!isSecretive(type, payload)) return payload;
+  if (!isSecretive(type, payload)) return mapPasswords(type, payload, (encrypted) => opened.get(encrypted) ?? null);
   if ('state' in payload) return { ...payload, state: withOpened(payload.state, opened) };
   return mapSecrets(payload, (sealed, field) => opened.get(sealed) ?? STAND_IN[field]);
 }
 
 /** Removes the secrets, so that the payload can be shown to users. */
 export function shownPayload(type: CommandType, payload: object): object {
-  if (!isSecretive(type, payload)) return payload;
+  if (!isSecretive(type, payload)) return mapPasswords(type, payload, () => null);
   return 'state' in payload
     ? { state: withoutCronCommands(withoutSecrets(payload.state)) }
     : mapSecrets(payload, () => null);

@@ -51,6 +51,7 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     certificateKey: null,
     redirectsToHttps: false,
     documentRoot: '',
+    usesApache: false,
     phpSettings: {},
     limits: {},
     state: 'active',

@@ -14,7 +14,8 @@ export const openImports = (tx: EntityManager): Promise<OpenImport[]> =>
   rowsOf<OpenImport>(
     tx,
     `SELECT machine_id AS "machineId", payload->>'site' AS site FROM command
-     WHERE type IN ('site.import', 'backup.restore') AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')`,
+     WHERE type IN ('site.import', 'wordpress.install', 'backup.restore')
+       AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')`,
   );
 
 /** Throws while the site's files are being moved or replaced, because files that are written meanwhile could be lost. */
@@ -30,4 +31,15 @@ export async function assertSiteIsIdle(
     throw new DomainError('conflict', `The pages of ${name} are being imported or restored.`, {
       hint: 'Wait until that has finished.',
     });
+}
+
+/** A node runs one import at a time, so that long imports cannot delay its configuration updates. */
+export async function assertNodeIsIdle(
+  tx: EntityManager,
+  machine: { readonly id: string; readonly name: string },
+): Promise<void> {
+  const open = (await openImports(tx)).find(({ machineId }) => machineId === machine.id);
+  if (open === undefined) return;
+  const hint = 'Wait for that import to finish. A node runs one import at a time.';
+  throw new DomainError('node-busy', `${machine.name} is already importing pages into ${open.site}.`, { hint });
 }

@@ -18,7 +18,7 @@ import { conditionOf } from '../stores/store-status.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { StoreUsage } from '../stores/store-usage.js';
 import { importingMachine } from './importing-machine.js';
-import { assertSiteIsIdle, openImports } from './open-imports.js';
+import { assertNodeIsIdle, assertSiteIsIdle } from './open-imports.js';
 import type { ExamineImport, ImportExaminationView, ImportSite } from './site-import.dto.js';
 
 /** How long to wait for an agent to inspect a source. The agent itself stops after 45 seconds. */
@@ -81,7 +81,7 @@ export class SiteImports {
         await lockUntilCommit(tx, 'hosting');
         const site = await this.sites.getUnarchived(siteId);
         const { machine, store, roomBytes } = await this.placeOf(site, tx);
-        await this.assertNodeIsIdle(tx, machine);
+        await assertNodeIsIdle(tx, machine);
         await assertSiteIsIdle(tx, site);
         const { id: machineId, name: machineName } = machine;
         const subject = { type: 'site', id: site.id, name: site.name };
@@ -126,14 +126,6 @@ export class SiteImports {
     ];
     const roomBytes = limits.length === 0 ? null : Math.min(...limits);
     return { machine: importingMachine(store, machines), store, roomBytes };
-  }
-
-  /** A node runs one import at a time, so that long imports cannot delay its configuration updates. */
-  private async assertNodeIsIdle(tx: EntityManager, machine: ReportingNode): Promise<void> {
-    const open = (await openImports(tx)).find(({ machineId }) => machineId === machine.id);
-    if (open === undefined) return;
-    const hint = 'Wait for that import to finish. A node runs one import at a time.';
-    throw new DomainError('node-busy', `${machine.name} is already importing pages into ${open.site}.`, { hint });
   }
 }
 

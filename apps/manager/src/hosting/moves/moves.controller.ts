@@ -9,6 +9,7 @@ import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Creates, Shows } from '../../platform/http/openapi.js';
+import { assertMayMove } from '../sites/granted-change.js';
 import { SiteView } from '../sites/site.dto.js';
 import { SiteViews } from '../sites/site-views.js';
 import { SitesService } from '../sites/sites.service.js';
@@ -43,6 +44,7 @@ export class SiteMovesController {
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<SiteMovesView> {
+    assertMayMove(actor);
     return this.moveAnswers.give(reply, (await this.moves.start(actor, input, dryRun)).object, waitSeconds);
   }
 
@@ -68,6 +70,7 @@ export class SiteMovesController {
   @Creates('not-found')
   @Shows(SiteView)
   async cancel(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<SiteView> {
+    assertMayMove(actor);
     await this.moves.cancel(actor, id);
     return this.views.view(await this.sites.get(id));
   }
@@ -83,6 +86,7 @@ export class SiteMovesController {
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<SiteView>> {
+    assertMayMove(actor);
     const result = await this.moves.release(actor, id);
     const view = async (): Promise<SiteView> => this.views.view(await this.sites.get(id));
     return this.answers.respond(reply, result, { waitSeconds, view });

@@ -1,5 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
-import type { FieldFault } from '#libs/errors';
+import { createSecureContext } from 'node:tls';
+import { messageOf, type FieldFault } from '#libs/errors';
 import { shownDomain } from '#libs/sites';
 import type { CertificateStatusView } from './site.dto.js';
 
@@ -39,7 +40,18 @@ export function checkedPair(
     return fault('/chain', message, `It is valid for ${namesOf(own).join(', ') || 'no domain'}.`);
   }
   const others = certificates.filter((one) => one !== own);
-  return { chain: [own, ...others].map((one) => one.toString().trim()).join('\n'), key: `${key.trim()}\n` };
+  const pair = { chain: [own, ...others].map((one) => one.toString().trim()).join('\n'), key: `${key.trim()}\n` };
+  try {
+    // Debian's OpenSSL has this security level. nginx loads a certificate only during a handshake, which would then fail.
+    createSecureContext({ cert: pair.chain, key: pair.key, ciphers: 'DEFAULT:@SECLEVEL=2' });
+    return pair;
+  } catch (error) {
+    return fault(
+      '/chain',
+      `cannot be used for TLS: ${messageOf(error)}`,
+      'Use an ECDSA key or RSA with at least 2048 bits, signed with SHA-256.',
+    );
+  }
 }
 
 function certificatesIn(text: string): X509Certificate[] | null {

@@ -26,6 +26,11 @@ export function assertNoSharedSettings(
   throw new DomainError('forbidden', `A grant cannot change the ${SHARED[field]} of ${site.name}.`, ASK_AN_OPERATOR);
 }
 
+/** Stores are the provider's business, and a customer cannot see them. */
+export function assertMayMove(actor: Actor): void {
+  if (actor.role === 'customer') throw new DomainError('forbidden', 'A customer cannot move a site.', ASK_AN_OPERATOR);
+}
+
 export const isStoppedByOperator = ({ state, stoppedByGrant }: Pick<SiteEntity, 'state' | 'stoppedByGrant'>): boolean =>
   state !== 'active' && !stoppedByGrant;
 

@@ -29,7 +29,7 @@ export async function assertMayAddDomains(tx: EntityManager, actor: Actor, added
     const name = withoutWildcard(domain);
     if (publicSuffixes().isShared(name)) throw refusal('add', domain, `${shownDomain(name)} is a public suffix`);
     const rival = findRival(name, claims);
-    if (rival !== undefined) throw refusal('add', domain, `another site uses ${shownDomain(rival.name)}`);
+    if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival));
   }
 }
 
@@ -62,7 +62,7 @@ export async function assertMayRestoreDomains(
   const added = (await readServedForeignClaims(tx, actor, domains)).filter(({ key }) => !known.has(key));
   for (const domain of domains) {
     const rival = added.find((claim) => isAround(claim, domain));
-    if (rival !== undefined) throw refusal('restore', domain, `another site uses ${shownDomain(rival.name)}`);
+    if (rival !== undefined) throw refusal('restore', domain, describeRival(actor, rival));
   }
 }
 
@@ -107,6 +107,9 @@ async function readClaims(tx: EntityManager, actor: Actor, domains: readonly str
     isArchived: site.state === 'archived',
   }));
 }
+
+const describeRival = ({ role }: Actor, { name }: Claim): string =>
+  `another site uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
 
 const refusal = (verb: string, domain: string, reason: string): DomainError =>
   new DomainError('forbidden', `A grant cannot ${verb} ${shownDomain(domain)}, because ${reason}.`, ASK_AN_OPERATOR);

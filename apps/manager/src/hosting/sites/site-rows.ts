@@ -95,12 +95,18 @@ export class SiteRows {
   }
 
   /** Validates the new list of a site's domains. Domains that the site already has are not checked again. */
-  async otherDomains(tx: EntityManager, site: SiteEntity, texts: readonly string[], at: string): Promise<string[]> {
+  async otherDomains(
+    tx: EntityManager,
+    site: SiteEntity,
+    texts: readonly string[],
+    at: string,
+    options: { readonly hidesOwner: boolean },
+  ): Promise<string[]> {
     const faults: FieldFault[] = [];
     const domains = domainsOf(texts, at, faults, site.domains);
     if (faults.length > 0) throw invalidInput(faults);
     const added = domains.filter((domain) => !site.domains.includes(domain));
-    await this.assertFree(tx, added, site.id, () => at);
+    await this.assertFree(tx, added, site.id, () => at, options);
     return domains;
   }
 
@@ -110,6 +116,7 @@ export class SiteRows {
     domains: readonly string[],
     siteId: string | null,
     at: (domain: string) => string,
+    { hidesOwner = false } = {},
   ): Promise<void> {
     await assertNoServiceDomain(tx, domains, at);
     const taken = await rowsOf<{ domain: string; name: string }>(
@@ -122,12 +129,13 @@ export class SiteRows {
     );
     const [first] = taken;
     if (first === undefined) return;
-    throw new DomainError('name-taken', `${shownDomain(first.domain)} already belongs to the site ${first.name}.`, {
+    const owner = (name: string): string => (hidesOwner ? 'another site' : `the site ${name}`);
+    throw new DomainError('name-taken', `${shownDomain(first.domain)} already belongs to ${owner(first.name)}.`, {
       faults: taken.map(({ domain, name }) => ({
         pointer: at(domain),
-        message: `has ${shownDomain(domain)}, which belongs to the site ${name}`,
+        message: `has ${shownDomain(domain)}, which belongs to ${owner(name)}`,
       })),
-      hint: `Remove the domain from ${first.name} first, or choose another domain.`,
+      hint: `Remove the domain from ${hidesOwner ? 'that site' : first.name} first, or choose another domain.`,
     });
   }
 

@@ -105,6 +105,7 @@ export class SiteViews {
           virtualIp,
           php,
           documentRoot: site.documentRoot,
+          usesApache: site.usesApache,
           phpSettings: site.phpSettings as SiteView['spec']['phpSettings'],
           limits: { ...DEFAULT_SITE_LIMITS, ...site.limits },
           state,

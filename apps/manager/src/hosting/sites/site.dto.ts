@@ -107,6 +107,12 @@ export class SiteSettings {
   @IsDocumentRoot()
   documentRoot?: string;
 
+  /** Serves the site with Apache behind nginx, which applies its `.htaccess` files. */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  usesApache?: boolean;
+
   @Optional()
   @IsObject()
   @ValidateNested()
@@ -258,6 +264,8 @@ export class SiteSpecView {
   php!: boolean;
 
   documentRoot!: string;
+
+  usesApache!: boolean;
 
   /** Only the settings that the site has chosen. */
   phpSettings!: SitePhpSettings;

@@ -40,6 +40,9 @@ export class SiteEntity extends TaggedEntity {
   @Column('text', { default: '' })
   documentRoot!: string;
 
+  @Column('boolean', { default: false })
+  usesApache!: boolean;
+
   @Column('jsonb', { default: {} })
   phpSettings!: PhpSettings;
 

@@ -6,7 +6,8 @@ import type { ChangeResult } from '../../changes/changes.service.js';
 import { toImpactView, toPlanView } from '../../changes/change.dto.js';
 import { Operates } from '../../changes/operates.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { CurrentActor, OpenToCustomers, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { selectReadableSites } from '../../platform/actor/customers.js';
 import { ControlledChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
@@ -28,14 +29,15 @@ export class SitesController {
     private readonly answers: ChangeAnswers,
   ) {}
 
-  /** Lists the sites with their disk usage and the nodes that serve them. */
+  /** Lists the sites with their disk usage and the nodes that serve them. A customer gets only their own. */
   @Get()
+  @OpenToCustomers()
   @Lists(SiteView)
   @Refuses('invalid-input')
-  async list(@Query() query: SitesQuery): Promise<Page<SiteView>> {
+  async list(@CurrentActor() actor: Actor, @Query() query: SitesQuery): Promise<Page<SiteView>> {
     const { items, page } = await this.sites.list(
       query,
-      query.only === undefined ? null : await this.views.select(query.only),
+      selectReadableSites(actor, query.only === undefined ? null : await this.views.select(query.only)),
     );
     return { items: await this.views.views(items, query.brief), page };
   }

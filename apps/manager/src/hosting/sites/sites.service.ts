@@ -78,6 +78,7 @@ function audited(site: SiteEntity): object {
     virtualIp,
     php,
     documentRoot: site.documentRoot,
+    usesApache: site.usesApache,
     phpSettings: site.phpSettings,
     limits: site.limits,
     state,
@@ -222,7 +223,7 @@ export class SitesService {
         if (site.state !== 'archived') throw new DomainError('conflict', `The site ${site.name} is not archived.`);
         changeState(actor, site, 'active');
         site.archivedAt = null;
-        await this.rows.assertFree(tx, site.domains, site.id, () => '');
+        await this.rows.assertFree(tx, site.domains, site.id, () => '', { hidesOwner: actor.role === 'customer' });
         await assertMayRestoreDomains(tx, actor, site);
         site.domainsAroundAtDeletion = null;
       }),
@@ -313,7 +314,9 @@ export class SitesService {
     assertNoSharedSettings(actor, site, spec);
     if (spec.store !== undefined) await assertStays(tx, site, spec.store);
     if (spec.domains !== undefined) {
-      const domains = await this.rows.otherDomains(tx, site, spec.domains, '/spec/domains');
+      const domains = await this.rows.otherDomains(tx, site, spec.domains, '/spec/domains', {
+        hidesOwner: actor.role === 'customer',
+      });
       if (domains.join() !== site.domains.join()) assertNotStoppedByOperator(actor, site, 'change its domains');
       const added = domains.filter((domain) => !site.domains.includes(domain));
       await assertMayAddDomains(tx, actor, added);

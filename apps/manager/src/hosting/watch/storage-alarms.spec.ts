@@ -67,6 +67,14 @@ describe(storeFull.name, () => {
     expect(storeFull(STORE, fullness, isRaised)?.severity ?? null).toBe(severity);
   });
 
+  it('warns if a store with free space runs out of inodes', () => {
+    const alarm = storeFull(STORE, { totalBytes: 100, freeBytes: 90, forecast: null, usedInodesPercent: 97 }, false);
+    expect(alarm).toMatchObject({
+      severity: 'error',
+      message: 'The store main has 97 % of the files that it can hold.',
+    });
+  });
+
   it('says when the store will be full', () => {
     const { message } = storeFull(STORE, { totalBytes: 100, freeBytes: 60, forecast: soon }, false) ?? {};
     expect(message).toBe('The store main is 40 % full, and will be full in about 5 days.');

@@ -81,24 +81,29 @@ export interface Fullness {
   readonly totalBytes: number;
   readonly freeBytes: number;
   readonly forecast: Forecast | null;
+  readonly usedInodesPercent?: number | undefined;
 }
 
 /** Returns an alarm if a store is nearly full, or will be full soon. */
 export function storeFull(
   { id, name, kind }: Store,
-  { totalBytes, freeBytes, forecast }: Fullness,
+  { totalBytes, freeBytes, forecast, usedInodesPercent = 0 }: Fullness,
   isRaised: boolean,
 ): NewAlarm | null {
   const percent = percentOf(totalBytes - freeBytes, totalBytes);
   const isSoon = forecast !== null && forecast.fullInDays <= SOON_DAYS;
-  const severity = severityOf(percent, STORE_PERCENT, isRaised) ?? (isSoon ? 'warning' : null);
+  const severity =
+    severityOf(Math.max(percent, usedInodesPercent), STORE_PERCENT, isRaised) ?? (isSoon ? 'warning' : null);
   if (severity === null) return null;
   const outlook = forecast === null ? '' : `, and will be ${forecast.text}`;
   return {
     code: 'store-full',
     severity,
     subject: { type: 'store', id, name },
-    message: `The store ${name} is ${percent} % full${outlook}.`,
+    message:
+      usedInodesPercent > percent
+        ? `The store ${name} has ${usedInodesPercent} % of the files that it can hold${outlook}.`
+        : `The store ${name} is ${percent} % full${outlook}.`,
     hint:
       kind === 'external'
         ? 'Enlarge it on the external NFS server, or move sites to another store.'

@@ -102,7 +102,14 @@ export class StorageWatch extends BackgroundLoop {
     return seen.flatMap(({ store, condition }) => {
       const { room } = condition;
       const forecast = room === null ? null : forecastOf(samples.get(store.id) ?? [], room.freeBytes);
-      const full = room === null ? null : storeFull(store, { ...room, forecast }, isRaised('store-full', store.id));
+      const full =
+        room === null
+          ? null
+          : storeFull(
+              store,
+              { ...room, forecast, usedInodesPercent: condition.observed?.usedInodesPercent },
+              isRaised('store-full', store.id),
+            );
       const isLate = isRaised('store-backup', store.id);
       const backup =
         backupMissing(store, condition.observed?.backup, isLate, this.clock.now()) ??

@@ -140,6 +140,10 @@ export class NodeStatusView {
 
   fresh!: boolean;
 
+  /** The Debian packages that the node's stores, sites and databases need, and that it lacks. */
+  @ApiProperty({ type: [String], example: ['php8.2-mysql'] })
+  missingPackages!: string[];
+
   /** `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted. */
   @ApiProperty({ enum: MACHINE_STATES, enumName: 'MembershipState' })
   membership!: MachineState;

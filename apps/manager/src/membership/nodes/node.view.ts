@@ -44,6 +44,7 @@ export function toNodeView(
       desiredRevision: status.desiredRevision,
       observedRevision: status.appliedRevision,
       failures: report?.failures ?? [],
+      missingPackages: report?.missingPackages ?? [],
       services: report?.services ?? [],
       schedulers: report?.schedulers ?? [],
       foreignServices: (report?.virtualServices ?? [])

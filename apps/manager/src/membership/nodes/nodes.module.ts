@@ -37,6 +37,8 @@ import { NodeTestsController } from './node-tests.controller.js';
 import { NodeViews } from './node-views.js';
 import { NodesController } from './nodes.controller.js';
 import { NodesService } from './nodes.service.js';
+import { PackageInstallationsController } from './package-installations.controller.js';
+import { PackageInstallations } from './package-installations.service.js';
 import { QuarantineService } from './quarantine.service.js';
 import { QueueAlarms } from './queue-alarms.js';
 import { OutagesModule } from '../outages/outages.module.js';
@@ -92,6 +94,7 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
   controllers: [
     NodesController,
     NodeTestsController,
+    PackageInstallationsController,
     JoinKeysController,
     JoinRequestsController,
     JoinTokensController,
@@ -111,6 +114,7 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     NodeJoiningService,
     NodeViews,
     NodesService,
+    PackageInstallations,
     QuarantineService,
     QueueAlarms,
   ],

@@ -8,6 +8,7 @@ import type { Scope } from './scopes.js';
 export const REQUIRED_SCOPE = 'directorate:required-scope';
 export const ANY_SCOPE = 'any';
 export const GRANTED_BY = 'directorate:granted-by';
+export const OPEN_TO_CUSTOMERS = 'directorate:open-to-customers';
 export const ONE_TIME_PASSWORD = 'directorate:one-time-password';
 
 /**
@@ -26,13 +27,18 @@ export function RequireScope(...scopes: readonly [Scope, ...Scope[]]): MethodDec
  * Names the provider that finds which object a request is about. It is needed for routes whose path does not contain
  * the object's ID. The user's grants are checked against that object.
  */
-export function GrantedBy(thing: Type<GrantedThing>): ClassDecorator {
+export function GrantedBy(thing: Type<GrantedThing>): ClassDecorator & MethodDecorator {
   return SetMetadata(GRANTED_BY, thing);
 }
 
 /** Ignores grants, for routes that address one object but also affect others. */
 export function ByRoleOnly(): ClassDecorator {
   return SetMetadata(GRANTED_BY, null);
+}
+
+/** Opens a route to customers, who lack its scope. The route itself must hide what belongs to others. */
+export function OpenToCustomers(): MethodDecorator {
+  return SetMetadata(OPEN_TO_CUSTOMERS, true);
 }
 
 /** Opens a route to every authenticated caller, whatever their scopes. */

@@ -34,7 +34,7 @@ export const SCOPES = [
 ] as const;
 export type Scope = (typeof SCOPES)[number];
 
-export const USER_ROLES = ['admin', 'operator', 'viewer'] as const;
+export const USER_ROLES = ['admin', 'operator', 'viewer', 'customer'] as const;
 export type UserRole = (typeof USER_ROLES)[number];
 
 const OWN: readonly Scope[] = ['tokens:read', 'tokens:write'];
@@ -48,8 +48,12 @@ const PRIVILEGED: readonly Scope[] = [
 ];
 const viewer = SCOPES.filter((scope) => scope.endsWith(':read') && !PRIVILEGED.includes(scope));
 
-/** Viewers can read. Operators can also change nodes, services, storage, sites and SMS. Admins can do everything. */
+/**
+ * Customers have only what is granted to them. Viewers can read. Operators can also change nodes, services, storage,
+ * sites and SMS. Admins can do everything.
+ */
 export const ROLE_SCOPES: Record<UserRole, readonly Scope[]> = {
+  customer: OWN,
   viewer: [...new Set([...viewer, ...OWN])],
   operator: SCOPES.filter((scope) => !PRIVILEGED.includes(scope)),
   admin: SCOPES,

@@ -2,7 +2,9 @@ import { Readable } from 'node:stream';
 import { Controller, Get, Query, Req, Res } from '@nestjs/common';
 import { ApiHeader, ApiProduces, ApiResponse, ApiTags } from '@nestjs/swagger';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { RequireScope } from '../../platform/actor/auth.decorators.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { CurrentActor, OpenToCustomers, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { assertMayFollow } from '../../platform/actor/customers.js';
 import { etagOf } from '../../platform/http/headers/etag.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { Lists, Refuses, Shows } from '../../platform/http/openapi.js';
@@ -34,10 +36,16 @@ export class OperationsController {
 
   /** Shows an operation with its steps and log. */
   @Get(':id')
+  @OpenToCustomers()
   @Shows(OperationView)
   @Refuses('not-found')
-  async get(@IdParam() id: string, @Res({ passthrough: true }) reply: FastifyReply): Promise<OperationView> {
+  async get(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationView> {
     const operation = await this.operations.get(id);
+    assertMayFollow(actor, operation);
     void reply.header('etag', etagOf(operation.revision));
     return toOperationView(operation);
   }

@@ -88,3 +88,7 @@ it('reads only valid objects from damaged files', () => {
   });
   fc.assert(isValid, { seed: 20_261_227, numRuns: 300 });
 });
+
+it.each(['\n', '\r\n', '\r'])('reads a crontab whose lines end with %j', (end) => {
+  expect(parseCrontab(['MAILTO=""', '@daily one', '@daily two'].join(end), MOVED).cronJobs).toHaveLength(2);
+});

@@ -20,7 +20,7 @@ export interface MovedPages {
 /** Reads the jobs of a crontab, and adapts the paths of PHP and of the pages in their commands. */
 export function parseCrontab(crontab: string, moved: MovedPages): Pick<CpanelAccount, 'cronJobs' | 'notes'> {
   const result: Pick<CpanelAccount, 'cronJobs' | 'notes'> = { cronJobs: [], notes: [] };
-  for (const [index, text] of crontab.split('\n').entries()) {
+  for (const [index, text] of crontab.split(/\r\n?|\n/).entries()) {
     const line = text.replaceAll('\t', ' ').trim();
     const variable = VARIABLE.exec(line)?.[1];
     if (line === '' || line.startsWith('#') || USUAL_VARIABLES.includes(variable ?? '')) continue;

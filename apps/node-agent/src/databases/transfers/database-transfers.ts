@@ -81,7 +81,7 @@ export class DatabaseTransfers {
     const { service, database } = await this.find(order);
     const access = service.access();
     const { isEmpty } = await inspectDatabase(access, database.name);
-    const previousDump = isEmpty ? null : (await this.writeDump(access, database)).file;
+    const previousDump = isEmpty ? null : (await this.writeDump(access, database).catch(explainUnsaved)).file;
     const rewriter = new DumpRewriter(await readCollations(access));
     const password = randomBytes(24).toString('hex');
     service.importHashes.set(database.id, hashDatabasePassword(password));
@@ -140,6 +140,11 @@ export class DatabaseTransfers {
     }
     return { file, bytes: (await stat(file)).size };
   }
+}
+
+function explainUnsaved(cause: unknown): never {
+  const message = `The database was not changed, because its present contents could not be saved first: ${messageOf(cause)}. If a table is damaged, drop it and try again.`;
+  throw new DomainError('command-failed', message, { cause });
 }
 
 /** The client prints the failed statement before the error. */

@@ -44,8 +44,13 @@ export function inspectDatabase(access: SqlAccess, name: string): Promise<Databa
     const views = await listNames('views');
     // The server lists no columns for a view that it cannot open.
     const working = new Set(views.length === 0 ? [] : await listNames('columns'));
+    const programs = await sql(
+      `SELECT 1 FROM information_schema.routines WHERE routine_schema = ?
+       UNION SELECT 1 FROM information_schema.events WHERE event_schema = ?`,
+      [name, name],
+    );
     return {
-      isEmpty: (await listNames('tables')).length === 0,
+      isEmpty: programs.length === 0 && (await listNames('tables')).length === 0,
       brokenViews: views.filter((view) => !working.has(view)),
     };
   };

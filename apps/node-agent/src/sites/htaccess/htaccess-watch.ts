@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { HTACCESS_EFFECTS, MAX_HTACCESS_NOTES, type HtaccessAnswer, type ServedSite } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { SitePort } from '#libs/host';
-import { translateHtaccess, type AccessRules } from '#libs/sites';
+import { listNotesUnderApache, translateHtaccess, type AccessRules } from '#libs/sites';
 import type { Clock } from '../../shared/clock.js';
 import { CommandRefused } from '../../shared/command-errors.js';
 import type { Log } from '../../shared/log.js';
@@ -115,10 +115,12 @@ export class HtaccessWatch {
     return found;
   }
 
-  private async search({ id, user, uid, documentRoot = '' }: ServedSite): Promise<HtaccessAnswer> {
+  private async search({ id, user, uid, documentRoot = '', usesApache }: ServedSite): Promise<HtaccessAnswer> {
     const { port, www } = this.options;
     const { files, isComplete } = await port.readHtaccessFiles(uid, `${www}/${user}/html/${documentRoot}`);
-    const { rules: found, notes } = translateHtaccess(files);
+    // The rules are kept for a site with Apache too, so that they apply at once when Apache is turned off.
+    const { rules: found, notes: withoutApache } = translateHtaccess(files);
+    const notes = usesApache === true ? listNotesUnderApache(files) : withoutApache;
     const former = this.rules.get(id);
     const next = isComplete || former === undefined ? found : keepMissing(found, former);
     const wanted = LISTS.some((list) => next[list].length > 0) ? next : undefined;

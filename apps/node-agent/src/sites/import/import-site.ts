@@ -21,6 +21,8 @@ export interface SiteImport {
   readonly now: Date;
   /** How many more bytes the site may use. If null, only its quota limits it. */
   readonly roomBytes?: number | null;
+  /** Completes the unpacked files in this directory before they are published. */
+  readonly prepare?: (directory: string) => Promise<void>;
   /** Called after each unpacked entry. */
   readonly onEntry?: (done: number, files: number) => void;
 }
@@ -59,6 +61,7 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
     const entries = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) => onEntry?.(done, files));
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
     await asUser('/usr/bin/chmod', ['-R', 'u+rwX,go+rX', fresh]);
+    await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);
     return { entries, from: chosen, former, leftOut: contents.besides(chosen) };
   } catch (error) {

@@ -57,6 +57,17 @@ describe.runIf(process.getuid?.() === 0)(SiteImports.name, () => {
   });
   afterEach(() => rm(base, { recursive: true }));
 
+  it('names the settings that still have a path of the former server', async () => {
+    await write({
+      'b/homedir/public_html/.user.ini': "auto_prepend_file = '/home/old/public_html/wordfence-waf.php'",
+      'b/homedir/public_html/members/.htaccess': 'AuthUserFile "/var/www/vhosts/old/.htpasswd"',
+      'b/homedir/public_html/fine/.htaccess': 'Redirect /home/old /new',
+    });
+    pack('shop.tar.gz', 'b');
+    await make('shop.tar.gz');
+    expect(told).toContain('99 Check the absolute paths in these files and links: .user.ini, members/.htaccess');
+  });
+
   it('lists the available sources, and what would be imported and skipped', async () => {
     pack('shop.tar.gz', 'b');
     await write({ 'imports/two/a.example/html/index.html': 'a', 'imports/two/b.example/html/index.html': 'b' });

@@ -11,7 +11,9 @@ import { keptAt } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import { CommandRefused } from '../../shared/command-errors.js';
 import { oneLine } from '../../shared/one-line.js';
+import { asSiteUser } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
+import { findFormerPaths } from './former-paths.js';
 import type { ImportDirectory } from './import-directory.js';
 import { importSite } from './import-site.js';
 import { type ImportSource, readSource, type SourceQuestion } from './import-source.js';
@@ -77,6 +79,10 @@ export class SiteImports {
         now: clock.now(),
         roomBytes: wanted.roomBytes,
         onEntry,
+        prepare: async (directory) => {
+          const names = (await findFormerPaths(asSiteUser(uid), directory)).join(', ');
+          if (names !== '') onProgress(99, oneLine(`Check the absolute paths in these files and links: ${names}`, 500));
+        },
       });
       const besides = listed(leftOut);
       if (besides.length > 0) onProgress(99, `left out: ${besides.map(({ path }) => path).join(', ')}`);
@@ -124,7 +130,7 @@ const listed = (leftOut: readonly LeftOut[]): LeftOut[] =>
 /**
  * Turns an expected error into a refusal that includes its hint, so that the hint reaches the user through the manager.
  */
-async function explaining<T>(work: () => Promise<T>): Promise<T> {
+export async function explaining<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

@@ -2,7 +2,7 @@ import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { LOG_LINE_MAX_LENGTH, type SiteLog, type SiteLogLine, type SiteLogQuestion } from '#libs/contracts';
-import { type LogEntry, parsePhpLine } from '#libs/sites';
+import { apacheNameOf, parseApacheLine, parsePhpLine, type LogEntry } from '#libs/sites';
 import { oneLine } from '../../shared/one-line.js';
 import { withFile } from './followed-log.js';
 
@@ -17,11 +17,17 @@ const LINES_PER_TURN = 5000;
 
 export type CollectedLog = keyof typeof ROTATE_BYTES;
 
+interface LogFile {
+  readonly log: SiteLog;
+  readonly path: string;
+  readonly parse: (line: string) => LogEntry | null;
+}
+
 /** The logs of each site on this node. Each has a size limit of its own, so a site can only displace its own lines. */
 export class LogFiles {
   private readonly sitesDirectory: string;
 
-  /** `directory` is nginx's log directory. PHP-FPM itself writes `php/USER.log` there. */
+  /** `directory` is nginx's log directory. PHP-FPM and Apache write their own logs into `php` there. */
   constructor(private readonly directory: string) {
     this.sitesDirectory = join(directory, 'sites');
   }
@@ -50,16 +56,23 @@ export class LogFiles {
   /** Returns the newest lines that match, oldest first. */
   async search(user: string, question: SiteLogQuestion): Promise<SiteLogLine[]> {
     const lines: SiteLogLine[] = [];
-    for (const log of new Set(question.logs)) lines.push(...(await this.searchLog(user, log, question)));
+    for (const file of this.listFiles(user))
+      if (question.logs.includes(file.log)) lines.push(...(await this.searchFile(file, question)));
     return lines.sort((one, other) => one.atMs - other.atMs).slice(-question.limit);
   }
 
-  private async searchLog(user: string, log: SiteLog, question: SiteLogQuestion): Promise<SiteLogLine[]> {
+  private listFiles(user: string): LogFile[] {
+    return [
+      { log: 'access', path: join(this.sitesDirectory, user, 'access.log'), parse: parseCollectedLine },
+      { log: 'error', path: join(this.sitesDirectory, user, 'error.log'), parse: parseCollectedLine },
+      { log: 'error', path: join(this.directory, 'php', `${apacheNameOf(user)}.log`), parse: parseApacheLine },
+      { log: 'php', path: join(this.directory, 'php', `${user}.log`), parse: parsePhpLine },
+    ];
+  }
+
+  private async searchFile({ log, path, parse }: LogFile, question: SiteLogQuestion): Promise<SiteLogLine[]> {
     const { afterMs, untilMs, limit } = question;
     const search = question.search.toLowerCase();
-    const path =
-      log === 'php' ? join(this.directory, 'php', `${user}.log`) : join(this.sitesDirectory, user, `${log}.log`);
-    const parse = log === 'php' ? parsePhpLine : parseCollectedLine;
     const found: SiteLogLine[] = [];
     for await (const lines of readBackwards([path, `${path}.1`])) {
       for (const entry of lines.flatMap((line) => parse(line) ?? [])) {

@@ -1,12 +1,21 @@
 import { renderLauncherTable, type LaunchedPool, type SitePort } from '#libs/host';
-import { poolsDirectoryOf, renderPhpFpm, WEB_USER, type PhpPool, type WebPlaces } from '#libs/sites';
+import {
+  apacheNameOf,
+  poolsDirectoryOf,
+  renderApache,
+  renderPhpFpm,
+  WEB_USER,
+  type PhpPool,
+  type SiteApache,
+  type WebPlaces,
+} from '#libs/sites';
 
 const IDLE_SECONDS = 300;
 
 /** The directory with the log of each site's PHP-FPM master. */
 export const phpLogDirectoryOf = ({ state }: WebPlaces): string => `${state}/log/php`;
 
-/** Manages the files from which the launcher starts each site's PHP-FPM. */
+/** Manages the files from which the launcher starts each site's PHP-FPM and Apache. */
 export class PhpPools {
   private readonly directory: string;
   /** The configuration that was last written, by user. */
@@ -25,24 +34,34 @@ export class PhpPools {
   }
 
   /** Writes the configurations that have changed, and returns the launcher's table. */
-  async write(pools: readonly PhpPool[]): Promise<string> {
+  async write(pools: readonly PhpPool[], apaches: readonly SiteApache[]): Promise<string> {
+    const launched: LaunchedPool[] = [
+      ...pools.map((pool) => ({
+        ...pool,
+        configuration: renderPhpFpm(pool, this.places),
+        opcacheMegabytes: pool.settings.opcacheMegabytes ?? null,
+        cgroupFiles: this.cgroupFilesOf(pool.user),
+      })),
+      ...apaches.map((apache) => ({
+        ...apache,
+        user: apacheNameOf(apache.user),
+        configuration: renderApache(apache, this.places),
+        opcacheMegabytes: null,
+        cgroupFiles: this.cgroupFilesOf(apache.user),
+      })),
+    ];
     const present = await this.port.entries(this.directory);
-    const launched: LaunchedPool[] = [];
-    for (const pool of pools) {
-      const { user, uid, program, settings } = pool;
-      const configuration = renderPhpFpm(pool, this.places);
+    for (const { user, uid, configuration } of launched) {
       if (this.written.get(user) !== configuration || !present.has(`${user}.conf`))
         await this.port.share(`${this.directory}/${user}.conf`, configuration, uid);
       this.written.set(user, configuration);
-      const opcacheMegabytes = settings.opcacheMegabytes ?? null;
-      launched.push({ user, uid, program, configuration, opcacheMegabytes, cgroupFiles: this.cgroupFilesOf(user) });
     }
     const logDirectory = phpLogDirectoryOf(this.places);
     const settings = { poolsDirectory: this.directory, logDirectory, webUser: WEB_USER, idleSeconds: IDLE_SECONDS };
     return renderLauncherTable(settings, launched);
   }
 
-  /** Removes the configuration and the log of all sites except these. */
+  /** Removes the configuration and the log of all programs except these. */
   async keep(users: ReadonlySet<string>): Promise<void> {
     for (const user of await this.usersWith('.conf')) {
       if (users.has(user)) continue;
@@ -52,19 +71,22 @@ export class PhpPools {
     }
   }
 
-  /** Whether the launcher has opened the socket of each of these sites, or has given up on it. */
-  async areListening(users: ReadonlySet<string>): Promise<boolean> {
+  /** Whether each of these programs accepts connections, or the launcher has given up on it. */
+  async areListening(names: readonly string[]): Promise<boolean> {
     const present = await this.port.entries(this.directory);
-    return [...users].every((user) => present.has(`${user}.sock`) || present.has(`${user}.failed`));
+    const pids = await this.port.entries(`${this.directory}/apache`);
+    return names.every(
+      (name) => present.has(`${name}.sock`) || pids.has(`${name}.pid`) || present.has(`${name}.failed`),
+    );
   }
 
-  /** Returns a message for each site whose PHP-FPM does not start, by user. */
+  /** Returns a message for each site whose PHP-FPM or Apache does not start, by user. */
   async readFailures(): Promise<[string, string][]> {
     const logs = phpLogDirectoryOf(this.places);
-    return (await this.usersWith('.failed')).map((user) => [
-      user,
-      `its PHP-FPM does not start; see ${logs}/${user}.log`,
-    ]);
+    return (await this.usersWith('.failed')).map((name) => {
+      const [user = ''] = name.split('.');
+      return [user, `its ${name === user ? 'PHP-FPM' : 'Apache'} does not start; see ${logs}/${name}.log`];
+    });
   }
 
   private async usersWith(suffix: string): Promise<string[]> {

@@ -7,8 +7,14 @@ export function findPhpProgram({ phpFpm }: WebPrograms, { phpSettings }: ServedS
   return (version === undefined ? [...phpFpm.values()].at(-1) : phpFpm.get(version)) ?? null;
 }
 
-/** Says which package a site needs if `findPhpProgram` finds nothing. */
-export function describeMissingPhp({ phpSettings }: ServedSite): string {
+/** Says which package a site needs and this node lacks. Null if none is missing. */
+export function describeMissingProgram(programs: WebPrograms, site: ServedSite): string | null {
+  if (site.php && findPhpProgram(programs, site) === null) return describeMissingPhp(site);
+  const lacksApache = site.usesApache === true && programs.apache === undefined;
+  return lacksApache ? 'Apache is not installed: apt install apache2-bin media-types' : null;
+}
+
+function describeMissingPhp({ phpSettings }: ServedSite): string {
   const version = phpSettings?.version;
   return version === undefined
     ? 'PHP-FPM is not installed: apt install php-fpm'

@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client/browser';
 
 type Ldap = Schemas['LdapView'];
 type LdapPatch = Schemas['LdapPatch'];
-export type Role = Schemas['UserRole'];
+export type Role = Exclude<Schemas['UserRole'], 'customer'>;
 export const ROLES = ['admin', 'operator', 'viewer'] as const satisfies readonly Role[];
 
 export type LdapField = Exclude<keyof Ldap, 'enabled' | 'roles'> | 'bindPassword';

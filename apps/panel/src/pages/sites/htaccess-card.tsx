@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { grantedSite } from '../../api/hosting.js';
@@ -9,6 +9,7 @@ import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
+import { ApacheDialog } from './php-dialogs.js';
 
 const t = texts.htaccess;
 
@@ -18,8 +19,10 @@ const COLUMNS: readonly Column<Schemas['HtaccessNoteView']>[] = [
   { heading: t.line, isProse: true, cell: ({ text }) => <code>{text}</code> },
 ];
 
-/** Lists, on request, the lines of a site's `.htaccess` files that are not applied. */
-export function HtaccessCard({ siteId: id }: { siteId: string }): ReactElement {
+/** Turns Apache on or off, and lists on request the lines of a site's `.htaccess` files that are not applied. */
+export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElement {
+  const { id, spec } = site;
+  const [isSwitching, setSwitching] = useState(false);
   const check = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/htaccess/examine', { params: { path: { id } } })),
   });
@@ -28,7 +31,7 @@ export function HtaccessCard({ siteId: id }: { siteId: string }): ReactElement {
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
       <CardBody className="stack">
-        <p className="soft">{t.about}</p>
+        <p className="soft">{spec.usesApache ? t.aboutApache : t.about}</p>
         <div className="try-now">
           <ActionButton
             scope="sites:write"
@@ -38,6 +41,14 @@ export function HtaccessCard({ siteId: id }: { siteId: string }): ReactElement {
             onClick={() => check.mutate()}
           >
             {t.check}
+          </ActionButton>
+          <ActionButton
+            scope="sites:write"
+            object={grantedSite(site)}
+            variant="secondary"
+            onClick={() => setSwitching(true)}
+          >
+            {t.apache.open}
           </ActionButton>
           <span className="soft grow" role="status">
             {found !== undefined &&
@@ -51,6 +62,15 @@ export function HtaccessCard({ siteId: id }: { siteId: string }): ReactElement {
             columns={COLUMNS}
             rows={found.notes}
             keyOf={({ file, line }) => `${file}:${line}`}
+          />
+        )}
+        {isSwitching && (
+          <ApacheDialog
+            site={site}
+            onClose={() => {
+              setSwitching(false);
+              check.reset();
+            }}
           />
         )}
       </CardBody>

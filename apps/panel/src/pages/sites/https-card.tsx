@@ -5,6 +5,7 @@ import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { grantedSite } from '../../api/hosting.js';
+import { useIsCustomer } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { day } from '../../texts/times.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -15,6 +16,9 @@ import { StateLabel } from '../../ui/state-label.js';
 import { ExactTime } from '../../ui/time.js';
 
 const t = texts.https;
+
+const AuthoritiesLink = (): ReactElement | null =>
+  useIsCustomer() ? null : <Link to="/certificate-authorities">{t.toAuthorities}</Link>;
 const SHOWN: Readonly<Record<Schemas['HttpsState'], ShownState>> = {
   off: 'unknown',
   waiting: 'applying',
@@ -33,7 +37,7 @@ function HttpsStatus({ status }: { status: Schemas['HttpsStatusView'] }): ReactE
   if (state === 'off') {
     return (
       <p>
-        {reason} <Link to="/certificate-authorities">{t.toAuthorities}</Link>
+        {reason} <AuthoritiesLink />
       </p>
     );
   }

@@ -108,6 +108,23 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   );
 }
 
+/** Turns a site's Apache on or off. */
+export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
+  const [usesApache, setUsesApache] = useState(site.spec.usesApache);
+  const { title, label, ifOn, ifOff } = texts.htaccess.apache;
+  return (
+    <SpecDialog site={site} title={title(site.title)} spec={{ usesApache }} isFit onClose={onClose}>
+      <Checkbox
+        id="site-apache"
+        label={label}
+        description={usesApache ? ifOn : ifOff}
+        isChecked={usesApache}
+        onChange={(_event, checked) => setUsesApache(checked)}
+      />
+    </SpecDialog>
+  );
+}
+
 /** Changes what a site may use on each node. */
 export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
   const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);

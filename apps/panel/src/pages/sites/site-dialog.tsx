@@ -15,6 +15,7 @@ import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { createSite, type NewSite, type SavedSite } from './new-site.js';
+import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress.js';
 
 const t = texts.sites;
 const GIB = 1024 ** 3;
@@ -44,13 +45,15 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const [keepsFilesOpen, setKeepsFilesOpen] = useState(site?.spec.keepsFilesOpen ?? false);
   const [automaticHttps, setAutomaticHttps] = useState(site?.spec.automaticHttps ?? 'enabled');
   const [extras, setExtras] = useState({ hasDatabase: false, hasUploadAccount: false });
+  const [wordpress, setWordpress] = useState<WordpressChoice | null>(null);
+  const hasDatabase = extras.hasDatabase || wordpress !== null;
   const [store, setStore] = useState('');
   const [virtualIp, setVirtualIp] = useState(site?.spec.virtualIp ?? '');
   // A user who only has a grant for this site may not change the quota or the virtual IP, because those settings affect
   // shared resources.
   const mayShare = useMay('sites:write');
-  const stores = useQuery(storesQuery).data?.items ?? [];
-  const addresses = useQuery(addressesQuery).data?.items ?? [];
+  const stores = useQuery({ ...storesQuery, enabled: mayShare }).data?.items ?? [];
+  const addresses = useQuery({ ...addressesQuery, enabled: mayShare }).data?.items ?? [];
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const quotaBytes = quota.trim() === '' ? 0 : bytesIn(quota);
@@ -66,7 +69,11 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const { dialog, patchOf } = useTwoEditors(site, { spec: common });
   const save = async (attempt: Attempt): Promise<SavedSite> => {
     if (site === null)
-      return createSite({ spec: { ...common, ...(store === '' ? {} : { store }) } }, extras, attempt.dryRun);
+      return createSite(
+        { spec: { ...common, ...(store === '' ? {} : { store }) } },
+        { ...extras, hasDatabase, wordpress },
+        attempt.dryRun,
+      );
     const { operation } = await answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }));
     return { operation, site: null };
   };
@@ -75,7 +82,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
       {...dialog}
       title={site === null ? t.addTitle : t.editTitle(site.title)}
       submit={t.save}
-      isFit={common.domains.length > 0 && quotaBytes !== null}
+      isFit={common.domains.length > 0 && quotaBytes !== null && (wordpress === null || isComplete(wordpress))}
       send={save}
       trial={save}
       onDone={(saved) => {
@@ -112,8 +119,9 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
           <Checkbox
             id="site-database"
             label={t.extras.database}
-            isChecked={extras.hasDatabase}
-            onChange={(_event, hasDatabase) => setExtras({ ...extras, hasDatabase })}
+            isChecked={hasDatabase}
+            isDisabled={wordpress !== null}
+            onChange={(_event, checked) => setExtras({ ...extras, hasDatabase: checked })}
           />
           <Checkbox
             id="site-upload-account"
@@ -121,6 +129,13 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             isChecked={extras.hasUploadAccount}
             onChange={(_event, hasUploadAccount) => setExtras({ ...extras, hasUploadAccount })}
           />
+          <Checkbox
+            id="site-wordpress"
+            label={texts.wordpress.install}
+            isChecked={wordpress !== null}
+            onChange={(_event, checked) => setWordpress(checked ? DEFAULT_WORDPRESS : null)}
+          />
+          {wordpress !== null && <WordpressFields choice={wordpress} onChange={setWordpress} />}
         </>
       )}
       <Choice

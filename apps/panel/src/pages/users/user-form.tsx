@@ -12,7 +12,7 @@ import { oneTimePassword } from '../../ui/secret/one-time-password.js';
 type User = Schemas['UserView'];
 type Role = Schemas['UserRole'];
 const t = texts.users;
-const ROLES: readonly Role[] = ['viewer', 'operator', 'admin'];
+const ROLES: readonly Role[] = ['customer', 'viewer', 'operator', 'admin'];
 
 function RoleChoice({ role, onChange }: { role: Role; onChange: (role: Role) => void }): ReactElement {
   return (

@@ -22,10 +22,11 @@ export const people = {
       oneTime: 'One-time password',
     },
     lockedUntil: (when: string) => `until ${when}, after too many failed logins`,
-    roles: { admin: 'Admin', operator: 'Operator', viewer: 'Viewer' },
+    roles: { admin: 'Admin', operator: 'Operator', viewer: 'Viewer', customer: 'Customer' },
     roleHelp: {
       admin: 'Has full access, including users and cluster settings.',
       operator: 'Manages services, nodes, addresses and commands, but not users or cluster settings.',
+      customer: 'Sees only the sites that you grant, and nothing else of the cluster.',
       viewer: 'Has read-only access. You can grant write access to individual services, nodes and sites.',
     },
     name: 'User name',

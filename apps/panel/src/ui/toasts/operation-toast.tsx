@@ -4,6 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { useEffect, useState, type ComponentType, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { useIsCustomer } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { inFieldWords, withHint } from '../advice.js';
 import type { OfferProps } from './toast.js';
@@ -40,6 +41,7 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
   // An operation that a user cancelled is not shown as a failure.
   const how = error?.code === 'cancelled' ? 'cancelled' : state;
   const step = steps.find((one) => one.state === 'running') ?? steps.find((one) => one.state === 'pending');
+  const isCustomer = useIsCustomer();
   const [isHeld, hold] = useState(false);
   useEffect(() => {
     if (state !== 'succeeded' || isHeld) return;
@@ -58,12 +60,14 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
       title={title}
       actionClose={<AlertActionCloseButton onClose={onClose} />}
       actionLinks={
-        <>
-          {Offer !== undefined && state === 'succeeded' && <Offer operationId={id} hold={hold} />}
-          <Link to="/operations/$operationId" params={{ operationId: id }}>
-            {texts.toasts.show}
-          </Link>
-        </>
+        !isCustomer && (
+          <>
+            {Offer !== undefined && state === 'succeeded' && <Offer operationId={id} hold={hold} />}
+            <Link to="/operations/$operationId" params={{ operationId: id }}>
+              {texts.toasts.show}
+            </Link>
+          </>
+        )
       }
     >
       {state === 'running' && (

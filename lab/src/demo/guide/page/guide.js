@@ -71,4 +71,5 @@ document.addEventListener('submit', async (event) => {
   button.removeAttribute('aria-disabled');
 });
 
+byId('blog').href = `http://blog.localhost:${location.port}/hello-world/`;
 await refresh();

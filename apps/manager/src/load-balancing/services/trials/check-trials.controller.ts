@@ -2,8 +2,9 @@ import { Body, Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import type { Actor } from '../../../platform/actor/actor.js';
-import { CurrentActor, RequireScope } from '../../../platform/actor/auth.decorators.js';
+import { CurrentActor, OpenToCustomers, RequireScope } from '../../../platform/actor/auth.decorators.js';
 import { announceOperation, type OperationAnswer } from '../../../changes/change-answers.js';
+import { assertMayFollow } from '../../../platform/actor/customers.js';
 import { IdParam } from '../../../platform/http/bodies/id-param.js';
 import { Creates, Refuses, Shows } from '../../../platform/http/openapi.js';
 import { Operates } from '../../../changes/operates.js';
@@ -43,9 +44,12 @@ export class CheckTrialsController {
 
   /** Shows the results of a trial so far. The id of a trial is the id of its operation. */
   @Get(':id')
+  @OpenToCustomers()
   @Shows(CheckTrialView)
   @Refuses('not-found')
-  async get(@IdParam() id: string): Promise<CheckTrialView> {
-    return (await this.reports.readReport(id)).view;
+  async get(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<CheckTrialView> {
+    const { operation, view } = await this.reports.readReport(id);
+    assertMayFollow(actor, operation);
+    return view;
   }
 }

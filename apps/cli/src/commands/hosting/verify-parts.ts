@@ -1,0 +1,89 @@
+import { ApiProblem, objectClient, type Schemas } from '#libs/api-client';
+import { kindOf } from '#libs/kinds';
+import { visitHttps, visitSftp } from '#libs/visit';
+import { OperationFailed } from '../../exit-codes.js';
+import { listAll } from '../../lookup.js';
+import { safeText } from '../../output/table.js';
+import type { Session } from '../../session.js';
+
+type Site = Schemas['SiteView'];
+
+interface Finding {
+  readonly text: string;
+  readonly isFault: boolean;
+}
+
+const FAILED_RUNS: readonly Schemas['CronRunState'][] = ['missed', 'lost', 'failed', 'timed-out'];
+
+/** Reports on the certificate, databases, upload accounts and cron jobs of a site, and fails if one of them does not work. */
+export async function verifyParts(session: Session, site: Site, domain: string): Promise<void> {
+  const parts = Object.entries({
+    certificate: await checkCertificate(site, domain),
+    databases: await checkDatabases(session, site),
+    'upload accounts': await checkUploads(session, site),
+    'cron jobs': await checkCronJobs(session, site),
+  });
+  for (const { text } of parts.flatMap(([, findings]) => findings)) session.printer.note(safeText(text));
+  const failed = parts.filter(([, findings]) => findings.some(({ isFault }) => isFault)).map(([name]) => name);
+  if (failed.length > 0)
+    throw new OperationFailed(`These parts of the site do not work: ${failed.join(', ')}.`, undefined);
+}
+
+async function checkCertificate({ spec, status }: Site, domain: string): Promise<Finding[]> {
+  // Managers before release 0.3 have no automatic HTTPS.
+  const automatic = (status as Partial<Site['status']>).automaticHttps;
+  const findings: Finding[] = [];
+  if (automatic !== undefined && automatic.state !== 'off' && automatic.state !== 'secured')
+    findings.push({ text: `Automatic HTTPS: ${automatic.reason}`, isFault: automatic.state === 'failing' });
+  if (status.certificate === null) return findings;
+  const secured = automatic?.names.find(({ isSecured }) => isSecured)?.name ?? domain;
+  const { state, reason } = await visitHttps({ virtualIp: spec.virtualIp, domain: secured });
+  return [...findings, { text: reason, isFault: state === 'down' }];
+}
+
+async function checkDatabases(session: Session, site: Site): Promise<Finding[]> {
+  const judge = (noun: string, { name, status }: Schemas['DatabaseView' | 'DatabaseUserView']): Finding => ({
+    text: `${noun} ${name}: ${status.reason || status.state}`,
+    isFault: status.state !== 'ready',
+  });
+  const databases = await listOwned<Schemas['DatabaseView']>(session, 'database', site);
+  const users = await listOwned<Schemas['DatabaseUserView']>(session, 'database-user', site);
+  return [...databases.map((one) => judge('Database', one)), ...users.map((one) => judge('Database user', one))];
+}
+
+async function checkUploads(session: Session, site: Site): Promise<Finding[]> {
+  const accounts = await listOwned<Schemas['UploadAccountView']>(session, 'upload-account', site);
+  const worst = (accounts.find(({ status }) => status.state !== 'up') ?? accounts[0])?.status;
+  if (worst === undefined) return [];
+  const { reason } = await visitSftp({ virtualIp: worst.address, port: worst.port });
+  // This host may be unable to reach the virtual IP, although visitors can.
+  return [
+    { text: `Upload accounts: ${worst.reason}`, isFault: worst.state !== 'up' },
+    { text: reason, isFault: false },
+  ];
+}
+
+async function checkCronJobs(session: Session, site: Site): Promise<Finding[]> {
+  const jobs = await listOwned<Schemas['CronJobView']>(session, 'cron-job', site);
+  return jobs
+    .filter(({ spec }) => spec.enabled)
+    .map(({ name, status: { blockedBy, lastRun } }) => ({
+      text: `Cron job ${name}: ${blockedBy ?? (lastRun === null ? 'no run yet' : `last run ${lastRun.state}`)}`,
+      isFault: blockedBy !== null || (lastRun !== null && FAILED_RUNS.includes(lastRun.state)),
+    }));
+}
+
+async function listOwned<View>(
+  { api }: Session,
+  type: 'database' | 'database-user' | 'upload-account' | 'cron-job',
+  { id: site }: Site,
+): Promise<readonly View[]> {
+  const client = objectClient<View>(api, kindOf(type).path);
+  try {
+    return (await listAll((query) => client.list({ ...query, site }), {})).items;
+  } catch (error) {
+    // Managers before release 0.3 lack the routes, and a token may verify sites without being allowed to read them.
+    if (error instanceof ApiProblem && [403, 404].includes(error.status)) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,56 @@
+import { Injectable } from '@nestjs/common';
+import { DomainError } from '#libs/errors';
+import { ChangesService } from '../../changes/changes.service.js';
+import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
+import { type Actor, recordedActor } from '../../platform/actor/actor.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { NodeViews } from './node-views.js';
+
+/** Has a node install the Debian packages that it reports as missing. */
+@Injectable()
+export class PackageInstallations {
+  constructor(
+    private readonly views: NodeViews,
+    private readonly changes: ChangesService,
+    private readonly operations: OperationsService,
+    private readonly outbox: CommandOutbox,
+  ) {}
+
+  /** Returns the id of the operation. */
+  async begin(actor: Actor, id: string, dryRun: boolean): Promise<string> {
+    const node = await this.views.find(id);
+    if (node === null) throw new DomainError('not-found', `There is no node ${id}.`);
+    const { name, status } = node;
+    if (!status.fresh) throw new DomainError('node-unreachable', status.reason);
+    const payload = { packages: status.missingPackages };
+    if (payload.packages.length === 0) throw new DomainError('conflict', `${name} reports no missing package.`);
+    const [action, title] = ['node.install-packages', `Install ${payload.packages.join(', ')} on ${name}`];
+    const subject = { type: 'node', id, name };
+    const { object } = await this.changes.store({
+      actor,
+      action,
+      title,
+      dryRun,
+      work: async (tx) => {
+        const operation = await this.operations.create(tx, {
+          kind: action,
+          title,
+          steps: [],
+          subject,
+          actor: recordedActor(actor),
+        });
+        const step = { name: `install:${name}`, title: `Run apt on ${name}` };
+        await this.outbox.add(tx, {
+          machineId: id,
+          machineName: name,
+          type: 'packages.install',
+          operationId: operation.id,
+          payload,
+          step,
+        });
+        return { subject, before: null, after: payload, object: operation };
+      },
+    });
+    return object.id;
+  }
+}

@@ -1,0 +1,22 @@
+import { DomainError } from '#libs/errors';
+import type { Actor, OperationActor } from './actor.js';
+import { objectName } from './granted-object.js';
+
+/** Narrows a selection of sites to those that the actor may read. Null stands for all sites. */
+export function selectReadableSites(actor: Actor, ids: readonly string[] | null): readonly string[] | null {
+  if (actor.scopes.has('sites:read')) return ids;
+  const prefix = objectName('site', '');
+  return [...actor.grants]
+    .filter(([object, scopes]) => object.startsWith(prefix) && scopes.has('sites:read'))
+    .map(([object]) => object.slice(prefix.length))
+    .filter((id) => ids?.includes(id) ?? true);
+}
+
+/** A customer may follow only the operations that they have started. */
+export function assertMayFollow(
+  actor: Actor,
+  operation: { readonly id: string; readonly actor: OperationActor | null },
+): void {
+  if (actor.role === 'customer' && operation.actor?.userId !== actor.userId)
+    throw new DomainError('not-found', `There is no operation ${operation.id}.`);
+}

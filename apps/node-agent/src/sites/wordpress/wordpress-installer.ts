@@ -1,0 +1,90 @@
+import { databaseSocketPath, type ServedSite, type WordpressInstallation } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import { type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
+import type { Clock } from '../../shared/clock.js';
+import type { ImportDirectory } from '../import/import-directory.js';
+import { importSite } from '../import/import-site.js';
+import { explaining } from '../import/site-imports.js';
+import { describeMissingProgram, findPhpProgram } from '../php/php-versions.js';
+import { INSTALL_SCRIPT } from './install-script.js';
+
+export interface WordpressInstallerOptions {
+  readonly imports: ImportDirectory;
+  readonly sites: () => readonly ServedSite[];
+  readonly port: Pick<SitePort, 'programs' | 'makeFolderAs'>;
+  readonly commands: CommandRunner;
+  readonly cgroupFilesOf: (user: string) => readonly string[];
+  readonly www: string;
+  readonly clock: Clock;
+}
+
+/** How long to wait for a site that was created a moment ago, and then for its database. */
+const PATIENCE_SECONDS = 60;
+const POLL_MS = 250;
+const INSTALL_MS = 600_000;
+
+/**
+ * Installs WordPress into a site. The files are published only after the installation, because any visitor could use
+ * the installer of WordPress to take the site over.
+ */
+export class WordpressInstaller {
+  constructor(private readonly options: WordpressInstallerOptions) {}
+
+  install(order: WordpressInstallation, onProgress: (percent: number, line: string) => void): Promise<object> {
+    const { imports, www, clock } = this.options;
+    return explaining(async () => {
+      const source = await imports.pathOf(order.source);
+      const site = await this.waitForSite(order.site);
+      onProgress(10, `Unpacking ${order.source}`);
+      const prepare = (directory: string): Promise<void> => {
+        onProgress(60, 'Creating the tables and the admin user');
+        return this.runScript(site, { ...order, directory, patienceSeconds: PATIENCE_SECONDS });
+      };
+      const { former } = await importSite({ site, source, www, now: clock.now(), prepare });
+      onProgress(100, `Log in at ${order.url}/wp-admin/. The previous pages are in ${former}.`);
+      return { url: order.url };
+    });
+  }
+
+  private async waitForSite(user: string): Promise<ServedSite> {
+    const { sites, port, www, clock } = this.options;
+    const untilMs = clock.monotonicMs() + PATIENCE_SECONDS * 1000;
+    for (;;) {
+      try {
+        const site = sites().find((one) => one.user === user && one.state === 'active');
+        if (site?.databaseServiceId === undefined) throw new Error('it is not active, or has no database');
+        // This fails until the site's directory exists on its store.
+        await port.makeFolderAs(site.uid, `${www}/${user}/tmp`);
+        return site;
+      } catch (error) {
+        if (clock.monotonicMs() > untilMs)
+          throw new DomainError('conflict', `The site ${user} is not ready on this node: ${messageOf(error)}`);
+      }
+      await clock.sleep(POLL_MS);
+    }
+  }
+
+  private async runScript(site: ServedSite, input: object): Promise<void> {
+    const { port, commands, cgroupFilesOf } = this.options;
+    const programs = await port.programs();
+    // Debian's PHP-FPM depends on the command line program of the same version.
+    const program = findPhpProgram(programs, site)?.replace('/sbin/php-fpm', '/bin/php');
+    if (program === undefined)
+      throw new DomainError('conflict', describeMissingProgram(programs, site) ?? 'PHP is off.');
+    const socket = databaseSocketPath(site.databaseServiceId ?? '');
+    const php = { program, args: ['-d', `mysqli.default_socket=${socket}`, '-r', INSTALL_SCRIPT] };
+    const asUser = wrapCommand(php, { user: { uid: site.uid, gid: site.uid }, deathSignal: 'KILL' });
+    const { stdout, stderr } = await commands.run({
+      ...inCgroups(asUser, cgroupFilesOf(site.user)),
+      stdin: JSON.stringify(input),
+      timeoutMs: INSTALL_MS,
+      expectedExitCodes: [0, 1, 255],
+    });
+    if (stdout.endsWith('installed')) return;
+    const reason = `${stderr.slice(-400)} ${stdout
+      .replaceAll(/<[^<>]*>/g, '')
+      .trim()
+      .slice(-400)}`.trim();
+    throw new DomainError('conflict', `WordPress was not installed, and the site keeps its pages. ${reason}`);
+  }
+}

@@ -1,0 +1,98 @@
+import { apacheNameOf, poolsDirectoryOf } from './php-fpm.js';
+import type { SiteApache, WebPlaces } from './site.js';
+import { word } from './word.js';
+
+/** Both are privileged, so that no site can listen in the place of another site's Apache. */
+export const APACHE_PORTS = { http: 591, https: 592 } as const;
+/** The headers in which nginx proves that a request is its own, and names the visitor. */
+export const APACHE_HEADERS = { key: 'X-Directorate-Key', client: 'X-Directorate-Client' } as const;
+/** Matches the names of PHP files, and of the copies that editors leave of them. */
+export const PHP_SOURCE = String.raw`\.(ph(p[0-9s]?|tml|ar)|inc)([~.][^/]*)?\z`;
+
+/** No module that starts programs is listed, because they would inherit the right to use privileged ports. */
+const MODULES = `mpm_event access_compat alias auth_basic auth_digest authn_core authn_file authz_core authz_groupfile
+  authz_host authz_user autoindex deflate dir env expires filter headers mime negotiation proxy proxy_fcgi remoteip
+  rewrite setenvif ssl`.split(/\s+/);
+
+/** Each site's Apache has a loopback address of its own. The uids of sites are below 65,536. */
+export const apacheAddressOf = (uid: number): string => `127.91.${uid >> 8}.${uid & 255}`;
+
+/** Nobody verifies this certificate. Apache needs one, because only a TLS connection turns `%{HTTPS}` on. */
+export const apacheCertificateOf = ({ run }: WebPlaces): string => `${run}/apache.pem`;
+
+/** Renders the configuration of one site's Apache. The launcher starts it as the site's user, with the log open. */
+export function renderApache(site: SiteApache, places: WebPlaces): string {
+  const [user, address] = [word(site.user), apacheAddressOf(site.uid)];
+  const home = `${word(places.www)}/${user}`;
+  const root = site.documentRoot === undefined ? `${home}/html` : `${home}/html/${word(site.documentRoot)}`;
+  const pids = `${word(poolsDirectoryOf(places))}/apache`;
+  const phpHandler = `SetHandler "proxy:unix:${word(places.run)}/doors/${user}.sock|fcgi://localhost"`;
+  // Every local user can connect, and could otherwise claim an address that an .htaccess admits.
+  const onlyFromNginx = `RewriteEngine on
+  RewriteCond %{HTTP:${APACHE_HEADERS.key}} !=${word(site.key)} [NV]
+  RewriteRule ^ - [F]`;
+  return String.raw`# Written by directorate-agent; what is changed here is overwritten.
+${MODULES.map((name) => `LoadModule ${name}_module /usr/lib/apache2/modules/mod_${name}.so`).join('\n')}
+ServerName localhost
+ServerTokens Prod
+TraceEnable off
+DefaultRuntimeDir ${pids}
+PidFile ${pids}/${apacheNameOf(user)}.pid
+ErrorLog /proc/self/fd/2
+ErrorLogFormat "[%{c}t] [%l] %E: [client\ %a] %M"
+LogLevel error
+Listen ${address}:${APACHE_PORTS.http} http
+Listen ${address}:${APACHE_PORTS.https} https
+# Sets SO_REUSEPORT, so that a new Apache can listen before the one that it replaces stops.
+ListenCoresBucketsRatio 1024
+StartServers 1
+ServerLimit 1
+ThreadLimit ${site.threads}
+ThreadsPerChild ${site.threads}
+MaxRequestWorkers ${site.threads}
+MinSpareThreads 1
+GracefulShutdownTimeout 330
+Timeout 300
+KeepAlive off
+# A mapped file that another node truncates would crash Apache.
+EnableMMAP off
+AllowEncodedSlashes NoDecode
+LimitRequestBody 0
+TypesConfig /etc/mime.types
+DirectoryIndex index.html index.htm index.php
+DocumentRoot ${root}
+RemoteIPHeader ${APACHE_HEADERS.client}
+RemoteIPInternalProxy 127.0.0.0/8
+ProxyFCGISetEnvIf true !HTTP_X_DIRECTORATE_KEY
+<Directory />
+  AllowOverride None
+  Require all denied
+</Directory>
+<Directory ${root}>
+  # Directives of mod_php, such as php_value, would otherwise cause status 500.
+  AllowOverride All Nonfatal=Unknown
+  Options FollowSymLinks
+  CGIPassAuth on
+  Require all granted
+</Directory>
+<FilesMatch "\.php\z">
+  ${site.hasPhp ? phpHandler : 'SetHandler none'}
+  # PHP would answer for a missing script itself, in place of ErrorDocument and FallbackResource.
+  <If "! -f %{REQUEST_FILENAME}">
+    SetHandler none
+  </If>
+</FilesMatch>
+# An .htaccess from another host may name a handler that does not exist here. Apache would then send the source code.
+Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#(?i)${PHP_SOURCE}# && %{REQUEST_FILENAME} !~ /^proxy:/"
+<VirtualHost ${address}:${APACHE_PORTS.http}>
+  ServerName http://localhost:80
+  ${onlyFromNginx}
+</VirtualHost>
+<VirtualHost ${address}:${APACHE_PORTS.https}>
+  ServerName https://localhost:443
+  SSLEngine on
+  SSLCertificateFile ${word(apacheCertificateOf(places))}
+  ${onlyFromNginx}
+</VirtualHost>
+`;
+}

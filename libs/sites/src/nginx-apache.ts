@@ -1,0 +1,68 @@
+import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf } from './apache.js';
+import { HIDDEN_PATH, keyOf } from './nginx-paths.js';
+import { PAGES } from './pages.js';
+import { HEALTH_PATH, type WebPlaces, type WebSite } from './site.js';
+import { word } from './word.js';
+
+interface ApacheLines {
+  readonly maps: readonly string[];
+  /** Goes into the server block, after the answers that need no file lookup. */
+  readonly rule: readonly string[];
+}
+
+/** Renders what passes the requests of some sites to their own Apache. Without such a site, it renders nothing. */
+export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces): ApacheLines {
+  const proxied = sites.flatMap((site) => (site.apache === undefined ? [] : [{ name: keyOf(site), ...site.apache }]));
+  if (proxied.length === 0) return { maps: [], rule: [] };
+  const mapByUser = (variable: string, valueOf: (site: (typeof proxied)[number]) => string): string[] => [
+    `map $directorate_user ${variable} {`,
+    '  volatile;',
+    '  default "";',
+    ...proxied.map((site) => `  ${site.name} ${valueOf(site)};`),
+    '}',
+  ];
+  const maps = String.raw`# nginx itself answers for closed and hidden paths, and after an X-Accel-Redirect.
+map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
+  volatile;
+  default 1;
+  ":${HEALTH_PATH}" "";
+  "~^[^:]" "";
+  "~${HIDDEN_PATH}" "";
+}
+# Many .htaccess files test this header before they redirect to HTTPS. A CDN in front of the cluster sets its own.
+map $http_x_forwarded_proto $directorate_forwarded_proto {
+  default $http_x_forwarded_proto;
+  "" $scheme;
+}
+map $scheme $directorate_apache_port {
+  default ${APACHE_PORTS.http};
+  https ${APACHE_PORTS.https};
+}`;
+  const rule = `  if ($directorate_apache) {
+    rewrite ^ /.directorate-apache last;
+  }
+  location = /.directorate-apache {
+    internal;
+    if (!-d ${word(places.www)}/$directorate_user) {
+      return 503 '${PAGES.unavailable}';
+    }
+    proxy_pass $scheme://$directorate_apache_address:$directorate_apache_port$request_uri;
+    proxy_http_version 1.1;
+    proxy_set_header Host $directorate_host;
+    proxy_set_header ${APACHE_HEADERS.key} $directorate_apache_key;
+    proxy_set_header ${APACHE_HEADERS.client} $remote_addr;
+    proxy_set_header X-Forwarded-Proto $directorate_forwarded_proto;
+    proxy_read_timeout 300s;
+    proxy_buffers 16 16k;
+    proxy_buffer_size 32k;
+  }`;
+  return {
+    maps: [
+      ...maps.split('\n'),
+      ...mapByUser('$directorate_apache', () => '$directorate_apache_path'),
+      ...mapByUser('$directorate_apache_address', ({ uid }) => apacheAddressOf(uid)),
+      ...mapByUser('$directorate_apache_key', ({ key }) => word(key)),
+    ],
+    rule: rule.split('\n'),
+  };
+}
