@@ -1,3 +1,4 @@
+import { readlink } from 'node:fs/promises';
 import { databaseSocketPath, type ServedSite, type WordpressInstallation } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
@@ -53,7 +54,8 @@ export class WordpressInstaller {
       try {
         const site = sites().find((one) => one.user === user && one.state === 'active');
         if (site?.databaseServiceId === undefined) throw new Error('it is not active, or has no database');
-        // This fails until the site's directory exists on its store.
+        // The first call fails until the site is linked, and the second until its directory exists on the store.
+        await readlink(`${www}/${user}`);
         await port.makeFolderAs(site.uid, `${www}/${user}/tmp`);
         return site;
       } catch (error) {
