@@ -97,6 +97,11 @@ describe('a customer', () => {
     expect(answers.map(({ status }) => status)).toEqual([403, 403, 403]);
   });
 
+  it('cannot leave a change waiting for confirmation, which would block the operators', async () => {
+    const answer = await customer.patch(`/sites/${own.site}?confirmWithinSeconds=60`, { spec: { php: false } });
+    expect(answer.status).toBe(403);
+  });
+
   it('has no more with a token than its scopes allow', async () => {
     const expiresAt = new Date(Date.now() + 86_400_000);
     const withToken = async (name: string, scopes: string[]) => {

@@ -4,7 +4,7 @@ import type { EntityManager } from 'typeorm';
 import { ConfigurationHistory } from '../../fleet/revision-record/configuration-history.js';
 import type { ObjectPair } from '../../fleet/revision-record/revision.js';
 import { RevisionRepository, type WaitingRevision } from '../../fleet/revision-record/revision.repository.js';
-import type { ChangeTerms } from '../change.js';
+import type { Change, ChangeTerms } from '../change.js';
 import type { Impact } from '../impact.js';
 import { assertWithin } from './blast-radius.js';
 import { ChangeControlRepository } from './change-control.repository.js';
@@ -22,7 +22,15 @@ export class ChangeControl {
   ) {}
 
   /** Throws if the change conflicts with an unconfirmed revision or exceeds the blast radius. */
-  async guard(tx: EntityManager, terms: ChangeTerms, impact: Impact, operationId: string | null): Promise<void> {
+  async guard(
+    tx: EntityManager,
+    terms: Omit<Change<unknown>, 'work'>,
+    impact: Impact,
+    operationId: string | null,
+  ): Promise<void> {
+    // The cluster has only one waiting revision, so a customer could keep the operators from using it.
+    if (terms.actor.role === 'customer' && terms.confirmWithinSeconds !== undefined)
+      throw new DomainError('forbidden', 'A customer cannot make a change that waits for confirmation.');
     if (terms.confirmBlastRadius === undefined) return;
     const waiting = await this.revisions.unconfirmed(tx);
     if (waiting !== null) await this.assertUndisturbed(tx, waiting, terms, impact, operationId);
