@@ -89,7 +89,7 @@ export const keptStore = z.object({
   /** The number by which NFS clients recognise the file system. It never changes and is never reused. */
   fsid: z.int().min(1).max(2_000_000_000),
   backing: storeBacking,
-  /** The clients that may mount the store. One with `isStore` copies whole sites, so its root is not squashed. */
+  /** The clients that may mount the store. Root is not squashed with `isStore`, which only release 0.2 sets. */
   clients: z.array(z.object({ address: ip, isStore: z.boolean() })).max(4096),
   folders: z.array(storeDirectory).max(10_000),
   /** Directories to delete for good, both their archives and, if they still exist, the directories themselves. */

@@ -33,7 +33,6 @@ export const serverSettings = (store: KeptStore | undefined): string =>
     ? SERVER_SETTINGS
     : `${SERVER_SETTINGS}host=${store.floatingAddress}\n[nfsdcld]\nstoragedir=${keptAt(store.name)}/.nfs-clients\n`;
 
-/** Storage nodes keep root access, because they copy whole sites. Root is squashed for all other clients. */
 const optionsOf = (store: KeptStore, isStore: boolean): string =>
   `rw,sync,no_subtree_check,${isStore ? 'no_root_squash' : 'root_squash'},sec=sys,fsid=${store.fsid}`;
 

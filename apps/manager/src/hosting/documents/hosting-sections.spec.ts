@@ -84,10 +84,10 @@ describe(hostingSections.name, () => {
     expect(sections.get(NODE.id)?.mounts?.[0]?.source).toMatchObject({ servers: ['10.0.0.30', '192.0.2.30'] });
   });
 
-  it('lets other storage nodes copy as root', () => {
+  it('gives other storage nodes no root access', () => {
     const other = machine('other', ['storage'], '10.0.0.31');
     const clients = hostingSections({ ...VIEW, machines: [FILER, other] }).get(FILER.id)?.stores?.[0]?.clients;
-    expect(clients).toEqual([{ address: '10.0.0.31', isStore: true }]);
+    expect(clients).toEqual([{ address: '10.0.0.31', isStore: false }]);
   });
 
   it('uses no network mount on the node that holds the store', () => {

@@ -86,9 +86,7 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
   const clients = machines
     .filter((machine) => !isOn(store, machine.id))
     .filter(({ roles }) => roles.includes('app-server') || roles.includes('storage'))
-    .flatMap((machine) =>
-      ownAddresses(machine, borrowed).map((address) => ({ address, isStore: machine.roles.includes('storage') })),
-    );
+    .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
   const released = moving.copies.filter(({ state }) => state === 'released');
   const gone = [...purged, ...released]
     .filter(({ storeId }) => storeId === id)
