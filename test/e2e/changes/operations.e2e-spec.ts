@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { get as httpGet } from 'node:http';
 import { type AddressInfo } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { OperationRetention } from '../../../apps/manager/src/records/operations/operation-retention.js';
 import { OperationsService } from '../../../apps/manager/src/records/operations/operations.service.js';
@@ -187,5 +187,23 @@ describe('a request that was interrupted by a manager crash', () => {
       { 'idempotency-key': lost },
     );
     expect(problemOf(refused)).toMatchObject({ status: 409, code: 'conflict' });
+  });
+});
+
+describe('a change that PostgreSQL ends to resolve a deadlock', () => {
+  it('is repeated, and stored once', async () => {
+    const database = await TestDatabase.connect(stores.postgres.url);
+    onTestFinished(() => database.close());
+    await database.rows('BEGIN; LOCK TABLE audit_entry IN EXCLUSIVE MODE');
+    const created = admin
+      .post('/sms/links', { name: 'once', spec: { transport: { kind: 'loopback' } } })
+      .then(({ status }) => status);
+    await expect
+      .poll(() => database.rows(`SELECT FROM pg_locks WHERE NOT granted AND relation = 'audit_entry'::regclass`))
+      .not.toEqual([]);
+    // PostgreSQL ends the transaction that has waited longer. On a stalled host, it may end this one instead.
+    await database.rows('LOCK TABLE sms_link IN EXCLUSIVE MODE').catch(() => undefined);
+    await database.rows('ROLLBACK');
+    expect([await created, await database.rows('SELECT name FROM sms_link')]).toEqual([202, [{ name: 'once' }]]);
   });
 });

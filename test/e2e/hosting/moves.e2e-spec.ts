@@ -312,7 +312,8 @@ describe('a whole store', () => {
         202,
       );
     }
-    await admin.delete(`/sites/${await idOf('/sites', 'gone')}`);
+    const deleted = await admin.delete(`/sites/${await idOf('/sites', 'gone')}`);
+    expect(deleted.status, deleted.text).toBe(202);
   });
 
   it('moves site by site, and names the sites that stay', async () => {

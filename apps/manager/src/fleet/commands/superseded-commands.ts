@@ -13,12 +13,17 @@ export class SupersededCommands {
    * commands that were already superseded. They then wait for the newer command's outcome.
    */
   async supersedeOlder(tx: EntityManager, newer: { readonly id: string; readonly machineId: string }): Promise<void> {
-    await tx.query(
-      `UPDATE command SET state = 'superseded', superseded_by = $1
-       WHERE machine_id = $2 AND id <> $1 AND type = 'machine-state.apply'
-         AND (state IN ('pending', 'sent') OR (state = 'superseded' AND finished_at IS NULL))`,
-      [newer.id, newer.machineId],
-    );
+    // An outcome locks its own command before those that wait for it. The same order here avoids a deadlock.
+    for (const which of [
+      `state IN ('pending', 'sent')`,
+      `state = 'superseded' AND finished_at IS NULL AND superseded_by IS DISTINCT FROM $1`,
+    ]) {
+      await tx.query(
+        `UPDATE command SET state = 'superseded', superseded_by = $1
+         WHERE machine_id = $2 AND id <> $1 AND type = 'machine-state.apply' AND ${which}`,
+        [newer.id, newer.machineId],
+      );
+    }
   }
 
   /** Returns the superseded commands that this command's outcome also applies to. */
