@@ -72,7 +72,7 @@ async function measureBesideHog(cluster: HostingCluster, timer: PageTimer): Prom
       async () => {
         const { stdout } = await cluster.nodes
           .machine(CLIENT)
-          .exec(['pgrep', '--count', '--uid', String(hog.uid), '--full', 'pool|sleep']);
+          .exec(['pgrep', '--count', '--uid', String(hog.uid), '--full', '^(php-fpm: pool|sleep) ']);
         return Number(stdout) === 0;
       },
       1000,
