@@ -72,6 +72,7 @@ import { SiteTraffic1798500060000 } from './1798500060000-site-traffic.js';
 import { BackupSchedule1798500070000 } from './1798500070000-backup-schedule.js';
 import { SiteApache1798500080000 } from './1798500080000-site-apache.js';
 import { CustomerRole1798500090000 } from './1798500090000-customer-role.js';
+import { SmsSpool1798600000000 } from './1798600000000-sms-spool.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -149,4 +150,5 @@ export const MIGRATIONS = [
   BackupSchedule1798500070000,
   SiteApache1798500080000,
   CustomerRole1798500090000,
+  SmsSpool1798600000000,
 ];

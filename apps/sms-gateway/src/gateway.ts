@@ -14,9 +14,13 @@ import { LinkSet } from './links/link-set.js';
 import { openTransport } from './links/open-transport.js';
 import { MailListener } from './mail/mail-listener.js';
 import { Notices } from './notices/notices.js';
+import { BindPromises } from './peers/bind-promises.js';
 import { Inbox } from './received/inbox.js';
 import { Received } from './received/received.js';
 import { SmppListener } from './smpp/smpp-listener.js';
+import { MessageStore } from './spool/message-store.js';
+import { OutageMode } from './spool/outage-mode.js';
+import { Spool } from './spool/spool.js';
 import { GATEWAY_VERSION } from './version.js';
 
 const BEAT_MS = 1000;
@@ -46,6 +50,8 @@ export class Gateway {
   private readonly journal: JournalClient;
   private readonly links: LinkSet;
   private readonly dispatcher: Dispatcher;
+  private readonly spool: Spool;
+  private readonly outage: OutageMode;
   private readonly inbox: Inbox;
   private readonly received: Received;
   private readonly allowances = new Allowances();
@@ -64,6 +70,10 @@ export class Gateway {
 
   constructor(path: string) {
     const complaints = (): Complaints => new Complaints(this.logger);
+    const complain =
+      (own = complaints()) =>
+      (complaint: string): void =>
+        own.warn(complaint);
     const now = (): LoadedConfiguration => this.configuration.now;
     this.configuration = new Configuration(path, complaints(), (settled) => {
       this.links.configure(settled.section);
@@ -79,7 +89,14 @@ export class Gateway {
       onNews: (news) => (news === 'notices' ? this.notices.wake() : this.dispatcher.noteQueuedMessages()),
       onLoss: () => this.links.dropLeased(),
     });
+    const promises = new BindPromises({
+      machineId: () => now().file.machineId,
+      section: () => now().section,
+      mayWorkAlone: () => now().section.spool !== undefined && !this.journal.isExpelled,
+      nowMs: () => performance.now(),
+    });
     this.links = new LinkSet({
+      promises,
       machineId: () => now().file.machineId,
       open: (link) =>
         openTransport(
@@ -88,36 +105,52 @@ export class Gateway {
           join(dirname(path), 'modems'),
         ),
     });
-    const { journal, links, allowances } = this;
-    this.dispatcher = new Dispatcher({ journal, links, now, complaints: complaints() });
-    this.inbox = new Inbox({ journal, dispatcher: this.dispatcher, now, complaints: complaints() });
-    this.received = new Received({ journal, dispatcher: this.dispatcher, inbox: this.inbox });
+    this.spool = new Spool({
+      directory: () => join(dirname(path), 'spool', now().file.machineId),
+      limits: () => now().section.spool,
+      onQueued: (id) => this.outage.sender.enqueue(id),
+      complain: complain(),
+    });
+    const { journal, links, allowances, spool } = this;
+    const store = new MessageStore(journal, spool);
+    const dispatcher = new Dispatcher({ journal, spool, links, now, complaints: complaints() });
+    const inbox = new Inbox({ journal, store, dispatcher, now, complaints: complaints() });
+    [this.dispatcher, this.inbox] = [dispatcher, inbox];
+    this.received = new Received({ store, dispatcher, inbox });
+    this.outage = new OutageMode({
+      now,
+      journal,
+      spool,
+      links,
+      promises,
+      dispatcher,
+      inbox,
+      allowances,
+      complain: complain(),
+    });
     this.credentials = new Credentials(() => now().accounts);
     const isClosed = (): boolean => this.isClosed;
     this.intake = new Intake({ now, dispatcher: this.dispatcher, allowances, isClosed });
-    const httpComplaints = complaints();
     const { credentials, intake, configuration, received } = this;
     this.http = new HttpListener(
-      { credentials, intake, journal, configuration, received, health: () => this.refusal },
-      (complaint) => httpComplaints.warn(complaint),
+      { credentials, intake, store, configuration, received, health: () => this.refusal },
+      complain(),
     );
-    const clientComplaints = complaints();
     this.smpp = new SmppListener({
       credentials: this.credentials,
       allowances,
       intake: this.intake,
-      journal,
+      store,
       refusal: () => this.refusal,
       accounts: () => now().accountsById,
-      complain: (complaint) => clientComplaints.warn(complaint),
+      complain: complain(),
     });
-    const mailComplaints = complaints();
     this.mail = new MailListener({
       credentials: this.credentials,
       intake: this.intake,
       refusal: () => this.refusal,
       accounts: () => now().accountsById,
-      complain: (complaint) => mailComplaints.warn(complaint),
+      complain: complain(),
     });
     this.notices = new Notices({ journal, smpp: this.smpp, now, complaints: complaints() });
   }
@@ -133,6 +166,7 @@ export class Gateway {
     };
     // Connect to the journal only now that the ports are bound. Holding the ports proves that no other process on this
     // node is acting as the gateway.
+    await this.outage.start();
     this.journal.start();
     this.dispatcher.start();
     this.timer = setInterval(() => this.beat(), BEAT_MS);
@@ -155,12 +189,14 @@ export class Gateway {
     this.configuration.stop();
     await this.journal.stop();
     await this.http.stop();
+    await this.outage.stop();
   }
 
   private async drain(): Promise<void> {
     await Promise.all([this.smpp.stop(), this.mail.stop()]);
-    await this.dispatcher.stop();
+    await Promise.all([this.outage.drain(), this.dispatcher.stop()]);
     await this.links.stop();
+    this.outage.reportNow();
     if (this.journal.fault === null) await this.journal.request('close', {});
   }
 
@@ -183,8 +219,10 @@ export class Gateway {
   /** Why the gateway refuses messages now, or null if it accepts them. */
   private get refusal(): string | null {
     if (this.isDraining) return 'This gateway is being taken out of service.';
-    const { fault } = this.journal;
-    return fault === null ? null : `Messages cannot be stored: ${fault}.`;
+    const { fault, isDown } = this.journal;
+    if (!isDown) return fault === null ? null : `Messages cannot be stored: ${fault}.`;
+    const { refusal } = this.spool;
+    return refusal === null ? null : `Messages cannot be stored: ${fault}, and ${refusal}.`;
   }
 
   private beat(): void {
@@ -210,6 +248,7 @@ export class Gateway {
     allowances.applyCounts(answer.accepted, answer.binds, answer.demand);
     if (typeof answer.keepBinds === 'number') this.smpp.keepBinds(answer.keepBinds);
     this.oldestSeconds = answer.queued.reduce((most, { oldestSeconds }) => Math.max(most, oldestSeconds), 0);
+    this.outage.applyHeartbeat(answer);
     dispatcher.requestRouting();
     notices.wake();
     if (!this.isStopping) void this.inbox.storeOverdue();
@@ -232,6 +271,7 @@ export class Gateway {
       acceptedPerSecond: ((this.counted.accepted - accepted) * 1000) / Math.max(1, this.counted.atMs - atMs),
       queued: links.reduce((sum, { queued }) => sum + queued, 0),
       oldestQueuedSeconds: this.oldestSeconds,
+      ...this.outage.describe(),
     };
   }
 }

@@ -40,6 +40,8 @@ export const alarmWays = z.object({
       networks: texts,
     })
     .nullable(),
+  /** Set for a manager watchdog whose node runs an SMS gateway. */
+  gateway: z.object({ sender: z.string() }).optional(),
   snmp: z.object({ receivers: texts, inform: z.boolean(), oid: z.string(), community: z.string() }).nullable(),
 });
 

@@ -23,6 +23,8 @@ export * from './cron-schedule.js';
 export * from './sms/sms-configuration.js';
 export * from './sms/gateway-file.js';
 export * from './sms/sms-journal.js';
+export * from './sms/sms-messages.js';
+export * from './sms/sms-peers.js';
 export * from './sms/journal-frames.js';
 export * from './sections.js';
 export * from './shared-lists.js';

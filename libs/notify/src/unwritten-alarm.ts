@@ -6,6 +6,8 @@ interface Round {
   readonly settings: Addressees & Policy;
   readonly cluster: string;
   readonly now: Date;
+  /** Whether `deliver` can send SMS through a gateway. */
+  readonly hasGateway?: boolean;
   /** Resolves to null on success, otherwise to the reason for the failure. */
   readonly deliver: (notice: Notice) => Promise<string | null>;
 }
@@ -45,11 +47,11 @@ export class UnwrittenAlarm {
   }
 
   /** Sends the notices that are due, and retries those that failed earlier. */
-  async sendDue({ settings, cluster, now, deliver }: Round): Promise<void> {
+  async sendDue({ settings, cluster, now, hasGateway = false, deliver }: Round): Promise<void> {
     if (this.alarm !== null) {
       const news = newsOf(this.alarm, settings, now);
       const notices = noticesOf(news, { settings, cluster, now, waiting: this.waiting });
-      this.waiting.push(...notices.filter(({ way }) => way !== 'sms'));
+      this.waiting.push(...notices.filter(({ way }) => hasGateway || way !== 'sms'));
       this.alarm =
         this.alarm.clearedAt === null
           ? { ...this.alarm, notified: news.at(-1)?.notified ?? this.alarm.notified }

@@ -4,7 +4,7 @@ import { PROJECT, Refusal } from '../project.mjs';
 const manager = (...directories) => directories.map((directory) => `apps/manager/src/${directory}`);
 const agent = (...directories) => directories.map((directory) => `apps/node-agent/src/${directory}`);
 const cli = (...directories) => directories.map((directory) => `apps/cli/src/${directory}`);
-const SMS = [...manager('sms'), 'libs/sms', 'libs/smpp', 'apps/sms-gateway', ...agent('sms')];
+const SMS = [...manager('sms'), 'libs/sms', 'libs/sms-peer', 'libs/smpp', 'apps/sms-gateway', ...agent('sms')];
 
 /**
  * The sources that each directory of e2e specs covers. If a changed source is in none of these lists, all e2e specs

@@ -79,12 +79,11 @@ describe('an accepted message reaches the provider', () => {
 
   it('once, when the confirmation that it was stored is lost and the client retries with the same key', async () => {
     await expect.poll(async () => Object.keys(await cluster.states())).toEqual(['sent']);
-    loseAnswerOf('sms-accept');
+    const isLost = loseAnswerOf('sms-accept');
     const message = { to: '+447700900123', text: 'stored' };
     const send = async () =>
       (await ask(owner.ports.http, 'POST', '/messages', message, { 'idempotency-key': 'a' })).status;
-    expect(await send()).toBe(503);
-    await expect.poll(send).toBe(202);
+    expect([await send(), await send(), isLost()]).toEqual([202, 202, true]);
     await expect.poll(() => sent('stored')).toEqual(['stored']);
   });
 
@@ -98,38 +97,42 @@ describe('an accepted message reaches the provider', () => {
     expect(sent(text)).toEqual([text]);
   });
 
-  it.runIf(process.getuid?.() === 0)('after a full disk, during which clients get "try again"', async () => {
-    const { dir, postgres } = cluster.stores;
-    const disk = join(dir, 'pg/data/base');
-    await postgres.stop();
-    await rename(disk, `${disk}-former`);
-    await mkdir(disk);
-    execFileSync('/usr/bin/mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES}`, 'small', disk]);
-    onTestFinished(async () => {
+  it.runIf(process.getuid?.() === 0)(
+    'after a full disk, during which clients get "try again" once the spool is full',
+    async () => {
+      await cluster.configure({ spool: { mostMessages: 20 } });
+      const { dir, postgres } = cluster.stores;
+      const disk = join(dir, 'pg/data/base');
       await postgres.stop();
-      execFileSync('/usr/bin/cp', ['-a', `${disk}/.`, `${disk}-former`]);
-      execFileSync('/usr/bin/umount', ['-l', disk]);
-      await rename(`${disk}-former`, disk);
+      await rename(disk, `${disk}-former`);
+      await mkdir(disk);
+      execFileSync('/usr/bin/mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES}`, 'small', disk]);
+      onTestFinished(async () => {
+        await postgres.stop();
+        execFileSync('/usr/bin/cp', ['-a', `${disk}/.`, `${disk}-former`]);
+        execFileSync('/usr/bin/umount', ['-l', disk]);
+        await rename(`${disk}-former`, disk);
+        await postgres.start();
+      });
+      execFileSync('/usr/bin/cp', ['-a', `${disk}-former/.`, disk]);
       await postgres.start();
-    });
-    execFileSync('/usr/bin/cp', ['-a', `${disk}-former/.`, disk]);
-    await postgres.start();
-    await vi.waitFor(async () => expect((await post(owner, 'with room')).status).toBe(202));
-    await expect(writeFile(join(disk, 'filler'), Buffer.alloc(DISK_BYTES))).rejects.toThrow('ENOSPC');
+      await vi.waitFor(async () => expect((await post(owner, 'with room')).status).toBe(202));
+      await expect(writeFile(join(disk, 'filler'), Buffer.alloc(DISK_BYTES))).rejects.toThrow('ENOSPC');
 
-    const accepted: string[] = [];
-    let status = 202;
-    while (status === 202 && accepted.length < 2000) {
-      const text = `full ${accepted.length}`;
-      ({ status } = await post(owner, text));
-      if (status === 202) accepted.push(text);
-    }
-    expect(status).toBe(503);
+      const accepted: string[] = [];
+      let status = 202;
+      while (status === 202 && accepted.length < 2000) {
+        const text = `full ${accepted.length}`;
+        ({ status } = await post(owner, text));
+        if (status === 202) accepted.push(text);
+      }
+      expect(status).toBe(503);
 
-    await rm(join(disk, 'filler'));
-    await vi.waitFor(async () => expect((await post(owner, 'full no more')).status).toBe(202));
-    await expect.poll(() => new Set(sent('full'))).toEqual(new Set([...accepted, 'full no more']));
-  });
+      await rm(join(disk, 'filler'));
+      await vi.waitFor(async () => expect((await post(owner, 'full no more')).status).toBe(202));
+      await expect.poll(() => new Set(sent('full'))).toEqual(new Set([...accepted, 'full no more']));
+    },
+  );
 });
 
 describe('a provider with TLS', () => {

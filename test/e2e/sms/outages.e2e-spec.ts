@@ -65,12 +65,14 @@ describe.concurrent('nothing that was accepted is lost', () => {
     await gone;
     for (const endMs = performance.now() + 60_000; performance.now() < endMs;) {
       await sleep(2000);
-      const { status, headers, body } = await post({ text: 'away' });
-      expect([status, headers.get('retry-after'), body['hint']]).toEqual([503, '2', expect.stringContaining('again')]);
-      const answer = await client.submit({ destination_addr: PHONE, short_message: 'away' });
-      expect(answer.command_status).toBe(STATUS.systemError);
-      expect((await ask(ports.http, 'GET', '/health')).status).toBe(503);
+      const text = `away ${accepted.length}`;
+      accepted.push(text, `${text} by SMPP`);
+      expect((await post({ text })).status).toBe(202);
+      const answer = await client.submit({ destination_addr: PHONE, short_message: `${text} by SMPP` });
+      expect(answer.command_status).toBe(STATUS.ok);
+      expect((await ask(ports.http, 'GET', '/health')).status).toBe(200);
     }
+    await expect.poll(texts).toContain(accepted.at(-1));
     await cluster.stores.postgres.start();
     await until({ sent: accepted.length });
     expect([texts(), provider.mostBinds, client.isOpen]).toEqual([accepted.toSorted(), 1, true]);
@@ -101,8 +103,7 @@ describe.concurrent('nothing that was accepted is lost', () => {
     const { provider, cutCable, post, texts, until } = await rig(context);
     const send = async (): Promise<number> => (await post({ text: 'again' }, { 'idempotency-key': 'order-1' })).status;
     cutCable();
-    expect(await send()).toBe(503);
-    await vi.waitFor(async () => expect(await send()).toBe(202), LONG);
+    expect([await send(), await send()]).toEqual([202, 202]);
     await until({ sent: 1 });
     expect([texts(), provider.mostBinds]).toEqual([['again'], 1]);
   });

@@ -6,6 +6,7 @@ import { managerPair } from '../manager-pair/pair-suite.js';
 import { twoMachines } from '../manager-pair/two-machines.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { smsPairs } from '../redundancy/sms-suite.js';
+import { smsLocations } from '../redundancy/sms-two-locations.js';
 import { replicatedStore } from '../replicated-store/drbd-suite.js';
 import { storeFencing } from '../replicated-store/fencing-suite.js';
 import { balancing } from '../scenarios/balancing-suite.js';
@@ -17,6 +18,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   demonstrations,
   redundancyGroups,
   smsPairs,
+  smsLocations,
   managerPair,
   twoMachines,
   replicatedStore,
@@ -34,6 +36,7 @@ export const CORE: readonly string[] = [
   'node-down',
   'drain',
   'sms',
+  'sms-without-manager',
   'manager-down',
   'site',
   'vip-failover',

@@ -26,6 +26,7 @@ import { schedulers } from './schedulers.js';
 import { sftp } from './sftp.js';
 import { site } from './site.js';
 import { slowStart } from './slow-start.js';
+import { smsWithoutManager } from './sms-without-manager.js';
 import { sms } from './sms.js';
 import { sorry } from './sorry.js';
 import { storageExternal } from './storage-external.js';
@@ -68,6 +69,7 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...slowStart, covers: HEALTH_CHECKS },
     { ...drain, covers: [...BALANCING, 'libs/pool'] },
     { ...sms, covers: SMS },
+    { ...smsWithoutManager, covers: SMS },
     { ...adopt, covers: [...BALANCING, 'libs/adopt'] },
     { ...panel, covers: ['apps/panel', 'apps/manager/src/access', 'libs/api-client'] },
     { ...managerDown, covers: [...CONTROL_PLANE, 'apps/node-agent/src/director'] },

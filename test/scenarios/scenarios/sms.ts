@@ -21,6 +21,19 @@ const setRoles = async (cluster: ScenarioCluster, roles: readonly string[]): Pro
   }
 };
 
+export async function startGateways(cluster: ScenarioCluster, traffic: SmsTraffic): Promise<void> {
+  await cluster.join(SPARE);
+  await setRoles(cluster, ['app-server', 'sms']);
+  await traffic.start(NODES.map((node) => cluster.nodeId(node)));
+  await traffic.untilBoundBy(HOLDER);
+}
+
+export async function stopGateways(cluster: ScenarioCluster, traffic: SmsTraffic): Promise<void> {
+  await traffic.stop();
+  await setRoles(cluster, ['app-server']);
+  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${cluster.nodeId(SPARE)}`));
+}
+
 async function balanceBinds(cluster: ScenarioCluster, traffic: SmsTraffic): Promise<void> {
   const serviceId = await makeService(cluster, {
     name: 'sms-binds',
@@ -42,9 +55,7 @@ async function balanceBinds(cluster: ScenarioCluster, traffic: SmsTraffic): Prom
 
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const traffic = new SmsTraffic(cluster.client, cluster.api);
-  await cluster.join(SPARE);
-  await setRoles(cluster, ['app-server', 'sms']);
-  await traffic.start(NODES.map((node) => cluster.nodeId(node)));
+  await startGateways(cluster, traffic);
   const serviceId = await makeService(cluster, {
     name: 'sms',
     address: ADDRESS,
@@ -54,7 +65,6 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     servers: NODES.map((member) => ({ member })),
   });
   await untilUp(cluster, serviceId);
-  await traffic.untilBoundBy(HOLDER);
   await balanceBinds(cluster, traffic);
   measure('binds by SMPP through a virtual IP reach both gateways, and their messages the provider');
 
@@ -72,9 +82,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
   await cluster.api.finish(await cluster.api.change('DELETE', path));
   await removeService(cluster, serviceId);
-  await traffic.stop();
-  await setRoles(cluster, ['app-server']);
-  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${cluster.nodeId(SPARE)}`));
+  await stopGateways(cluster, traffic);
 }
 
 export const sms: Scenario = {

@@ -34,6 +34,13 @@ export const CONTROL_PLANE = [
 ];
 export const DIRECTOR_FAILOVER = [...inManager('load-balancing/failover'), ...inAgent('failover'), 'libs/keepalived'];
 export const WRITER_ROLES = [...inManager('redundancy'), ...inAgent('redundancy'), 'libs/etcd', 'libs/redundancy'];
-export const SMS = [...inManager('sms'), ...inAgent('sms'), 'apps/sms-gateway', 'libs/smpp', 'libs/sms'];
+export const SMS = [
+  ...inManager('sms'),
+  ...inAgent('sms'),
+  'apps/sms-gateway',
+  'libs/smpp',
+  'libs/sms',
+  'libs/sms-peer',
+];
 export const STORAGE = [...inAgent('storage'), 'libs/host/src/storage', 'libs/node-nfs', 'libs/storage'];
 export const HOSTING = [...STORAGE, ...inManager('hosting'), ...inAgent('sites'), 'libs/sites'];

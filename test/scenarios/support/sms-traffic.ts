@@ -26,6 +26,9 @@ interface Sending {
   readonly longestMs: number;
 }
 
+/** Makes the texts of each round unique, also among the scenarios that share a cluster. */
+let rounds = 0;
+
 const until = (what: string, isSo: () => boolean): Promise<unknown> =>
   eventually(what, PATIENCE_MS, () => Promise.resolve(isSo()));
 
@@ -33,8 +36,8 @@ const until = (what: string, isSo: () => boolean): Promise<unknown> =>
 export class SmsTraffic {
   readonly #lines: Line[] = [];
   readonly #made: string[] = [];
+  #bindsAlone = false;
   #provider: LabProcess | null = null;
-  #rounds = 0;
 
   constructor(
     private readonly client: LabMachine,
@@ -43,7 +46,8 @@ export class SmsTraffic {
   ) {}
 
   /** Starts the provider, and gives these nodes a link to it. */
-  async start(nodeIds: readonly string[]): Promise<void> {
+  async start(nodeIds: readonly string[], bindsAlone = false): Promise<void> {
+    this.#bindsAlone = bindsAlone;
     this.#provider = await this.#spawn('sms-provider', [CLIENT.ipv4, String(PROVIDER_PORT), '50'], this.#lines);
     await until('the provider to listen', () => this.#lines.length > 0);
     await this.api.finish(await this.api.change('PATCH', '/sms/settings', { spec: { doubt: { normal: 'resend' } } }));
@@ -55,7 +59,7 @@ export class SmsTraffic {
       password: 'pw',
       window: 10,
     };
-    await this.#make('/sms/links', 'provider', { transport, nodeIds });
+    await this.#make('/sms/links', 'provider', { transport, nodeIds, bindsAlone });
     await this.#make('/sms/routes', 'all', { links: [{ link: 'provider' }] });
     await this.#make('/sms/accounts', 'shop', { password: PASSWORD });
   }
@@ -64,6 +68,27 @@ export class SmsTraffic {
     for (const path of this.#made) await this.api.finish(await this.api.change('DELETE', path));
     await this.#provider?.kill('SIGKILL');
     await this.#provider?.exited;
+  }
+
+  async killGateway(machine: LabMachine): Promise<void> {
+    const { stdout } = await machine.exec(['ss', '-Htlnp', `sport = :${SMS_PORTS.smpp}`]);
+    const pid = /pid=(\d+)/.exec(stdout)?.[1];
+    expect(pid !== undefined, 'the node runs no gateway');
+    await machine.exec(['sh', '-c', `kill -s KILL ${pid}`]);
+  }
+
+  /** Waits until all gateways are back at the journal with empty spools, and reach each other. */
+  async untilMerged(): Promise<void> {
+    await eventually('the spools to be merged', PATIENCE_MS, async () => {
+      const { gateways } = await this.api.get<Schemas['SmsStatusView']>('/sms/status');
+      return gateways.every(
+        ({ state, spooled, outageWarning }) => state === 'serving' && spooled === 0 && outageWarning === null,
+      );
+    });
+  }
+
+  async untilTextArrives(words: string): Promise<void> {
+    await until(`an SMS with "${words}"`, () => this.#of('message').some(({ text = '' }) => text.includes(words)));
   }
 
   async untilBoundBy({ name, ipv4 }: ScenarioMember): Promise<void> {
@@ -89,18 +114,24 @@ export class SmsTraffic {
    * Sends messages while `happen` runs. No message may be lost, duplicated without a record of it, or sent through a
    * bind whose lease had ended.
    */
-  async during(address: string, happen: () => Promise<unknown>): Promise<Sending & { doubled: number; text: string }> {
-    this.#rounds += 1;
-    const word = `round${this.#rounds}`;
+  async during(
+    address: string,
+    happen: (untilMoreArrive: () => Promise<unknown>) => Promise<unknown>,
+  ): Promise<Sending & { doubled: number; pauseMs: number; text: string }> {
+    rounds += 1;
+    const word = `round${rounds}`;
     const arrived = (): Line[] => this.#of('message').filter(({ text = '' }) => text.startsWith(`${word} `));
     const told: Sending[] = [];
     const url = `http://${address}:${SMS_PORTS.http}/messages`;
     const sender = await this.#spawn('sms-sender', [url, `shop:${PASSWORD}`, word, '10000', '50'], told);
-    try {
-      await until('traffic', () => arrived().length > ROUND);
-      await happen();
+    const untilMoreArrive = (): Promise<unknown> => {
       const before = arrived().length;
-      await until('traffic afterwards', () => arrived().length > before + ROUND);
+      return until('more messages at the provider', () => arrived().length > before + ROUND);
+    };
+    try {
+      await untilMoreArrive();
+      await happen(untilMoreArrive);
+      await untilMoreArrive();
       await sender.kill('SIGTERM');
       const { value: sent } = await eventually('all to be accepted', PATIENCE_MS, () => Promise.resolve(told[0]));
       await until('all at the provider', () => new Set(arrived().map(({ text }) => text)).size === sent.accepted);
@@ -109,7 +140,7 @@ export class SmsTraffic {
       const text =
         `${sent.accepted} accepted within ${sent.longestMs} ms (attempts: ${sent.refused} refused, ${sent.unanswered} unanswered), ` +
         `none lost, ${doubled} doubled and listed; the provider waited ${pauseMs} ms at most`;
-      return { ...sent, doubled, text };
+      return { ...sent, doubled, pauseMs, text };
     } finally {
       if (told.length === 0) await sender.kill('SIGKILL');
     }
@@ -134,15 +165,14 @@ export class SmsTraffic {
 
   async #checkDoubles(arrived: readonly Line[]): Promise<number> {
     const late = this.#of('message').filter(({ bind }, place, all) => bind < (all[place - 1]?.bind ?? 0));
-    expectEqual(late.length, 0, 'messages by a bind whose time was over');
+    if (!this.#bindsAlone) expectEqual(late.length, 0, 'messages by a bind whose time was over');
     const doubled = arrived.map(({ text = '' }) => text).filter((text, place, all) => all.indexOf(text) !== place);
     for (const text of doubled) {
       const path = `/sms/messages?limit=200&text=${encodeURIComponent(text)}`;
       const { items } = await this.api.get<{ items: { id: string; text: string }[] }>(path);
-      const story = JSON.stringify(
-        await this.api.get(`/sms/messages/${items.find((one) => one.text === text)?.id ?? 'none'}`),
-      );
-      expect(story.includes('"state":"uncertain"'), `doubled in secret: ${story}`);
+      const copies = items.filter((one) => one.text === text);
+      const story = JSON.stringify(await Promise.all(copies.map(({ id }) => this.api.get(`/sms/messages/${id}`))));
+      expect(/"state":"uncertain"|"doubled":true/.test(story), `doubled in secret: ${story}`);
     }
     expect((await this.api.get<Schemas['SmsBalanceView']>('/sms/balance')).balanced, 'the balance is wrong');
     return doubled.length;

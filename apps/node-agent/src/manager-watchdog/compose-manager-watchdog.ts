@@ -1,10 +1,11 @@
-import { MANAGER_WATCHDOG_PATH, managerWatchdogStatus, reportsTaken } from '#libs/contracts';
+import { MANAGER_WATCHDOG_PATH, managerWatchdogStatus, reportsTaken, SMS_PEER_PORT } from '#libs/contracts';
 import { deliver } from '#libs/notify';
 import { askAgent } from '../identity/ask-agent.js';
 import type { Membership } from '../identity/identity.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { QueueConnection } from '../queue/queue-connection.js';
 import { ManagerWatchdog, type ManagerWatchdogOptions } from './manager-watchdog.js';
+import { sendThroughGateway } from './send-through-gateway.js';
 
 const ANSWER_MS = 3000;
 
@@ -23,7 +24,11 @@ export function composeManagerWatchdog({
   lostMajority,
 }: ManagerWatchdogContext): ManagerWatchdog {
   return new ManagerWatchdog({
-    deliver,
+    deliver: (notice, ways) => {
+      const own = member();
+      if (notice.way !== 'sms' || ways.gateway === undefined || own === null) return deliver(notice, ways);
+      return sendThroughGateway(own, SMS_PEER_PORT, { ...notice, from: ways.gateway.sender });
+    },
     lostMajority,
     clock,
     log,

@@ -154,6 +154,7 @@ export class ManagerWatchdog {
       settings: { ...audience, ...ways, repeatMinutes, leastSeverity: 'error', mutedUntil: null },
       cluster,
       now: clock.now(),
+      hasGateway: ways.gateway !== undefined,
       deliver: async (notice) => {
         const error = await deliver(notice, ways);
         if (error === null) return null;

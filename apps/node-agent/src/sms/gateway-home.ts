@@ -4,8 +4,8 @@ import type { StateDirectory } from '../shared/state-directory.js';
 
 const HOME = 'home';
 const FILE = 'gateway.json';
-/** The only directory that the gateway can write to. */
-const MODEMS = 'modems';
+/** The only directories that the gateway can write to. */
+const WRITABLE = ['modems', 'spool'];
 /** The only path to the gateway's home that does not pass through root-only directories; see proc_pid_cwd(5). */
 const INSIDE = '/proc/self/cwd';
 /** The package creates this user. In a source checkout, `nobody` is used instead. */
@@ -35,9 +35,11 @@ export class GatewayHome {
 
   async prepare(): Promise<void> {
     await this.directory.prepare();
-    await mkdir(join(this.path, MODEMS), { recursive: true });
+    for (const name of WRITABLE) {
+      await mkdir(join(this.path, name), { recursive: true });
+      await chmod(join(this.path, name), 0o777);
+    }
     await chmod(this.path, 0o755);
-    await chmod(join(this.path, MODEMS), 0o777);
   }
 
   read(): Promise<string | null> {

@@ -1,4 +1,4 @@
-import type { JournalAnswer, SmsAccount } from '#libs/contracts';
+import type { JournalAnswer, PeerStatus, SmsAccount } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { RateShare } from './rate-share.js';
 
@@ -18,6 +18,15 @@ export class Allowances {
     for (const [id, share] of this.shares) share.elsewhere = demand.get(id) ?? 0;
     this.accepted = new Map(accepted.map(({ id, count }) => [id, count]));
     this.elsewhere = new Map(bindsElsewhere.map(({ id, count }) => [id, count]));
+  }
+
+  /** Without the journal, each gateway counts messages for itself, and learns of binds from the other gateways. */
+  applyOutage(bindsElsewhere: PeerStatus['binds'], isNewDay: boolean): void {
+    const binds = new Map<string, number>();
+    for (const { accountId, count } of bindsElsewhere) binds.set(accountId, (binds.get(accountId) ?? 0) + count);
+    this.elsewhere = binds;
+    for (const share of this.shares.values()) share.elsewhere = 0;
+    if (isNewDay) this.accepted.clear();
   }
 
   /** Counts a message against the account's limits, and throws if it exceeds one. */

@@ -1,20 +1,18 @@
-import type { AcceptedMessage, JournalAnswer } from '#libs/contracts';
-import { messageOf } from '#libs/errors';
+import { type AcceptedMessage, NOT_A_GATEWAY } from '#libs/contracts';
 import type { SmsRouter } from '#libs/sms';
 import { JournalUnavailable, type JournalClient } from '../journal/journal-client.js';
 import type { GatewayLink } from '../links/gateway-link.js';
 import type { LinkSet } from '../links/link-set.js';
 import { Batches } from '../shared/batches.js';
 import { oneLine } from '../shared/one-line.js';
+import type { Spool } from '../spool/spool.js';
 import type { Claims } from './claims.js';
+import type { Exception, NewMessage } from './new-message.js';
 import type { WriteBack } from './write-back.js';
 
-/** A validated message that has not been routed yet. */
-export type NewMessage = Omit<AcceptedMessage, 'routeId' | 'linkId' | 'state'>;
-export type Exception = JournalAnswer<'accept'>['exceptions'][number];
-
 export interface AdmissionOptions {
-  readonly journal: Pick<JournalClient, 'request' | 'fault' | 'epoch'>;
+  readonly journal: Pick<JournalClient, 'request' | 'fault' | 'epoch' | 'isExpelled'>;
+  readonly spool: Pick<Spool, 'accept' | 'findUnmerged' | 'keys'>;
   readonly links: Pick<LinkSet, 'all'>;
   readonly now: () => { readonly router: SmsRouter };
   readonly claims: Claims;
@@ -34,17 +32,23 @@ const STORE_TIMEOUT_MS = 8000;
 /** No route matches the message, so it would stay queued forever. */
 export class NoRoute extends Error {}
 
+/** The journal failed before the message was sent to it, so it certainly does not have the message. */
+class NotOffered extends JournalUnavailable {}
+
 /** Routes new messages and stores them in the journal, either to be sent directly or to wait in the queue. */
 export class Admission {
   private readonly accepting: Batches<AcceptedMessage, Exception | { epoch: number }>;
   /** The ids of messages that timed out before they were stored. Their clients were asked to retry. */
   private readonly timedOutIds = new Set<string>();
+  /** For each client that is waiting for the journal, the function that turns to the spool instead. */
+  private readonly fallbacks = new Set<(error: unknown) => void>();
   private isStopping = false;
 
   constructor(private readonly options: AdmissionOptions) {
     const { journal, writeBack } = options;
     this.accepting = new Batches(async (messages) => {
       if (writeBack.isBehind) await writeBack.waitForWrites();
+      if (journal.fault !== null) throw new NotOffered(journal.fault);
       const { epoch, exceptions } = await journal.request('accept', { messages: [...messages] });
       const byId = new Map(exceptions.map((exception) => [exception.id, exception]));
       return messages.map(({ id }) => byId.get(id) ?? { epoch });
@@ -60,14 +64,28 @@ export class Admission {
     this.isStopping = true;
   }
 
+  /** Stops waiting for the journal, and stores the pending messages in the spool. */
+  spoolPending(): void {
+    if (this.fallbacks.size === 0) return;
+    const reason = this.options.journal.fault ?? '';
+    this.accepting.rejectWaiting(new NotOffered(reason));
+    // By then, only the messages that the journal may have received are left.
+    setImmediate(() => {
+      for (const fallBack of this.fallbacks) fallBack(new JournalUnavailable(reason));
+    });
+  }
+
   /** Resolves when the message is durable: to null if it was stored normally, otherwise to the journal's exception. */
   async accept(message: NewMessage, wanted: string | null = null): Promise<Exception | null> {
-    const { journal, links, now, claims } = this.options;
-    if (journal.fault !== null) throw new JournalUnavailable(journal.fault);
+    const { journal, links, now, claims, spool } = this.options;
+    if (journal.isExpelled) throw new JournalUnavailable(NOT_A_GATEWAY);
     const choice =
       wanted === null ? now().router.choose(message, links.all) : { route: null, linkId: wanted, isDetour: false };
     const { route, linkId } = choice;
     if (route === null && wanted === null) throw new NoRoute();
+    if (journal.fault !== null) return spool.accept(message, wanted, null);
+    const unmerged = spool.findUnmerged(message);
+    if (unmerged !== null) return unmerged;
     const link = message.dueInMs > 0 ? undefined : links.all.get(linkId ?? '');
     const isTaken =
       link !== undefined &&
@@ -86,6 +104,7 @@ export class Admission {
     const storing = this.accepting.add(stored).then(
       (result) => {
         const exception = 'is' in result ? result : null;
+        if (exception === null && stored.key !== null) spool.keys.add(stored, Date.now());
         if (isTaken) this.sendStored(link, stored, result);
         else if (link !== undefined && exception === null) {
           claims.queueOf(link).queued();
@@ -95,7 +114,7 @@ export class Admission {
         return result;
       },
       (error: unknown) => {
-        if (isTaken) this.undoFailedCommit(link, stored);
+        if (isTaken) link.releaseSlots();
         throw error;
       },
     );
@@ -104,21 +123,14 @@ export class Admission {
 
   /**
    * Cleans up after storing a message has failed. The commit may have succeeded despite the error, and then the message
-   * would be stored but no gateway would send it. The message is therefore cancelled or, if it has an idempotency key,
-   * queued again.
+   * would be stored but no gateway would send it. The message is therefore queued again if it is in the spool or has an
+   * idempotency key, and cancelled otherwise.
    */
-  private undoFailedCommit(link: GatewayLink, { id, key }: AcceptedMessage): void {
-    link.releaseSlots();
+  private undoFailedCommit({ id, key }: AcceptedMessage, isSpooled: boolean): void {
     const { epoch } = this.options.journal;
-    const state = key === null ? 'cancelled' : 'queued';
-    if (epoch !== null)
-      void this.options.writeBack.recordStep({
-        id,
-        epoch,
-        state,
-        linkId: null,
-        reason: 'its client was asked to retry',
-      });
+    const state = key === null && !isSpooled ? 'cancelled' : 'queued';
+    const reason = isSpooled ? 'the journal did not confirm that it was stored' : 'its client was asked to retry';
+    if (epoch !== null) void this.options.writeBack.recordStep({ id, epoch, state, linkId: null, reason });
   }
 
   private sendStored(link: GatewayLink, message: AcceptedMessage, result: Exception | { epoch: number }): void {
@@ -142,22 +154,43 @@ export class Admission {
     message: AcceptedMessage,
     storing: Promise<Exception | { epoch: number }>,
   ): Promise<Exception | null> {
-    return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => {
-        this.cancelTimedOut(message, storing);
-        reject(new JournalUnavailable(`it has not responded for ${STORE_TIMEOUT_MS} ms`));
-      }, STORE_TIMEOUT_MS);
-      storing.then(
-        (result) => {
-          clearTimeout(timer);
-          resolve('is' in result ? result : null);
-        },
-        (error: unknown) => {
-          clearTimeout(timer);
-          reject(error instanceof Error ? error : new Error(messageOf(error)));
-        },
+    return new Promise((resolve) => {
+      const fallBack = (error: unknown): void => {
+        clearTimeout(timer);
+        if (this.fallbacks.delete(fallBack)) resolve(this.storeInSpool(message, storing, error));
+      };
+      const timer = setTimeout(
+        () => fallBack(new JournalUnavailable(`it has not responded for ${STORE_TIMEOUT_MS} ms`)),
+        STORE_TIMEOUT_MS,
       );
+      this.fallbacks.add(fallBack);
+      storing.then((result) => {
+        clearTimeout(timer);
+        this.fallbacks.delete(fallBack);
+        resolve('is' in result ? result : null);
+      }, fallBack);
     });
+  }
+
+  private async storeInSpool(
+    message: AcceptedMessage,
+    storing: Promise<unknown>,
+    cause: unknown,
+  ): Promise<Exception | null> {
+    const { spool } = this.options;
+    const wanted = message.routeId === null ? message.linkId : null;
+    if (cause instanceof NotOffered) return spool.accept(message, wanted, null);
+    if (!(cause instanceof JournalUnavailable)) throw cause;
+    let isSpooled = true;
+    try {
+      return await spool.accept(message, wanted, storing);
+    } catch (error) {
+      isSpooled = false;
+      this.cancelTimedOut(message, storing);
+      throw error;
+    } finally {
+      if (message.state === 'sending') void storing.catch(() => this.undoFailedCommit(message, isSpooled));
+    }
   }
 
   /**

@@ -2,14 +2,16 @@ import type { SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Complaints } from '#libs/nest-kit';
 import type { SmsRouter } from '#libs/sms';
-import { JournalUnavailable, type JournalClient } from '../journal/journal-client.js';
+import { JournalUnavailable } from '../journal/journal-client.js';
 import type { LinkSet } from '../links/link-set.js';
-import { Admission, type Exception, type NewMessage } from './admission.js';
+import { Admission, type AdmissionOptions } from './admission.js';
 import { Claims } from './claims.js';
+import type { Exception, NewMessage } from './new-message.js';
 import { WriteBack } from './write-back.js';
 
 export interface DispatcherOptions {
-  readonly journal: Pick<JournalClient, 'request' | 'fault' | 'epoch'>;
+  readonly journal: AdmissionOptions['journal'];
+  readonly spool: AdmissionOptions['spool'];
   readonly links: LinkSet;
   readonly now: () => { readonly section: SmsSection; readonly router: SmsRouter };
   readonly complaints: Complaints;
@@ -26,11 +28,11 @@ export class Dispatcher {
   private readonly writeBack: WriteBack;
 
   constructor(private readonly options: DispatcherOptions) {
-    const { journal, links, now } = options;
+    const { journal, links, now, spool } = options;
     const onError = (error: unknown): void => this.logError(error);
     this.writeBack = new WriteBack({ journal, onError, onFreeSlot: () => this.claims.requestClaim() });
     this.claims = new Claims({ journal, links, now, writeBack: this.writeBack, onError });
-    this.admission = new Admission({ journal, links, now, claims: this.claims, writeBack: this.writeBack });
+    this.admission = new Admission({ journal, links, now, spool, claims: this.claims, writeBack: this.writeBack });
   }
 
   start(): void {
@@ -46,6 +48,10 @@ export class Dispatcher {
 
   accept(message: NewMessage, wanted: string | null = null): Promise<Exception | null> {
     return this.admission.accept(message, wanted);
+  }
+
+  spoolPending(): void {
+    this.admission.spoolPending();
   }
 
   noteQueuedMessages(): void {

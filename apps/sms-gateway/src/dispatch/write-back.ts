@@ -117,6 +117,9 @@ export class WriteBack {
   }
 }
 
+export const retryDelayMs = (isThrottled: boolean, attempts: number): number =>
+  isThrottled ? THROTTLED_MS : Math.round(waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS));
+
 const withPartIds = (step: MessageStep, { partIds }: SendOutcome): MessageStep =>
   partIds === undefined ? step : { ...step, partIds: [...partIds] };
 
@@ -129,9 +132,9 @@ function stepOf(outcome: SendOutcome, { message: { id }, epoch, attempts }: Held
     case 'uncertain':
       return { id, epoch, state: 'uncertain', linkId, providerId: null, reason: oneLine(outcome.reason), dueInMs: 0 };
     case 'postponed': {
-      const dueInMs = outcome.isThrottled ? THROTTLED_MS : waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS);
+      const dueInMs = retryDelayMs(outcome.isThrottled, attempts);
       const reason = oneLine(outcome.reason);
-      return { id, epoch, state: 'queued', linkId: null, providerId: null, reason, dueInMs: Math.round(dueInMs) };
+      return { id, epoch, state: 'queued', linkId: null, providerId: null, reason, dueInMs };
     }
   }
 }

@@ -6,9 +6,9 @@ import { findJsonExcess, MEBIBYTE } from '#libs/nest-kit';
 import { Credentials } from '../accounts/credentials.js';
 import { Configuration } from '../configuration/configuration.js';
 import type { Intake } from '../intake/intake.js';
-import { JournalClient } from '../journal/journal-client.js';
 import { Received } from '../received/received.js';
 import { parseExactJson } from '../shared/exact-json.js';
+import { MessageStore } from '../spool/message-store.js';
 import { HEALTH, type Health, HealthController } from './health.controller.js';
 import { MessagesController } from './messages.controller.js';
 import { ProblemFilter } from './problem.filter.js';
@@ -18,7 +18,7 @@ import { routeSending } from './send-messages.js';
 export interface HttpParts {
   readonly credentials: Credentials;
   readonly intake: Intake;
-  readonly journal: JournalClient;
+  readonly store: MessageStore;
   readonly configuration: Configuration;
   readonly received: Received;
   readonly health: Health;
@@ -30,13 +30,13 @@ const KEEP_ALIVE_MS = 65_000;
 
 @Module({})
 class HttpModule {
-  static with({ credentials, journal, configuration, received, health }: HttpParts): DynamicModule {
+  static with({ credentials, store, configuration, received, health }: HttpParts): DynamicModule {
     return {
       module: HttpModule,
       controllers: [MessagesController, ReceiptsController, HealthController],
       providers: [
         { provide: Credentials, useValue: credentials },
-        { provide: JournalClient, useValue: journal },
+        { provide: MessageStore, useValue: store },
         { provide: Configuration, useValue: configuration },
         { provide: Received, useValue: received },
         { provide: HEALTH, useValue: health },

@@ -2,7 +2,7 @@ import { Controller, Delete, Get, HttpCode, Param, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { DomainError } from '#libs/errors';
 import { Credentials } from '../accounts/credentials.js';
-import { JournalClient } from '../journal/journal-client.js';
+import { MessageStore } from '../spool/message-store.js';
 import { accountOf } from './http-account.js';
 import { viewOf } from './message-bodies.js';
 
@@ -11,13 +11,13 @@ import { viewOf } from './message-bodies.js';
 export class MessagesController {
   constructor(
     private readonly credentials: Credentials,
-    private readonly journal: JournalClient,
+    private readonly store: MessageStore,
   ) {}
 
   @Get(':id')
   async read(@Param('id') id: string, @Req() request: FastifyRequest): Promise<object> {
     const { id: accountId } = await accountOf(request, this.credentials);
-    const { message } = isId(id) ? await this.journal.request('find', { accountId, id }) : { message: null };
+    const message = isId(id) ? await this.store.find(accountId, id) : null;
     if (message === null) throw unknownMessage();
     return viewOf(message);
   }
@@ -28,9 +28,9 @@ export class MessagesController {
   async cancel(@Param('id') id: string, @Req() request: FastifyRequest): Promise<void> {
     const { id: accountId } = await accountOf(request, this.credentials);
     if (!isId(id)) throw unknownMessage();
-    const { isCancelled } = await this.journal.request('cancel', { accountId, id });
+    const isCancelled = await this.store.cancel(accountId, id);
     if (isCancelled) return;
-    const { message } = await this.journal.request('find', { accountId, id });
+    const message = await this.store.find(accountId, id);
     if (message === null) throw unknownMessage();
     if (message.state === 'cancelled') return;
     throw new DomainError('conflict', `The message can no longer be cancelled, because its state is ${message.state}.`);

@@ -4,8 +4,9 @@ import { findSenderFault, previewText, readPhoneNumber, wholeCharacters } from '
 import { MOST_PARTS } from '#libs/smpp';
 import type { Allowances } from '../accounts/allowances.js';
 import type { LoadedConfiguration } from '../configuration/configuration.js';
-import { type NewMessage, NoRoute } from '../dispatch/admission.js';
+import { NoRoute } from '../dispatch/admission.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
+import type { NewMessage } from '../dispatch/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
 import { newId } from '../shared/new-id.js';
 

@@ -2,9 +2,10 @@ import { connect, type TLSSocket } from 'node:tls';
 import {
   frameOf,
   FrameReader,
-  type JournalAnswer,
   journalAnswers,
   journalReply,
+  NOT_A_GATEWAY,
+  type JournalAnswer,
   type JournalReply,
   type JournalRequest,
   type JournalVerb,
@@ -67,8 +68,10 @@ export class JournalClient {
   readonly lostClaims = new Set<number>();
   epoch: number | null = null;
   hasLease = false;
+  /** True if the journal has answered that this node is no longer a gateway. */
+  isExpelled = false;
   /** Whether the journal joins the parts of received texts. False for the journal of release 0.2. */
-  joinsParts = false;
+  joinsParts = true;
   private readonly calls = new Map<number, Call>();
   private socket: TLSSocket | null = null;
   /** The current socket. Unlike `socket`, it is also set before the `open` request has succeeded. */
@@ -85,12 +88,30 @@ export class JournalClient {
   private refusal: string | null = null;
   /** The address at which the journal last responded. */
   private known: string | null = null;
+  private hasTried = false;
+  private readonly onDown = new Set<(error: Error) => void>();
 
   constructor(private readonly options: JournalClientOptions) {}
 
   /** Why nothing can be stored, or null if the journal is usable. */
   get fault(): string | null {
     return this.socket !== null && this.hasLease ? this.refusal : this.trouble;
+  }
+
+  /** Whether the gateway has to work without the journal. */
+  get isDown(): boolean {
+    return this.hasTried && !this.isExpelled && this.fault !== null;
+  }
+
+  /** Runs work that needs the journal, but rejects as soon as the journal is down. The work may still finish later. */
+  runUnlessDown<T>(work: () => Promise<T>): Promise<T> {
+    if (this.isDown) return Promise.reject(new JournalUnavailable(this.fault ?? ''));
+    return new Promise((resolve, reject) => {
+      this.onDown.add(reject);
+      void work()
+        .then(resolve, reject)
+        .finally(() => this.onDown.delete(reject));
+    });
   }
 
   private get hasEnded(): boolean {
@@ -143,12 +164,15 @@ export class JournalClient {
         const closed = new Promise<void>((resolve) => socket.once('close', () => resolve()));
         await this.openSession(socket);
         this.known = address;
+        [this.hasTried, this.isExpelled] = [true, false];
         this.options.complaints.clear();
         attempt = -1;
         await closed;
         this.trouble = 'the connection to the manager broke';
       } catch (error) {
         this.trouble = `${address}: ${messageOf(error)}`;
+        this.hasTried = true;
+        this.isExpelled ||= this.trouble.endsWith(NOT_A_GATEWAY);
         // A manager without its database refuses the `open` request, but leaves the connection open.
         this.connection?.destroy();
       }
@@ -211,7 +235,8 @@ export class JournalClient {
   private forgetUnrepeatable(): void {
     for (const [number, { verb, reject }] of this.calls) {
       if (verb === 'claim') this.lostClaims.add(number);
-      else if (verb !== 'open') continue;
+      // A merge carries the current time, so it is built again instead.
+      else if (verb !== 'open' && verb !== 'merge') continue;
       this.calls.delete(number);
       const reason = 'the manager closed the connection';
       reject(verb === 'open' ? new Error(reason) : new JournalUnavailable(reason));
@@ -251,6 +276,10 @@ export class JournalClient {
   }
 
   private checkTimeouts(): void {
+    if (this.isDown) {
+      for (const reject of this.onDown) reject(new JournalUnavailable(this.fault ?? ''));
+      this.onDown.clear();
+    }
     if (performance.now() - this.quietSinceMs > Math.max(SILENT_MS, this.leaseMs)) this.connection?.destroy();
     const silentMs = performance.now() - this.heardMs;
     if (!this.hasLease || silentMs < this.leaseMs * SAFE_PART) return;

@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ObservedSmsLink, SmsClass, SmsLink } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
 import type { LinkState } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
 import { Rate } from '../shared/rate.js';
 import { Breaker } from './breaker.js';
 import { sendRemainingParts, splitIntoParts } from './long-texts.js';
-import type { OutgoingMessage, SendOutcome, Transport } from './transport.js';
+import type { OutgoingMessage, Outlet, SendOutcome, Transport } from './transport.js';
 
 /** The fraction of the window that is reserved for urgent messages. A window of one has no reserve. */
 const URGENT_PART = 0.1;
@@ -23,6 +24,8 @@ export class GatewayLink implements LinkState {
   epoch: number | undefined;
   /** Why this gateway may not bind, although the journal has granted it the link. */
   withheld: string | null = null;
+  /** True while this gateway has a valid lease for the link from the journal. */
+  isLeased = false;
   private termEnd: NodeJS.Timeout | undefined;
   private transport: Transport | null = null;
   private closing: Transport | null = null;
@@ -38,7 +41,7 @@ export class GatewayLink implements LinkState {
   private lastReported: Pick<ObservedSmsLink, 'state' | 'detail' | 'since'> | null = null;
 
   constructor(
-    readonly config: SmsLink,
+    public config: SmsLink,
     /** True if every gateway may use the link at the same time, because it has no binds. */
     readonly isShared: boolean,
     /** The number of gateways that share the link's limits. */
@@ -92,6 +95,20 @@ export class GatewayLink implements LinkState {
     return Math.max(0, Math.min(window - reserved - this.used, this.rate.available - promised));
   }
 
+  /** Spooled messages have their own window, because the usual slots may be waiting for the journal. */
+  get outlet(): Outlet | null {
+    if (this.transport === null || this.trouble !== null) return null;
+    return {
+      window: this.breaker.isOnTrial ? 1 : Math.min(this.transport.window, this.config.messagesPerSecond ?? Infinity),
+      send: (message, sentPartIds) => {
+        this.reserve(1);
+        return this.send(message, sentPartIds)
+          .catch((error: unknown): SendOutcome => ({ kind: 'uncertain', reason: messageOf(error) }))
+          .finally(() => this.finish());
+      },
+    };
+  }
+
   /** Reserves slots in the window. */
   reserve(places: number): void {
     this.used += places;
@@ -113,11 +130,15 @@ export class GatewayLink implements LinkState {
     this.elsewhere = null;
   }
 
-  /** Closes the link's binds when its lease at the arbiter expires, even if the journal does not respond until then. */
-  limitTo(term: { readonly epoch: number; readonly leftMs: number } | undefined): void {
+  /** Ends the lease when its term at the arbiter expires, even if the journal does not respond until then. */
+  limitTo(term: { readonly epoch: number; readonly leftMs: number } | undefined, onEnd: () => void): void {
     clearTimeout(this.termEnd);
     this.epoch = term?.epoch;
-    if (term !== undefined) this.termEnd = setTimeout(() => this.drop(), Math.max(0, term.leftMs)).unref();
+    const end = (): void => {
+      this.isLeased = false;
+      onEnd();
+    };
+    if (term !== undefined) this.termEnd = setTimeout(end, Math.max(0, term.leftMs)).unref();
   }
 
   /** Finishes the messages in flight and closes the link, so that another gateway can hold it. */
@@ -194,7 +215,7 @@ export class GatewayLink implements LinkState {
   }
 
   private condition(): Pick<ObservedSmsLink, 'state' | 'detail'> {
-    if (this.withheld !== null) return { state: 'failed', detail: oneLine(this.withheld) };
+    if (this.withheld !== null && !this.isHeld) return { state: 'failed', detail: oneLine(this.withheld) };
     if (this.transport === null) {
       return {
         state: 'standby',

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JournalAnswer, ObservedSmsLink, SmsLink, SmsSection } from '#libs/contracts';
 import { standingsOf } from '#libs/sms';
+import type { BindPromises } from '../peers/bind-promises.js';
 import { GatewayLink } from './gateway-link.js';
 import { isSharedKind } from './open-transport.js';
 import { BindPenalty } from './bind-penalty.js';
@@ -9,6 +10,8 @@ import type { Transport } from './transport.js';
 export interface LinkSetOptions {
   readonly machineId: () => string;
   readonly open: (link: SmsLink) => Transport;
+  /** Without promises from other gateways, a link is held only as long as its lease. */
+  readonly promises?: Pick<BindPromises, 'isPromised' | 'isClaimedByPeer' | 'mayHold' | 'isNextHolder'>;
 }
 
 type HeartbeatAnswer = Pick<JournalAnswer<'beat'>, 'leases' | 'yields' | 'withheld' | 'links' | 'sent' | 'queued'>;
@@ -45,6 +48,7 @@ export class LinkSet {
       const mayHold = place !== undefined && !this.isStopping;
       const sharers = isShared ? Math.max(1, standings.size) : 1;
       if (former !== undefined && isSame(former, config, sharers)) {
+        former.config = config;
         if (former.isHeld && !mayHold) this.closeLink(former, true);
         else if (!former.isHeld && mayHold && isShared) former.hold(this.options.open(config));
         continue;
@@ -97,12 +101,15 @@ export class LinkSet {
       if (link.isShared && link.isHeld) continue;
       if (!link.isShared) {
         link.withheld = withheld.find(({ linkId }) => linkId === link.id)?.reason ?? null;
-        link.limitTo(terms.get(link.id));
-        if (terms.has(link.id)) {
+        link.isLeased = terms.has(link.id) && !this.released.has(link.id);
+        link.limitTo(terms.get(link.id), () => this.dropUnprotected());
+        if (link.isLeased) {
           this.use(link, yields.includes(link.id));
           continue;
         }
-        link.drop();
+        const isLeasedToOther = leases.some(({ linkId, machineId }) => linkId === link.id && machineId !== own);
+        if (this.options.promises?.mayHold(link.config) !== true) link.drop();
+        else if (link.isHeld && isLeasedToOther) this.closeLink(link, false);
       }
       link.elsewhere = others.get(link.id) ?? null;
     }
@@ -111,13 +118,54 @@ export class LinkSet {
   private use(link: GatewayLink, isWantedBack: boolean): void {
     if (this.leaving.has(link.id)) return;
     if (isWantedBack || !this.places.has(link.id)) this.closeLink(link, true);
-    else if (!link.isHeld && !this.isStopping && !this.released.has(link.id)) link.hold(this.options.open(link.config));
+    else this.openIfFree(link);
   }
 
-  /** Closes all leased links immediately, because other gateways may hold them by now. */
+  private openIfFree(link: GatewayLink): void {
+    if (link.isHeld || this.isStopping || this.leaving.has(link.id) || !this.places.has(link.id)) return;
+    if (this.options.promises?.isPromised(link.id) !== true) link.hold(this.options.open(link.config));
+  }
+
+  /** Ends all leases, because the journal may have granted the links to other gateways by now. */
   dropLeased(): void {
+    for (const link of [...this.all.values(), ...this.parting]) link.isLeased = false;
+    this.dropUnprotected();
+  }
+
+  /** Immediately closes the links that neither a lease nor the other gateways' promises protect. */
+  private dropUnprotected(): void {
+    for (const link of this.listBound())
+      if (!link.isLeased && this.options.promises?.mayHold(link.config) !== true) link.drop();
+  }
+
+  private listBound(): GatewayLink[] {
     const held = [...this.all.values()].filter(({ isHeld }) => isHeld);
-    for (const link of [...held, ...this.parting]) if (!link.isShared) link.drop();
+    return [...held, ...this.parting].filter(({ isShared }) => !isShared);
+  }
+
+  /** The links that this gateway has binds or a lease for. */
+  listOwnIds(): Set<string> {
+    const leased = [...this.all.values()].filter(({ isLeased }) => isLeased && !this.isStopping);
+    return new Set([...this.listBound(), ...leased].map(({ id }) => id));
+  }
+
+  /** The links without a holder that this gateway should open if the journal is unavailable. */
+  listOrphans(): GatewayLink[] {
+    const free = [...this.all.values()].filter(({ isShared, isHeld }) => !isShared && !isHeld && !this.isStopping);
+    return free.filter(({ config }) => this.options.promises?.isNextHolder(config) === true);
+  }
+
+  /** Opens and closes links as promises are made and expire. Must be called several times a second. */
+  reviewBinds(isJournalDown: boolean): void {
+    const { promises } = this.options;
+    this.dropUnprotected();
+    for (const link of this.all.values()) {
+      if (link.isLeased) this.openIfFree(link);
+      else if (link.isHeld && !link.isShared && promises?.isClaimedByPeer(link.id) === true)
+        this.closeLink(link, false);
+    }
+    if (!isJournalDown) return;
+    for (const link of this.listOrphans()) if (promises?.mayHold(link.config) === true) this.openIfFree(link);
   }
 
   observed(now: Date): ObservedSmsLink[] {
@@ -143,7 +191,11 @@ export class LinkSet {
     this.parting.add(link);
     const leaving = Promise.all([this.leaving.get(link.id), link.handOver().catch(() => undefined)]).then(() => {
       this.parting.delete(link);
-      if (!link.isShared && isForOthers) this.released.add(link.id);
+      if (!link.isShared && isForOthers) {
+        this.released.add(link.id);
+        // A change of the configuration may have replaced the link in the meantime.
+        (this.all.get(link.id) ?? link).isLeased = false;
+      }
       if (this.leaving.get(link.id) === leaving) this.leaving.delete(link.id);
     });
     this.leaving.set(link.id, leaving);

@@ -66,3 +66,9 @@ export interface TransportEvents {
   /** Called when the transport has connected or failed. */
   readonly onChange: () => void;
 }
+
+/** A way to send spooled messages through a link, on this gateway or on another one. `send` never rejects. */
+export interface Outlet {
+  readonly window: number;
+  send(message: OutgoingMessage, sentPartIds: readonly string[]): Promise<SendOutcome>;
+}

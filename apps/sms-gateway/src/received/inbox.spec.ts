@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { JoinedMessage, SmsKeyword, SmsSection } from '#libs/contracts';
 import { TON } from '#libs/sms';
 import type { IncomingMessage } from '../links/transport.js';
+import type { Delivery } from '../spool/spool.js';
 import { Inbox, type InboxOptions } from './inbox.js';
 
 const keyword = (order: number, word: string, action: SmsKeyword['action']): SmsKeyword => ({
@@ -30,6 +31,10 @@ function openInbox(
   };
   const inbox = new Inbox({
     journal: { joinsParts: answers !== undefined, request: request as InboxOptions['journal']['request'] },
+    store: {
+      storeDelivery: ((delivery: Delivery) =>
+        request(delivery.verb, delivery)) as InboxOptions['store']['storeDelivery'],
+    },
     dispatcher: {
       accept: ({ to }) => {
         answered.push(to);

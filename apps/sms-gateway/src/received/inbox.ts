@@ -2,17 +2,19 @@ import { ulid } from 'ulid';
 import { type JoinedMessage, LONGEST_SMS_TEXT, type ReceivedEnvelope, type SmsKeyword } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Complaints } from '#libs/nest-kit';
-import { matchKeyword, previewText, resolveAddress, wholeCharacters } from '#libs/sms';
+import { matchKeyword, resolveAddress, wholeCharacters } from '#libs/sms';
 import type { LoadedConfiguration } from '../configuration/configuration.js';
-import type { NewMessage } from '../dispatch/admission.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
+import { buildOwnMessage } from '../dispatch/new-message.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { IncomingMessage } from '../links/transport.js';
 import { oneLine } from '../shared/one-line.js';
+import type { MessageStore } from '../spool/message-store.js';
 import { joinText } from './join-text.js';
 
 export interface InboxOptions {
   readonly journal: Pick<JournalClient, 'request' | 'joinsParts'>;
+  readonly store: Pick<MessageStore, 'storeDelivery'>;
   readonly dispatcher: Pick<Dispatcher, 'accept'>;
   readonly now: () => Pick<LoadedConfiguration, 'section'>;
   readonly complaints: Pick<Complaints, 'warn'>;
@@ -52,10 +54,11 @@ export class Inbox {
       if (number === 1) await this.sendAnswer(envelope, answer);
       return;
     }
-    const { joined } = await journal.request('receive-part', {
+    const answer = await this.options.store.storeDelivery({
+      verb: 'receive-part',
       part: { id, envelope, reference, total, number, content },
     });
-    if (joined !== null) await this.storeJoined(joined);
+    if (answer?.joined) await this.storeJoined(answer.joined);
   }
 
   /** Stores the texts whose missing parts are overdue. May be called often, and never rejects. */
@@ -85,7 +88,7 @@ export class Inbox {
   }
 
   /** The journal may hand out a text more than once, so only the gateway that stores it first replies. */
-  private async storeJoined(message: JoinedMessage): Promise<void> {
+  async storeJoined(message: JoinedMessage): Promise<void> {
     const { answer, isKnown } = await this.store(message);
     if (!isKnown) await this.sendAnswer(message.envelope, answer);
   }
@@ -98,7 +101,8 @@ export class Inbox {
     const candidates = parts[0] === null ? keywords.filter(appliesWithoutFirstPart) : keywords;
     const keyword = matchKeyword(candidates, { text, recipients });
     const action = keyword?.action;
-    const { isKnown = false } = await this.options.journal.request('receive', {
+    const stored = await this.options.store.storeDelivery({
+      verb: 'receive',
       message: {
         ...envelope,
         id,
@@ -108,7 +112,7 @@ export class Inbox {
         optOut: action?.kind === 'opt-out' ? true : action?.kind === 'opt-in' ? false : null,
       },
     });
-    return { answer: action !== undefined && 'text' in action ? action.text : '', isKnown };
+    return { answer: action !== undefined && 'text' in action ? action.text : '', isKnown: stored?.isKnown === true };
   }
 
   /** Sends a keyword's reply through the link on which the message arrived. */
@@ -118,24 +122,10 @@ export class Inbox {
     const isReachable = fromKind === 'international' || fromKind === 'short-code';
     if (written === '' || !isReachable) return;
     const { settings } = this.options.now().section;
-    const { text, encoding, parts } = previewText(written);
-    const reply: NewMessage = {
-      id: ulid(),
-      accountId: null,
-      from: to,
-      to: from,
-      text,
-      encoding,
-      part: null,
-      parts,
-      tells: [],
-      key: null,
-      doubt: settings.doubt.normal,
-      dueInMs: 0,
-      validForMs: settings.validityMinutes * 60_000,
-      class: 'normal',
-      via: 'keyword',
-    };
+    const reply = buildOwnMessage(
+      { id: ulid(), from: to, to: from, text: written, class: 'normal', via: 'keyword' },
+      settings,
+    );
     try {
       await this.options.dispatcher.accept(reply, linkId);
     } catch (error) {

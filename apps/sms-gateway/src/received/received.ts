@@ -1,13 +1,13 @@
 import type { MessageReceipt, SmsLink } from '#libs/contracts';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
-import type { JournalClient } from '../journal/journal-client.js';
 import type { TransportEvents } from '../links/transport.js';
 import { Batches } from '../shared/batches.js';
 import { oneLine } from '../shared/one-line.js';
+import type { MessageStore } from '../spool/message-store.js';
 import type { Inbox } from './inbox.js';
 
 export interface ReceivedOptions {
-  readonly journal: Pick<JournalClient, 'request'>;
+  readonly store: Pick<MessageStore, 'storeDelivery'>;
   readonly dispatcher: Pick<Dispatcher, 'waitForWrites' | 'waitForLongTexts'>;
   readonly inbox: Pick<Inbox, 'receive'>;
 }
@@ -25,9 +25,10 @@ export class Received {
   constructor(private readonly options: ReceivedOptions) {
     this.receipts = new Batches(
       async (receipts) => {
-        await options.dispatcher.waitForWrites();
-        const { strange } = await options.journal.request('receipts', { receipts: [...receipts] });
-        const unknown = new Set(strange);
+        const answer = await options.store.storeDelivery({ verb: 'receipts', receipts: [...receipts] }, () =>
+          options.dispatcher.waitForWrites(),
+        );
+        const unknown = new Set(answer?.strange);
         return receipts.map((_receipt, place) => !unknown.has(place));
       },
       { most: 500, atATime: 1 },
@@ -49,7 +50,7 @@ export class Received {
       to: oneLine(reported.to, 20),
       reason: reported.reason === null ? null : oneLine(reported.reason),
     };
-    if (!(await this.receipts.add(receipt))) void this.retryReceipt(receipt);
+    if (!(await this.receipts.add(receipt))) void this.retryReceipt({ ...receipt, isRetry: true });
   }
 
   private async retryReceipt(receipt: MessageReceipt): Promise<void> {

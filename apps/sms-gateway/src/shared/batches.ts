@@ -39,6 +39,11 @@ export class Batches<Item, Result> {
     await this.last.catch(() => undefined);
   }
 
+  /** Rejects the items that are in no batch yet. */
+  rejectWaiting(error: Error): void {
+    for (const { reject } of this.waiting.splice(0)) reject(error);
+  }
+
   private soon(): void {
     if (this.isCalled || this.running >= this.limits.atATime) return;
     this.isCalled = true;

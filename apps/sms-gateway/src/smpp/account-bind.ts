@@ -7,7 +7,8 @@ import { isInNetworks } from '#libs/sms';
 import type { Allowances } from '../accounts/allowances.js';
 import type { Credentials } from '../accounts/credentials.js';
 import type { Intake } from '../intake/intake.js';
-import { JournalUnavailable, type JournalClient } from '../journal/journal-client.js';
+import { JournalUnavailable } from '../journal/journal-client.js';
+import type { MessageStore } from '../spool/message-store.js';
 import { deliveriesOf } from './delivery.js';
 import { statusOf } from './status-of.js';
 import { submissionOf } from './submission.js';
@@ -17,7 +18,7 @@ export interface AccountBindOptions {
   readonly credentials: Credentials;
   readonly allowances: Allowances;
   readonly intake: Intake;
-  readonly journal: Pick<JournalClient, 'request'>;
+  readonly store: Pick<MessageStore, 'find' | 'cancel'>;
   /** Returns why the gateway refuses binds now, or null if it accepts them. */
   readonly refusal: () => string | null;
   /** Returns the current accounts by id. */
@@ -189,7 +190,7 @@ export class AccountBind {
   private async query(request: PduOf<'query_sm'>, { id: accountId }: SmsAccount): Promise<void> {
     const { messageId } = request.body;
     for (const id of idsOf(messageId)) {
-      const { message } = await this.options.journal.request('find', { accountId, id });
+      const message = await this.options.store.find(accountId, id);
       if (message === null) continue;
       this.session.respond(request, { body: { messageId, messageState: FINAL_STATES[message.state] ?? 7 } });
       return;
@@ -200,7 +201,7 @@ export class AccountBind {
   private async cancel(request: PduOf<'cancel_sm'>, { id: accountId }: SmsAccount): Promise<void> {
     let status = NOT_CANCELLED;
     for (const id of idsOf(request.body.messageId)) {
-      if ((await this.options.journal.request('cancel', { accountId, id })).isCancelled) status = STATUS.ok;
+      if (await this.options.store.cancel(accountId, id)) status = STATUS.ok;
     }
     this.session.respond(request, { status });
   }

@@ -160,6 +160,8 @@ export const smsLink = z.object({
    * link.
    */
   takeover: z.enum(['automatic', 'manual']),
+  /** If true, a gateway that reaches neither the journal nor the other gateways may bind, at the risk of two binds. */
+  bindsAlone: z.boolean().optional(),
   /** The node to which an admin has pinned the link, if any. */
   heldBy: id.nullable(),
   messagesPerSecond: z.int().min(1).max(100_000).nullable(),
@@ -243,7 +245,11 @@ export const smsSection = z.object({
   /** The journal's listener on the manager, which requires the node's client certificate. */
   journal: z.object({ addresses: z.array(ip).min(1).max(64), port: port.min(1) }),
   /** The nodes that run a gateway. */
-  gateways: z.array(z.object({ machineId: id, name })).max(1000),
+  gateways: z
+    .array(z.object({ machineId: id, name, peer: z.object({ addresses: z.array(ip).max(16), port }).optional() }))
+    .max(1000),
+  /** Absent if the journal is that of release 0.2, which cannot merge a spool. */
+  spool: z.object({ mostMessages: z.int().min(1) }).optional(),
   /** The gateways that accept no new messages and close their binds, for example during maintenance. */
   draining: z.array(id).max(1000).optional(),
   /** Pairs of gateways that monitor each other. The writer role for a pair's address has the pair's id. */
@@ -292,6 +298,10 @@ export const observedSmsGateway = z.object({
   queued: z.int().min(0),
   oldestQueuedSeconds: z.number().min(0),
   links: z.array(observedSmsLink).max(1000),
+  /** The messages that are not in the journal yet, and why the spool has recently refused a write. */
+  spool: z.object({ messages: z.int().min(0), fault: line(300).nullable() }).optional(),
+  /** The other gateways that this one cannot reach. */
+  unreachableIds: z.array(id).max(1000).optional(),
 });
 
 export type SmsClass = (typeof SMS_CLASSES)[number];

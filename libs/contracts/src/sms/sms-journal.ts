@@ -1,223 +1,23 @@
 import { z } from 'zod';
 import { id, line } from '../values.js';
-import { observedSmsGateway, SMS_CLASSES, SMS_DOUBT_RULES } from './sms-configuration.js';
+import { observedSmsGateway, SMS_CLASSES } from './sms-configuration.js';
+import {
+  acceptedMessage,
+  claimedMessage,
+  joinedMessage,
+  messageReceipt,
+  messageStep,
+  messageWithHistory,
+  receivedMessage,
+  receivedPart,
+  smsNotice,
+} from './sms-messages.js';
 
-/**
- * `sending`: a gateway holds the message and may have transmitted it. `sent`: a provider has accepted it. `uncertain`:
- * the gateway or the connection failed before the provider responded.
- */
-export const SMS_STATES = [
-  'queued',
-  'sending',
-  'sent',
-  'uncertain',
-  'delivered',
-  'failed',
-  'expired',
-  'cancelled',
-] as const;
-export const SMS_ENCODINGS = ['gsm7', 'latin1', 'ucs2'] as const;
-/** How an account receives delivery receipts: through its SMPP binds or its callback URL. */
-export const SMS_CHANNELS = ['bind', 'post'] as const;
-/** `unresolved` is a number of an unknown country, which can be neither replied to nor opted out. */
-export const SMS_SENDER_KINDS = ['international', 'short-code', 'name', 'unresolved'] as const;
-export const LONGEST_SMS_TEXT = 40_000;
+/** The journal's answer to a node that was removed. Such a node must not go on alone, as it would in an outage. */
+export const NOT_A_GATEWAY = 'this node is not an SMS gateway of the cluster';
 
 const milliseconds = z.int().min(0);
 const epoch = z.int().min(1);
-const reason = line(300).nullable();
-/**
- * The text of a message. The length limit exceeds the longest text that phones can reassemble. NUL is refused because
- * PostgreSQL cannot store it.
- */
-const text = z
-  .string()
-  .max(LONGEST_SMS_TEXT)
-  .regex(/^[^\0]*$/, 'has a NUL');
-
-/**
- * A short text field. Only NUL is refused, because it is the only harmful character here, and checking for all control
- * characters would cost more than the rest of a message's handling.
- */
-const short = z
-  .string()
-  .max(20)
-  .regex(/^[^\0]*$/, 'has a NUL');
-
-/** The provider's ids of the parts that it has accepted, in order. An id is empty if the provider gave none. */
-const partIds = z.array(line(70)).min(1).max(255);
-
-const content = {
-  id,
-  /** Null for the gateway's own reply to a keyword. */
-  accountId: id.nullable(),
-  class: z.enum(SMS_CLASSES),
-  from: short,
-  to: short,
-  text,
-  encoding: z.enum(SMS_ENCODINGS),
-  /** Set if the client has split a longer message itself and this is one of the parts. */
-  part: z.object({ reference: z.int(), total: z.int(), number: z.int() }).nullable(),
-  /** The number of SMS parts needed to send the text. */
-  parts: z.int().min(1).max(255),
-};
-
-/** A message that a gateway has accepted from a client. Times are relative, so that clocks are never compared. */
-export const acceptedMessage = z.object({
-  ...content,
-  via: z.enum(['http', 'smpp', 'mail', 'keyword']),
-  doubt: z.enum(SMS_DOUBT_RULES),
-  routeId: id.nullable(),
-  /** Why this link was chosen. Absent if no link was passed over. */
-  why: line(300).optional(),
-  /** If null, the message is routed when it is due. */
-  linkId: id.nullable(),
-  /** With `sending`, the gateway sends the message as soon as it is stored. */
-  state: z.enum(['queued', 'sending']),
-  dueInMs: milliseconds,
-  validForMs: milliseconds,
-  tells: z.array(z.enum(SMS_CHANNELS)).max(2),
-  /** An idempotency key. While it is valid, another message of the account with the same key is a duplicate. */
-  key: z.object({ text: line(300), validForMs: milliseconds }).nullable(),
-});
-
-/** A message that a gateway has claimed from the queue. */
-export const claimedMessage = z.object({
-  ...content,
-  epoch,
-  state: z.enum(['queued', 'sending']),
-  linkId: id.nullable(),
-  /** The link on which the last attempt failed. */
-  avoidLinkId: id.nullable(),
-  attempts: z.int().min(0),
-  validForMs: z.int(),
-  /** Set for a long text whose first parts a link has accepted already. */
-  progress: z.object({ linkId: id, partIds }).nullable().optional(),
-});
-
-/** A state change of a message that a gateway holds. */
-export const messageStep = z.object({
-  id,
-  /** The epoch in which the gateway got the message. */
-  epoch,
-  state: z.enum(['queued', 'sending', 'sent', 'uncertain', 'failed', 'cancelled']),
-  linkId: id.nullable(),
-  /** Set only if the message was routed in this step. */
-  routeId: id.optional(),
-  providerId: line(70).nullable(),
-  /**
-   * If a `sent` step has no `partIds`, a single receipt completes the message. A gateway of release 0.2 asks for only
-   * one receipt, and never sends this field.
-   */
-  partIds: partIds.optional(),
-  reason,
-  dueInMs: milliseconds,
-});
-
-/** A delivery receipt from a provider. */
-export const messageReceipt = z.object({
-  linkId: id,
-  /** The possible spellings of the provider's message id, most likely first. */
-  forms: z.array(line(70)).min(1).max(8),
-  to: line(20),
-  state: z.enum(['delivered', 'failed', 'expired']),
-  /** True if the provider sends one receipt for all parts of a long text. */
-  coversAllParts: z.boolean().optional(),
-  reason,
-});
-
-const receivedEnvelope = z.object({
-  linkId: id,
-  from: line(20),
-  fromKind: z.enum(SMS_SENDER_KINDS),
-  to: line(20),
-  /**
-   * The recipient's number before conversion to international form. Keywords and senders that were stored without a
-   * country code use this form.
-   */
-  toAsWritten: line(20),
-});
-
-/** `octets` in base64. Only gateways decode text. */
-const encodedText = z.object({ dataCoding: z.int().min(0).max(255), octets: z.base64().max(3 * LONGEST_SMS_TEXT) });
-
-/** One part of a long text from a phone. */
-const receivedPart = z
-  .object({
-    /** The id that the whole message gets if this part is the first to arrive. */
-    id,
-    envelope: receivedEnvelope,
-    reference: z.int().min(0),
-    total: z.int().min(2).max(255),
-    number: z.int().min(1),
-    content: encodedText,
-  })
-  .refine(({ number, total }) => number <= total, 'has a number beyond its total');
-
-/**
- * The parts of a long text in order, which the gateway then stores with `receive`. A null entry is a part that never
- * arrived.
- */
-const joinedMessage = z.object({ id, envelope: receivedEnvelope, parts: z.array(encodedText.nullable()) });
-
-/** A message from a phone. */
-export const receivedMessage = z.object({
-  id,
-  linkId: id,
-  from: line(20),
-  to: line(20),
-  text,
-  /** Gateways of release 0.2 send neither `fromKind` nor `toAsWritten`. */
-  fromKind: receivedEnvelope.shape.fromKind.optional(),
-  toAsWritten: receivedEnvelope.shape.toAsWritten.optional(),
-  keywordId: id.nullable(),
-  /** How the matching keyword forwards the message, if it does. */
-  tells: z.enum(['post', 'mail']).nullable(),
-  optOut: z.boolean().nullable(),
-});
-
-/** A receipt or received message that must be delivered to an account or to a keyword's target. */
-export const smsNotice = z.object({
-  id: z.string().max(30),
-  channel: z.enum(['bind', 'post', 'mail']),
-  accountId: id.nullable(),
-  keywordId: id.nullable(),
-  attempts: z.int(),
-  content: z.discriminatedUnion('kind', [
-    z.object({
-      kind: z.literal('receipt'),
-      messageId: id,
-      from: line(20),
-      to: line(20),
-      state: z.enum(SMS_STATES),
-      reason,
-      at: z.string(),
-      acceptedAt: z.string(),
-    }),
-    z.object({
-      kind: z.literal('message'),
-      fromKind: z.enum(SMS_SENDER_KINDS).optional(),
-      messageId: id,
-      from: line(20),
-      to: line(20),
-      text,
-      at: z.string(),
-    }),
-  ]),
-});
-
-/** A message with its full history. */
-export const messageWithHistory = z.object({
-  ...content,
-  state: z.enum(SMS_STATES),
-  acceptedAt: z.string(),
-  dueAt: z.string(),
-  expiresAt: z.string(),
-  history: z.array(
-    z.object({ state: z.enum(SMS_STATES), at: z.string(), machineId: id.nullable(), linkId: id.nullable(), reason }),
-  ),
-});
-
 const BATCH = 2000;
 const call = z.int().min(1);
 
@@ -241,6 +41,14 @@ export const journalRequest = z.discriminatedUnion('verb', [
   }),
   z.object({ verb: z.literal('advance'), call, steps: z.array(messageStep).min(1).max(BATCH) }),
   z.object({ verb: z.literal('receipts'), call, receipts: z.array(messageReceipt).min(1).max(BATCH) }),
+  /** `nowMs` is the gateway's time, from which the journal works out the age of each message. */
+  z.object({
+    verb: z.literal('merge'),
+    call,
+    nowMs: milliseconds,
+    messages: z.array(spooledMessage).min(1).max(BATCH),
+  }),
+  z.object({ verb: z.literal('list-opt-outs'), call, afterSerial: z.int().min(0) }),
   z.object({ verb: z.literal('receive'), call, message: receivedMessage }),
   z.object({ verb: z.literal('receive-part'), call, part: receivedPart }),
   z.object({ verb: z.literal('take-overdue-texts'), call }),
@@ -320,6 +128,10 @@ export const journalAnswers = {
   receipts: z.object({ strange: z.array(z.int()) }),
   /** `isKnown`: the journal already had this message. The journal of release 0.2 does not report it. */
   receive: z.object({ isKnown: z.boolean().optional() }),
+  merge: z.object({}),
+  'list-opt-outs': z.object({
+    changes: z.array(z.object({ number: z.string(), isOut: z.boolean(), serial: z.int() })),
+  }),
   'receive-part': z.object({ joined: joinedMessage.nullable() }),
   'take-overdue-texts': z.object({ messages: z.array(joinedMessage) }),
   find: z.object({ message: messageWithHistory.nullable() }),
@@ -341,6 +153,8 @@ export const journalAnswers = {
     demand: counted.optional(),
     /** The number of binds that the gateway should keep; it closes any further binds. This field is sent only once. */
     keepBinds: z.int().min(0).nullable().optional(),
+    /** The serial number of the latest change to the opt-outs. */
+    optOutSerial: z.int().optional(),
     /** The number of messages accepted and sent since midnight UTC. */
     accepted: counted,
     sent: counted,
@@ -360,20 +174,6 @@ export const journalReply = z.union([
   z.object({ news: z.enum(['messages', 'notices']) }),
 ]);
 
-export type SmsState = (typeof SMS_STATES)[number];
-export type SmsEncoding = (typeof SMS_ENCODINGS)[number];
-export type AcceptedMessage = z.infer<typeof acceptedMessage>;
-export type ClaimedMessage = z.infer<typeof claimedMessage>;
-export type MessageStep = z.infer<typeof messageStep>;
-export type MessageReceipt = z.infer<typeof messageReceipt>;
-export type ReceivedMessage = z.infer<typeof receivedMessage>;
-export type SmsSenderKind = (typeof SMS_SENDER_KINDS)[number];
-export type ReceivedEnvelope = z.infer<typeof receivedEnvelope>;
-export type EncodedText = z.infer<typeof encodedText>;
-export type ReceivedPart = z.infer<typeof receivedPart>;
-export type JoinedMessage = z.infer<typeof joinedMessage>;
-export type SmsNotice = z.infer<typeof smsNotice>;
-export type MessageWithHistory = z.infer<typeof messageWithHistory>;
 export type JournalRequest = z.infer<typeof journalRequest>;
 export type JournalVerb = JournalRequest['verb'];
 export type JournalAnswer<Verb extends JournalVerb> = z.infer<(typeof journalAnswers)[Verb]>;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type pg from 'pg';
 import { ulid } from 'ulid';
 import type { SmsAccount, SmsGatewayFile, SmsLink, SmsSection } from '#libs/contracts';
+import { freePort } from '#libs/free-port';
 import {
   type CaFiles,
   createCa,
@@ -53,6 +54,7 @@ export class SmsCluster {
   arbiter: Awaited<ReturnType<FindArbiter>> = null;
   private readonly clusterId = ulid();
   private readonly machines = new Map<string, string>();
+  readonly peerPorts = new Map<string, number>();
   private readonly files = new Map<string, Omit<SmsGatewayFile, 'section'>>();
   private journal: JournalServer;
   private port = 0;
@@ -119,6 +121,7 @@ export class SmsCluster {
       now: new Date(),
       days: DAYS,
     });
+    this.peerPorts.set(name, await freePort());
     this.machines.set(name, machineId);
     this.files.set(name, {
       machineId,
@@ -132,13 +135,22 @@ export class SmsCluster {
     return this.fileOf(name);
   }
 
+  /** Removes a node from the cluster without notifying its gateway. */
+  expel(name: string): void {
+    this.machines.delete(name);
+  }
+
   machineId(name: string): string {
     return this.machines.get(name) ?? '';
   }
 
   /** Sends an update to all gateways. */
   async configure(change: Partial<SmsSection>): Promise<void> {
-    const gateways = [...this.machines].map(([name, machineId]) => ({ machineId, name }));
+    const gateways = [...this.machines].map(([name, machineId]) => ({
+      machineId,
+      name,
+      peer: { addresses: ['127.0.0.1'], port: this.peerPorts.get(name) ?? 0 },
+    }));
     this.section = { ...this.section, gateways, ...change };
     await mkdir(join(this.stores.dir, 'gateways'), { recursive: true });
     for (const [name, file] of this.files) {
@@ -181,6 +193,7 @@ async function sectionOf(links: readonly SmsLink[]): Promise<SmsSection> {
   return {
     journal: { addresses: ['127.0.0.1'], port: 1 },
     gateways: [],
+    spool: { mostMessages: 100_000 },
     accounts: [account],
     links: [...links],
     settings: {

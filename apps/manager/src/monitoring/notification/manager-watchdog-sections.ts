@@ -22,7 +22,8 @@ export class ManagerWatchdogSections {
 
   async read(tx: EntityManager, { machines }: SectionContext): Promise<Map<string, MachineSections>> {
     const reach = this.config.lookoutSeconds === 0 ? null : await this.notification.reachIfEnabled(tx);
-    if (reach === null || recipientsOf(reach.settings).every(({ way }) => way === 'sms')) return new Map();
+    if (reach === null || recipientsOf(reach.settings).length === 0) return new Map();
+    const hasPhones = recipientsOf(reach.settings).some(({ way }) => way === 'sms');
     const pair = livingPair(await readCluster(tx));
     const managers = machines.filter(({ id, roles }) =>
       pair === null ? roles.includes('manager') : [pair.primaryId, pair.secondaryId].includes(id),
@@ -32,7 +33,7 @@ export class ManagerWatchdogSections {
     const chosen = chooseManagerWatchdogs(
       members,
       managers.map(({ id }) => id),
-      this.courier.waysOf(reach),
+      { ...this.courier.waysOf(reach), ...(hasPhones ? { gateway: { sender: reach.settings.sender } } : {}) },
     );
     const { emails, phones, escalation, repeatMinutes, mutedUntil } = reach.settings;
     const common: Omit<ManagerWatchdogSection, 'ways'> = {

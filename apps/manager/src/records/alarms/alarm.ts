@@ -42,6 +42,7 @@ export const ALARM_CODES = [
   'sms-partner',
   'sms-queue',
   'sms-sender',
+  'sms-spool',
   'standby-unready',
   'store-backup',
   'store-full',

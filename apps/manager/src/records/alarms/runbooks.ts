@@ -389,6 +389,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'If one account sends large batches, give it the bulk class: "directorate sms accounts update ACCOUNT --class bulk".',
     ],
   },
+  'sms-spool': {
+    meaning:
+      'The spool of an SMS gateway was full or cannot be written, or the gateway cannot reach the other gateways.',
+    effect: 'While the manager is down, the gateway asks clients to retry, or cannot keep its provider connections.',
+    steps: [
+      'Run "directorate sms status" to see the cause.',
+      'Free disk space below /var/lib/directorate-agent on the node. The alarm clears five minutes after the spool works again.',
+      'Open TCP port 7445 between the gateways.',
+    ],
+  },
   'sms-sender': {
     meaning: 'SMS messages arrived from numbers that could not be converted to international format.',
     effect:

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import type { AcceptedMessage, JournalAnswer } from '#libs/contracts';
-import { sparse } from './message-rows.js';
+import { partText, sparse } from './message-rows.js';
 import { withArrayLiterals } from './array-literals.js';
 
 /**
@@ -37,7 +37,7 @@ const storing = (onConflict: string): string => `WITH ${GIVEN}, done AS (
       ARRAY[ROW(state, now(), $1, link_id, $21::jsonb ->> id)::sms.transition]
     FROM given
     WHERE EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)
-      AND (via = 'keyword' OR NOT EXISTS (SELECT FROM sms.opt_out WHERE number = given.recipient))
+      AND (via IN ('keyword', 'manager') OR NOT EXISTS (SELECT FROM sms.opt_out WHERE number = given.recipient))
     ${onConflict}
     RETURNING id, account_id, parts),
   counted AS (
@@ -174,6 +174,3 @@ async function explainSkipped(
     throw new EpochClosed();
   });
 }
-
-const partText = (part: AcceptedMessage['part']): string | null =>
-  part === null ? null : `${part.reference}/${part.total}/${part.number}`;

@@ -3,10 +3,11 @@ import { z } from 'zod';
 import {
   frameOf,
   FrameReader,
+  journalRequest,
+  NOT_A_GATEWAY,
   type JournalAnswer,
   type JournalReply,
   type JournalRequest,
-  journalRequest,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { EpochClosed } from './accept-messages.js';
@@ -96,7 +97,7 @@ export class JournalConnection {
 
   private async open(epoch: number | null): Promise<JournalAnswer<'open'>> {
     const { handler, leaseMs, mayJoin } = this.options;
-    if (!(await mayJoin(this.machineId))) throw new Error('this node is not an SMS gateway of the cluster');
+    if (!(await mayJoin(this.machineId))) throw new Error(NOT_A_GATEWAY);
     this.session = await handler.open(this.machineId, epoch, this.notify);
     return { epoch: this.session.epoch, leaseMs, joinsParts: true };
   }

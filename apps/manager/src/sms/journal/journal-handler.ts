@@ -16,11 +16,13 @@ import {
 import { type GatewaySession, GatewaySessions } from './gateway-sessions.js';
 import { Leases } from './leases.js';
 import type { LinkTerms } from './link-terms.js';
+import { mergeSpool } from './merge-spool.js';
 import { settleNotices, claimNotices } from './notices.js';
+import { listOptOutChanges, readOptOutSerial } from './opt-out-changes.js';
 import { storeReceived } from './received-messages.js';
 import { storePart, claimOverdueTexts } from './received-parts.js';
-import { applyReceipts } from './apply-receipts.js';
 import { cancelMessage, findMessage } from './stored-messages.js';
+import { applyEarlyReceipts, storeReceipts } from './unmatched-receipts.js';
 
 export interface JournalHandlerOptions {
   readonly pool: pg.Pool;
@@ -150,10 +152,17 @@ export class JournalHandler {
       return { refused: [...refused] };
     },
     receipts: async ({ receipts }, session) => {
-      const { strange, hasNotices } = await applyReceipts(this.options.pool, session, receipts);
+      const { strange, hasNotices } = await storeReceipts(this.options.pool, session, receipts);
       if (hasNotices) this.sessions.announce('notices');
       return { strange: [...strange] };
     },
+    merge: async (request, session) => {
+      await mergeSpool(this.options.pool, session, request);
+      await applyEarlyReceipts(this.options.pool, session, request.messages);
+      this.sessions.announce('messages');
+      return {};
+    },
+    'list-opt-outs': async ({ afterSerial }) => ({ changes: await listOptOutChanges(this.options.pool, afterSerial) }),
     receive: async ({ message }) => {
       const isNew = await storeReceived(this.options.pool, message);
       this.sessions.announce('notices');
@@ -201,6 +210,7 @@ export class JournalHandler {
     const counts = (kind: string): { id: string; count: number }[] =>
       rows.flatMap((row) => (row.kind === kind && row.id !== '' ? [{ id: row.id, count: row.count }] : []));
     return {
+      optOutSerial: await readOptOutSerial(pool),
       ...(await this.settleLeases(request, session)),
       keepBinds,
       demand: sessions.sumOnOtherGateways(session.machineId, 'demand'),

@@ -18,3 +18,6 @@ export function partOf(text: string | null): AcceptedMessage['part'] {
   const [reference = 0, total = 0, number = 0] = text.split('/').map(Number);
   return { reference, total, number };
 }
+
+export const partText = (part: AcceptedMessage['part']): string | null =>
+  part === null ? null : `${part.reference}/${part.total}/${part.number}`;

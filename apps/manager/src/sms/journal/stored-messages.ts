@@ -73,6 +73,7 @@ const REMOVE = `WITH old AS (
  */
 export async function removeOld(pool: pg.Pool, before: string): Promise<void> {
   await pool.query('DELETE FROM sms.received WHERE id < $1', [before]);
+  await pool.query(`DELETE FROM sms.unmatched_receipt WHERE at < now() - interval '7 days'`);
   await pool.query('DELETE FROM sms.notice WHERE expires_at < now()');
   while (((await pool.query({ name: 'sms-remove', text: REMOVE, values: [before] })).rowCount ?? 0) > 0);
 }

@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { observedSmsGateway, type ObservedSmsGateway } from '#libs/contracts';
+import { observedSmsGateway, SMS_PEER_PORT, type ObservedSmsGateway } from '#libs/contracts';
 import { durationText } from '#libs/domain';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { SmsLinkEntity } from '../configuration/links/link.entity.js';
 import { isGateway } from '../configuration/documents/sms-section.js';
+import { withPartners } from '../configuration/pairs/pair-modes.js';
+import { SmsPairEntity } from '../configuration/pairs/pair.entity.js';
 import { readBalance } from './balance.js';
 import { type SeenLink, statusOfLink } from './link-status.js';
 import type { SmsBalanceView, SmsGatewayView, SmsLinkStatusView, SmsQueueView, SmsStatusView } from './status.dto.js';
@@ -50,7 +52,11 @@ export class SmsStatus {
 
   async read(): Promise<SmsStatusView> {
     const gateways = await this.gateways();
-    return { queue: await this.queue(), gateways: gateways.map(toGatewayView), links: await this.links(gateways) };
+    return {
+      queue: await this.queue(),
+      gateways: gateways.map((one) => toGatewayView(one, gateways)),
+      links: await this.links(gateways),
+    };
   }
 
   async queue(): Promise<SmsQueueView> {
@@ -88,10 +94,14 @@ export class SmsStatus {
       this.transactor.reader,
       `SELECT link_id AS "linkId", count(*)::int AS count FROM sms.message WHERE state = 'queued' AND link_id IS NOT NULL GROUP BY 1`,
     );
+    const pairs = (await readEntities(this.transactor.reader, SmsPairEntity, 'ORDER BY id')).map(({ spec }) => spec);
+    const specs = links.map(({ spec }) => spec);
     return links.map(({ id, name, spec }) => {
+      const nodeIds = withPartners(spec, specs, pairs);
       const seen = gateways.flatMap((node): SeenLink[] => {
         const link = node.seen?.links.find((one) => one.id === id);
-        return link === undefined ? [] : [{ node, link }];
+        const mayHold = nodeIds.length === 0 || nodeIds.includes(node.id);
+        return link === undefined || (!mayHold && link.state === 'standby') ? [] : [{ node, link }];
       });
       const ownerId = leases.find(({ linkId }) => linkId === id)?.machineId ?? null;
       const queued = waiting.find(({ linkId }) => linkId === id)?.count ?? 0;
@@ -106,15 +116,44 @@ export class SmsStatus {
   }
 }
 
-function toGatewayView({ id, name, row, seen }: HeardGateway): SmsGatewayView {
+function toGatewayView({ id, name, row, seen }: HeardGateway, all: readonly HeardGateway[]): SmsGatewayView {
   if (seen === null) {
     const reason =
       row === null
         ? `${name} has not run a gateway yet.`
         : `The gateway has not responded for ${durationText(row.silentSeconds * 1000)}.`;
-    return { id, name, state: 'down', reason, binds: 0, acceptedPerSecond: 0, version: null };
+    return {
+      id,
+      name,
+      state: 'down',
+      reason,
+      binds: 0,
+      acceptedPerSecond: 0,
+      version: null,
+      spooled: 0,
+      outageWarning: null,
+    };
   }
   const { state, detail, acceptedPerSecond, version } = seen;
   const binds = seen.binds.reduce((sum, { count }) => sum + count, 0);
-  return { id, name, state, reason: detail, binds, acceptedPerSecond, version };
+  return {
+    id,
+    name,
+    state,
+    reason: detail,
+    binds,
+    acceptedPerSecond,
+    version,
+    spooled: seen.spool?.messages ?? 0,
+    outageWarning: warnOfOutage(seen, all),
+  };
+}
+
+function warnOfOutage({ spool, unreachableIds = [] }: ObservedSmsGateway, all: readonly HeardGateway[]): string | null {
+  if (spool?.fault) return `Its spool has refused messages, or would do so: ${spool.fault}.`;
+  // Gateways of release 0.2 have neither a spool nor the port.
+  const names = all
+    .filter(({ id, seen }) => seen?.spool !== undefined && unreachableIds.includes(id))
+    .map(({ name }) => name);
+  return names.length === 0 ? null : `It cannot reach ${names.join(', ')} on port ${SMS_PEER_PORT}.`;
 }

@@ -86,6 +86,14 @@ export class SmsGatewayView {
 
   acceptedPerSecond!: number;
 
+  /** The number of messages from an outage that the gateway has not merged into the journal yet. */
+  @ApiProperty({ type: 'integer' })
+  spooled!: number;
+
+  /** What would keep the gateway from working during an outage of the manager, or has recently done so. */
+  @ApiProperty({ type: 'string', nullable: true })
+  outageWarning!: string | null;
+
   @ApiProperty({ type: 'string', nullable: true })
   version!: string | null;
 }

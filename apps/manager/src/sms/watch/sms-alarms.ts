@@ -47,6 +47,18 @@ export function partnerSilent(
   };
 }
 
+/** Returns an alarm if a gateway could not work without the manager. */
+export function spoolAtRisk({ id, name, outageWarning }: SmsStatusView['gateways'][number]): NewAlarm | null {
+  if (outageWarning === null) return null;
+  return {
+    code: 'sms-spool',
+    severity: 'warning',
+    subject: { type: 'node', id, name },
+    message: `The SMS gateway on ${name} cannot fully work without the manager. ${outageWarning}`,
+    hint: 'Check the free disk space on the node, and the firewalls between the gateways.',
+  };
+}
+
 /** Returns an alarm if a link is down or degraded. `hasOther` says whether another link is working. */
 export function linkDown({ id, name, state, reason, queued }: SmsLinkStatusView, hasOther: boolean): NewAlarm | null {
   if (state !== 'down' && state !== 'degraded') return null;

@@ -20,6 +20,7 @@ import {
   partnerSilent,
   queueOld,
   sendersUnresolved,
+  spoolAtRisk,
 } from './sms-alarms.js';
 import { countUnresolvedSenders, resolveSenders } from './unresolved-senders.js';
 
@@ -34,6 +35,7 @@ const CODES = [
   'sms-certificate',
   'sms-partner',
   'sms-sender',
+  'sms-spool',
 ] as const;
 
 /** Counts the uncertain messages that wait for an admin's decision, or that got no receipt within an hour. */
@@ -48,6 +50,8 @@ export class SmsWatch extends BackgroundLoop {
    * raises none.
    */
   private troubled: ReadonlySet<string> = new Set();
+  /** The same for the gateways that had a warning, because a restarted gateway is briefly unreachable. */
+  private warnedGatewayIds: ReadonlySet<string> = new Set();
 
   constructor(
     private readonly status: SmsStatus,
@@ -92,6 +96,7 @@ export class SmsWatch extends BackgroundLoop {
         const seen = this.observations.getLatest(id);
         return isFresh(seen, this.clock.now()) ? partnerSilent(name, seen.report, gateways) : null;
       }),
+      ...this.collectSpoolAlarms(gateways),
       queueOld(queue),
       certificateEnding(await readSmsSettings(this.transactor.reader), this.clock.now()),
       messagesInDoubt(undecided?.count ?? 0),
@@ -100,6 +105,12 @@ export class SmsWatch extends BackgroundLoop {
       ...(isServed ? this.collectLinkAlarms(links) : []),
     ];
     return alarms.filter((alarm) => alarm !== null);
+  }
+
+  private collectSpoolAlarms(gateways: SmsStatusView['gateways']): (NewAlarm | null)[] {
+    const before = this.warnedGatewayIds;
+    this.warnedGatewayIds = new Set(gateways.filter(({ outageWarning }) => outageWarning !== null).map(({ id }) => id));
+    return gateways.filter(({ id }) => before.has(id)).map(spoolAtRisk);
   }
 
   private collectLinkAlarms(links: readonly SmsLinkStatusView[]): (NewAlarm | null)[] {

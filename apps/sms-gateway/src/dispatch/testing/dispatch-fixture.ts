@@ -3,8 +3,10 @@ import { SmsRouter } from '#libs/sms';
 import type { JournalClient } from '../../journal/journal-client.js';
 import { GatewayLink } from '../../links/gateway-link.js';
 import type { OutgoingMessage, SendOutcome, Transport } from '../../links/transport.js';
-import { Admission, type NewMessage } from '../admission.js';
+import { Spool } from '../../spool/spool.js';
+import { Admission } from '../admission.js';
 import { Claims } from '../claims.js';
+import type { NewMessage } from '../new-message.js';
 import { WriteBack } from '../write-back.js';
 
 export const EPOCH = 7;
@@ -20,6 +22,7 @@ interface JournalCall {
 export class ScriptedJournal {
   fault: string | null = null;
   readonly epoch = EPOCH;
+  readonly isExpelled = false;
   readonly pending: JournalCall[] = [];
 
   readonly request = ((verb: string, body: object): Promise<object> =>
@@ -100,7 +103,14 @@ export function createDispatch(): DispatchFixture {
   const onError = (error: unknown): void => void errors.push(error);
   const writeBack: WriteBack = new WriteBack({ journal, onError, onFreeSlot: () => claims.requestClaim() });
   const claims = new Claims({ journal, links, now, writeBack, onError });
-  const admission = new Admission({ journal, links, now, claims, writeBack });
+  // The spool is never opened, so it refuses every message.
+  const spool = new Spool({
+    directory: () => '/nonexistent',
+    limits: () => undefined,
+    onQueued: () => undefined,
+    complain: () => undefined,
+  });
+  const admission = new Admission({ journal, spool, links, now, claims, writeBack });
   return { journal, first, second, admission, claims, writeBack, errors };
 }
 

@@ -54,6 +54,7 @@ export class SmsSectionReader {
     const own = addresses.filter((address) => !borrowed.has(address));
     return smsSection({
       machines,
+      virtualIps: borrowed,
       journal: { addresses: own.length === 0 ? addresses : own, port: this.config.journalPort || DEFAULT_JOURNAL_PORT },
       settings: await readServedSettings(tx),
       accounts: await readEntities(tx, SmsAccountEntity, 'ORDER BY id'),

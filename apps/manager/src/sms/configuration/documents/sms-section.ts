@@ -1,4 +1,4 @@
-import type { SmsSection, SmsSettings } from '#libs/contracts';
+import { SMS_PEER_PORT, type SmsSection, type SmsSettings } from '#libs/contracts';
 import type { SpecEntity } from '../../../changes/kinds/spec.entity.js';
 import type { ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
 import type { SmsAccountEntity } from '../accounts/account.entity.js';
@@ -12,6 +12,7 @@ import type { SmsRouteEntity } from '../routes/route.entity.js';
 /** The complete desired state of SMS dispatch. */
 export interface SmsView {
   readonly machines: readonly Pick<ViewedMachine, 'id' | 'name' | 'roles' | 'addresses' | 'isInMaintenance'>[];
+  readonly virtualIps: ReadonlySet<string>;
   readonly journal: SmsSection['journal'];
   readonly settings: SmsSettings;
   readonly accounts: readonly SmsAccountEntity[];
@@ -23,6 +24,7 @@ export interface SmsView {
 }
 
 const PATHS_MAX = 16;
+const SPOOL_MESSAGES_MAX = 100_000;
 
 export const isGateway = ({ roles }: Pick<ViewedMachine, 'roles'>): boolean => roles.includes('sms');
 
@@ -31,7 +33,10 @@ export const isGateway = ({ roles }: Pick<ViewedMachine, 'roles'>): boolean => r
  * them.
  */
 export function smsSection(view: SmsView): SmsSection {
-  const gateways = view.machines.filter(isGateway).map(({ id, name }) => ({ machineId: id, name }));
+  const gateways = view.machines.filter(isGateway).map(({ id, name, addresses }) => {
+    const own = addresses.map(({ address }) => address).filter((address) => !view.virtualIps.has(address));
+    return { machineId: id, name, peer: { addresses: own.slice(0, PATHS_MAX), port: SMS_PEER_PORT } };
+  });
   const nodes = new Set(gateways.map(({ machineId }) => machineId));
   const accounts = view.accounts.filter(({ spec }) => spec.enabled);
   const links = view.links.filter(({ spec }) => spec.enabled);
@@ -44,6 +49,7 @@ export function smsSection(view: SmsView): SmsSection {
   return {
     journal: view.journal,
     gateways,
+    spool: { mostMessages: SPOOL_MESSAGES_MAX },
     settings: view.settings,
     draining: view.machines.filter((one) => isGateway(one) && one.isInMaintenance).map(({ id }) => id),
     ...(pairs.some(isMonitored) ? { monitoredPairs: monitoredPairs(view) } : {}),

@@ -94,6 +94,9 @@ const known = {
   enabled: z.boolean().describe('When false, the link is disconnected and messages use other links.'),
   nodeIds: nodeIds.describe('Nodes that may hold the link, in order of preference. Empty allows every gateway.'),
   takeover: takeover.describe('Whether a standby node takes over the link automatically.'),
+  bindsAlone: smsLink.shape.bindsAlone.describe(
+    'Lets a gateway bind when it reaches neither the manager nor the other gateways. If only the network between them has failed, the provider then sees two binds.',
+  ),
   heldBy: heldBy.describe(
     'The node to which an admin has moved the link. Null selects the most preferred node that works.',
   ),

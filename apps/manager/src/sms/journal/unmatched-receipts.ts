@@ -1,0 +1,42 @@
+import type pg from 'pg';
+import type { MessageReceipt, SpooledMessage } from '#libs/contracts';
+import type { Writer } from './accept-messages.js';
+import { type AppliedReceipts, applyReceipts } from './apply-receipts.js';
+
+const KEEP = `INSERT INTO sms.unmatched_receipt (link_id, provider_id, forms, receipt)
+  SELECT DISTINCT ON (1, 2) receipt ->> 'linkId', receipt -> 'forms' ->> 0,
+    ARRAY(SELECT jsonb_array_elements_text(receipt -> 'forms')), receipt
+  FROM jsonb_array_elements($1) AS receipt
+  ON CONFLICT (link_id, provider_id) DO UPDATE SET at = now(), forms = excluded.forms, receipt = excluded.receipt`;
+const FORGET = `DELETE FROM sms.unmatched_receipt USING jsonb_array_elements($1) AS matched
+  WHERE link_id = matched ->> 'linkId' AND provider_id = matched -> 'forms' ->> 0`;
+/** Providers reuse ids, so a receipt that is older than the messages cannot be theirs. */
+const FIND = `SELECT receipt FROM sms.unmatched_receipt
+  WHERE forms && $1::text[] AND at >= (SELECT min(accepted_at) - interval '1 minute' FROM sms.message WHERE id = ANY ($2))`;
+
+/** Applies receipts, and keeps those that match no message. Their message may still be in the spool of a gateway. */
+export async function storeReceipts(
+  pool: pg.Pool,
+  writer: Writer,
+  receipts: readonly MessageReceipt[],
+): Promise<AppliedReceipts> {
+  const applied = await applyReceipts(pool, writer, receipts);
+  const strange = new Set(applied.strange);
+  const unmatched = receipts.filter(({ isRetry }, index) => strange.has(index) && isRetry !== true);
+  const matchedLate = receipts.filter(({ isRetry }, index) => !strange.has(index) && isRetry === true);
+  if (unmatched.length > 0) await pool.query(KEEP, [JSON.stringify(unmatched)]);
+  if (matchedLate.length > 0) await pool.query(FORGET, [JSON.stringify(matchedLate)]);
+  return applied;
+}
+
+/** Applies the receipts that reached the journal before these messages did. */
+export async function applyEarlyReceipts(
+  pool: pg.Pool,
+  writer: Writer,
+  messages: readonly SpooledMessage[],
+): Promise<void> {
+  const providerIds = messages.flatMap(({ providerId, progress }) => progress?.partIds ?? providerId ?? []);
+  const { rows } = await pool.query<{ receipt: MessageReceipt }>(FIND, [providerIds, messages.map(({ id }) => id)]);
+  const receipts = rows.map(({ receipt }) => ({ ...receipt, isRetry: true }));
+  if (receipts.length > 0) await storeReceipts(pool, writer, receipts);
+}

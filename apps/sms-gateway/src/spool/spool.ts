@@ -1,0 +1,170 @@
+import { join } from 'node:path';
+import type { MessageReceipt, PeerStatus, ReceivedMessage, ReceivedPart, SmsSection } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import type { Exception, NewMessage } from '../dispatch/new-message.js';
+import { JournalUnavailable } from '../journal/journal-client.js';
+import { newId } from '../shared/new-id.js';
+import { oneLine } from '../shared/one-line.js';
+import { DurableMap } from './durable-map.js';
+import { OptOutCopy } from './opt-out-copy.js';
+import { RecentKeys } from './recent-keys.js';
+import { applyOutcome, createEntry, type SpoolEntry } from './spool-entry.js';
+
+/** Something that a provider has delivered, as the request that will store it in the journal. */
+export type Delivery =
+  | { readonly verb: 'receipts'; readonly receipts: MessageReceipt[] }
+  | { readonly verb: 'receive'; readonly message: ReceivedMessage }
+  | { readonly verb: 'receive-part'; readonly part: ReceivedPart };
+
+export interface SpoolOptions {
+  readonly directory: () => string;
+  readonly limits: () => SmsSection['spool'];
+  readonly onQueued: (id: string) => void;
+  readonly complain: (complaint: string) => void;
+}
+
+/** The limit for the messages, and again for the deliveries. Both are also kept in memory. */
+const BYTES_MAX = 128 * 1024 * 1024;
+/** After a failed write, the health check fails for this long, so that clients go to other gateways. */
+const PAUSE_MS = 5000;
+
+/** Keeps messages, receipts and replies on this node's disk while the journal is unavailable. */
+export class Spool {
+  readonly messages: DurableMap<SpoolEntry>;
+  readonly deliveries: DurableMap<Delivery>;
+  readonly optOuts: OptOutCopy;
+  readonly keys = new RecentKeys();
+  /** The messages that are being sent, merged or cancelled. Only the task that added an id may change its entry. */
+  readonly lockedIds = new Set<string>();
+  /** Why the spool last refused a write. It is cleared after the manager has had time to raise an alarm. */
+  fault: string | null = null;
+  private readonly numbers: DurableMap<number>;
+  private readonly unmergedOptOuts = new Map<string, boolean>();
+  private readonly firstWrites = new Map<string, Promise<void>>();
+  private pausedUntilMs = 0;
+  private isOpen = false;
+
+  constructor(private readonly options: SpoolOptions) {
+    const { complain } = options;
+    this.messages = new DurableMap(complain);
+    this.deliveries = new DurableMap(complain);
+    this.numbers = new DurableMap(complain);
+    this.optOuts = new OptOutCopy(this.numbers);
+  }
+
+  /** Why the spool cannot accept messages, or null if it can. */
+  get refusal(): string | null {
+    const limits = this.options.limits();
+    if (limits === undefined) return 'the manager is too old to merge a spool';
+    if (!this.isOpen || performance.now() < this.pausedUntilMs) return this.fault ?? 'the spool is not open';
+    const isFull =
+      this.messages.size + this.firstWrites.size >= limits.mostMessages || this.messages.bytes >= BYTES_MAX;
+    return isFull ? 'the spool is full' : null;
+  }
+
+  /** Loads what an earlier process has left. A gateway also works without its spool, so this never rejects. */
+  async open(): Promise<void> {
+    if (this.isOpen) return;
+    try {
+      const directory = this.options.directory();
+      await this.numbers.open(join(directory, 'opt-outs.jsonl'));
+      await this.deliveries.open(join(directory, 'deliveries.jsonl'));
+      await this.messages.open(join(directory, 'messages.jsonl'));
+    } catch (error) {
+      this.noteFault(`the spool cannot be opened: ${messageOf(error)}`);
+      return;
+    }
+    for (const [id, entry] of this.messages.entries()) {
+      this.keys.add(entry, entry.acceptedMs);
+      if (entry.state === 'sending')
+        await this.messages.force(id, applyOutcome(entry, { kind: 'uncertain', reason: 'the gateway was restarted' }));
+      this.options.onQueued(id);
+    }
+    for (const [, delivery] of this.deliveries.entries()) await this.applyOptOut(delivery);
+    this.isOpen = true;
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.messages, this.deliveries, this.numbers].map((map) => map.close()));
+  }
+
+  /**
+   * Resolves when the message is on disk. `offer` is the request that may have stored it in the journal too. Such a
+   * message is only kept safe here, and is sent when the journal is back.
+   */
+  async accept(message: NewMessage, linkId: string | null, offer: Promise<unknown> | null): Promise<Exception | null> {
+    const { id, accountId, to } = message;
+    const repeat = this.keys.findRepeat(message);
+    if (repeat !== null) {
+      await this.firstWrites.get(repeat.as ?? '');
+      return repeat;
+    }
+    if (this.messages.get(id) !== undefined) return null;
+    if (accountId !== null && this.optOuts.has(to)) return { id, is: 'opted-out', as: null };
+    const { refusal } = this;
+    // An alarm must get out even when the spool is full.
+    if (refusal !== null && message.via !== 'manager') throw new JournalUnavailable(this.noteFault(refusal));
+    await this.store(createEntry(message, linkId, offer !== null), offer);
+    return null;
+  }
+
+  /** Returns null unless the message has the idempotency key of a message that the journal does not have yet. */
+  findUnmerged(message: NewMessage): Exception | null {
+    const repeat = this.messages.size === 0 ? null : this.keys.findRepeat(message);
+    return this.messages.get(repeat?.as ?? '') === undefined ? null : repeat;
+  }
+
+  async defer(delivery: Delivery): Promise<void> {
+    if (this.options.limits() === undefined) throw new JournalUnavailable('the manager is too old to merge a spool');
+    if (this.deliveries.bytes >= BYTES_MAX) throw new JournalUnavailable(this.noteFault('the spool is full'));
+    await this.write(this.deliveries, newId(), delivery);
+    await this.applyOptOut(delivery);
+  }
+
+  listUnmergedOptOuts(): PeerStatus['optOuts'] {
+    if (this.deliveries.size === 0) this.unmergedOptOuts.clear();
+    return [...this.unmergedOptOuts].map(([number, isOut]) => ({ number, isOut }));
+  }
+
+  private async store(entry: SpoolEntry, offer: Promise<unknown> | null): Promise<void> {
+    const { id } = entry;
+    const written = this.write(this.messages, id, entry);
+    this.keys.add(entry, entry.acceptedMs);
+    this.firstWrites.set(id, written);
+    this.lockedIds.add(id);
+    void Promise.allSettled([written, offer]).then(() => {
+      this.lockedIds.delete(id);
+      this.options.onQueued(id);
+    });
+    try {
+      await written;
+    } catch (error) {
+      this.keys.remove(entry);
+      throw error;
+    } finally {
+      this.firstWrites.delete(id);
+    }
+  }
+
+  private async applyOptOut(delivery: Delivery): Promise<void> {
+    if (delivery.verb !== 'receive' || delivery.message.optOut === null) return;
+    const { from: number, optOut: isOut } = delivery.message;
+    this.unmergedOptOuts.set(number, isOut);
+    await this.optOuts.apply([{ number, isOut }]);
+  }
+
+  private async write<Value>(map: DurableMap<Value>, key: string, value: Value): Promise<void> {
+    try {
+      await map.put(key, value);
+    } catch (error) {
+      this.pausedUntilMs = performance.now() + PAUSE_MS;
+      throw new JournalUnavailable(this.noteFault(`the spool cannot be written: ${messageOf(error)}`));
+    }
+  }
+
+  noteFault(fault: string): string {
+    this.fault = oneLine(fault);
+    this.options.complain(`Without the journal, messages are refused: ${fault}`);
+    return fault;
+  }
+}
