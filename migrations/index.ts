@@ -73,6 +73,7 @@ import { BackupSchedule1798500070000 } from './1798500070000-backup-schedule.js'
 import { SiteApache1798500080000 } from './1798500080000-site-apache.js';
 import { CustomerRole1798500090000 } from './1798500090000-customer-role.js';
 import { SmsSpool1798600000000 } from './1798600000000-sms-spool.js';
+import { SmsOptions1798600010000 } from './1798600010000-sms-options.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -151,4 +152,5 @@ export const MIGRATIONS = [
   SiteApache1798500080000,
   CustomerRole1798500090000,
   SmsSpool1798600000000,
+  SmsOptions1798600010000,
 ];

@@ -213,6 +213,7 @@ export class Gateway {
     const { keyPair, file } = this.configuration.now;
     this.mail.updatePorts(keyPair);
     this.http.updateHttps(file.ports.https ?? SMS_PORTS.https, keyPair);
+    this.http.updateFurtherPorts(new Set(file.section.accounts.flatMap(({ httpPort }) => httpPort ?? [])));
     if (this.isClosed) this.http.closeIdle();
   }
 

@@ -1,15 +1,17 @@
 import { type DynamicModule, type LoggerService, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyReply } from 'fastify';
 import { findJsonExcess, MEBIBYTE } from '#libs/nest-kit';
 import { Credentials } from '../accounts/credentials.js';
+import { routeCompatibleApis } from '../compatible/routes.js';
 import { Configuration } from '../configuration/configuration.js';
 import type { Intake } from '../intake/intake.js';
 import { Received } from '../received/received.js';
 import { parseExactJson } from '../shared/exact-json.js';
 import { MessageStore } from '../spool/message-store.js';
 import { HEALTH, type Health, HealthController } from './health.controller.js';
+import { InboxController } from './inbox.controller.js';
 import { MessagesController } from './messages.controller.js';
 import { ProblemFilter } from './problem.filter.js';
 import { ReceiptsController } from './receipts.controller.js';
@@ -33,7 +35,7 @@ class HttpModule {
   static with({ credentials, store, configuration, received, health }: HttpParts): DynamicModule {
     return {
       module: HttpModule,
-      controllers: [MessagesController, ReceiptsController, HealthController],
+      controllers: [MessagesController, InboxController, ReceiptsController, HealthController],
       providers: [
         { provide: Credentials, useValue: credentials },
         { provide: MessageStore, useValue: store },
@@ -71,6 +73,9 @@ export async function openHttp(
     skipMiddie: true,
     bodyLimit: BODY_LIMIT_BYTES,
     keepAliveTimeout: KEEP_ALIVE_MS,
+    // Fastify's own answer would repeat the URL, which may contain a password.
+    frameworkErrors: (_error: Error, _request: unknown, reply: FastifyReply) =>
+      void reply.status(400).send('The URL is not valid.'),
   });
   const app = await NestFactory.create<NestFastifyApplication>(HttpModule.with(parts), adapter, {
     logger,
@@ -80,6 +85,7 @@ export async function openHttp(
   await app.init();
   limitJsonBodies(adapter.getInstance());
   routeSending(adapter.getInstance(), parts.credentials, parts.intake);
+  routeCompatibleApis(adapter.getInstance(), parts);
   await app.listen(port, '::');
   return app;
 }

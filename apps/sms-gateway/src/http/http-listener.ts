@@ -1,6 +1,6 @@
 import type { LoggerService } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { type IncomingMessage, Server as PlainServer, type ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { messageOf } from '#libs/errors';
@@ -14,6 +14,7 @@ const closeAfter = (_request: IncomingMessage, response: ServerResponse): void =
 export class HttpListener {
   private app: NestFastifyApplication | null = null;
   private secure: Server | null = null;
+  private readonly furtherPorts = new Map<number, PlainServer>();
   private shown: TlsKeyPair | null = null;
 
   constructor(
@@ -36,6 +37,24 @@ export class HttpListener {
     this.shown = keyPair;
   }
 
+  /** Also serves HTTP on exactly these ports. If a port was in use, the next call tries again. */
+  updateFurtherPorts(ports: ReadonlySet<number>): void {
+    const main = this.app?.getHttpServer();
+    for (const [port, server] of this.furtherPorts)
+      if (!ports.has(port) && this.furtherPorts.delete(port)) server.close();
+    for (const port of ports) {
+      if (main === undefined || this.furtherPorts.has(port)) continue;
+      const server = new PlainServer({ keepAliveTimeout: main.keepAliveTimeout }, (request, response) =>
+        main.emit('request', request, response),
+      );
+      this.furtherPorts.set(port, server);
+      server.listen(port, '::').on('error', (error) => {
+        if (!server.listening) this.furtherPorts.delete(port);
+        this.complain(`Cannot serve HTTP on port ${port}: ${messageOf(error)}`);
+      });
+    }
+  }
+
   /**
    * Turns HTTP keep-alive on or off. While it is off, each response closes its connection, so that the director chooses
    * a gateway again for the client's next request.
@@ -47,11 +66,12 @@ export class HttpListener {
 
   closeIdle(): void {
     this.app?.getHttpServer().closeIdleConnections();
-    this.secure?.closeIdleConnections();
+    for (const server of [this.secure, ...this.furtherPorts.values()]) server?.closeIdleConnections();
   }
 
   async stop(): Promise<void> {
     this.secure?.close();
+    this.updateFurtherPorts(new Set());
     await this.app?.close();
   }
 

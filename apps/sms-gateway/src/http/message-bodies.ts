@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { SMS_CLASSES, type MessageWithHistory } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { schemaFaults } from '#libs/nest-kit';
+import { FLASH_CODING } from '#libs/smpp';
 import { KEY_MS, type Submission } from '../intake/intake.js';
 
 export const MESSAGES_MAX = 1000;
@@ -11,6 +12,7 @@ const message = z.strictObject({
   from: z.string().max(21).optional(),
   text: z.string().max(39_015),
   class: z.enum(SMS_CLASSES).optional(),
+  flash: z.boolean().optional(),
   sendAt: z.iso.datetime({ offset: true }).optional(),
   validMinutes: z.int().min(1).max(10_080).optional(),
 });
@@ -34,7 +36,7 @@ export function readBody(body: unknown): Message | { readonly messages: readonly
 const KEY = /^[\x21-\x7e]{1,200}$/;
 
 export function submissionOf(
-  { to, from, text, class: kind, sendAt, validMinutes }: Message,
+  { to, from, text, class: kind, sendAt, validMinutes, flash }: Message,
   { key, hasCallback, nowMs }: { readonly key: string | null; readonly hasCallback: boolean; readonly nowMs: number },
 ): Submission {
   if (key !== null && !KEY.test(key)) {
@@ -46,6 +48,7 @@ export function submissionOf(
     text,
     class: kind ?? null,
     piece: null,
+    options: flash === true ? { dataCoding: FLASH_CODING } : null,
     dueInMs: sendAt === undefined ? 0 : Math.max(0, Date.parse(sendAt) - nowMs),
     validForMs: validMinutes === undefined ? null : validMinutes * 60_000,
     tells: hasCallback ? ['post'] : [],

@@ -9,12 +9,18 @@ import { tryAgain } from '../intake/intake.js';
 /** The error codes for requests that the framework refuses before a handler runs, by HTTP status. */
 const CODES: Readonly<Record<number, ErrorCode>> = {
   400: 'malformed-json',
-  404: 'not-found',
   415: 'unsupported-media-type',
 };
 
 /** Only problem documents show a request id, so successful requests get none. */
 export const newRequestId = (): string => randomUUID().replaceAll('-', '');
+
+/** Returns the path without the query and without a link's key, because both may be secret. */
+export const pathOf = ({ url }: FastifyRequest): string =>
+  url
+    .slice(0, 2000)
+    .replace(/[?;&].*/s, '')
+    .replace(/^(\/receipts\/[^/]*\/).*/s, '$1KEY');
 
 /** Converts every thrown error to a problem document (RFC 9457). */
 @Catch()
@@ -25,8 +31,8 @@ export class ProblemFilter implements ExceptionFilter {
     const http = host.switchToHttp();
     const [request, reply] = [http.getRequest<FastifyRequest>(), http.getResponse<FastifyReply>()];
     const refusal = refusalOf(thrown, request);
-    const problem = problemOf(refusal, request.url.slice(0, 2000), newRequestId());
-    if (refusal.code === 'internal') this.logger.error(`${request.method} ${request.url}: ${messageOf(thrown)}`);
+    const problem = problemOf(refusal, pathOf(request), newRequestId());
+    if (refusal.code === 'internal') this.logger.error(`${request.method} ${pathOf(request)}: ${messageOf(thrown)}`);
     if (reply.sent) return;
     if (problem.status === 401) void reply.header('www-authenticate', 'Basic realm="directorate-sms", charset="UTF-8"');
     if (refusal.retryAfterSeconds !== undefined) void reply.header('retry-after', refusal.retryAfterSeconds);
@@ -44,6 +50,7 @@ function refusalOf(thrown: unknown, request: FastifyRequest): DomainError {
         ? Number(thrown.statusCode)
         : 500;
   if (status === 413) return bodyTooLarge(request.routeOptions.bodyLimit);
+  if (status === 404) return new DomainError('not-found', `Cannot ${request.method} ${pathOf(request)}`);
   const code = CODES[status];
   if (code !== undefined) return new DomainError(code, messageOf(thrown).slice(0, 200));
   return new DomainError(

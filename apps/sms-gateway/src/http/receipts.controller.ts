@@ -1,16 +1,16 @@
-import { All, Controller, HttpCode, Inject, Req } from '@nestjs/common';
-import type { FastifyRequest } from 'fastify';
+import { All, Controller, Inject, Req, Res } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { DomainError } from '#libs/errors';
 import { Configuration } from '../configuration/configuration.js';
 import { tryAgain } from '../intake/intake.js';
-import { receiptsIn } from '../links/http/receipts.js';
+import { receiptsIn, repliesIn } from '../links/http/receipts.js';
 import { Received } from '../received/received.js';
 
 const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 /**
- * Receives delivery receipts from HTTP providers. Any gateway accepts a receipt, whichever gateway sent the message.
+ * Receives receipts and replies from HTTP providers. Any gateway accepts a receipt, whichever gateway sent the message.
  */
 @Controller('receipts')
 export class ReceiptsController {
@@ -20,10 +20,10 @@ export class ReceiptsController {
   ) {}
 
   @All(':link/:key')
-  @HttpCode(200)
   async receive(
     @Req() { params, body, query }: FastifyRequest<{ Params: { link: string; key: string } }>,
-  ): Promise<{ receipts: number }> {
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<{ receipts: number } | undefined> {
     const link = this.configuration.now.section.links.find(({ name }) => name === params.link);
     const { receipts: rules, receiptKey } = link?.transport.kind === 'http' ? link.transport : {};
     if (link === undefined || !rules || !receiptKey || !timingSafeEqual(digestOf(receiptKey), digestOf(params.key))) {
@@ -31,17 +31,27 @@ export class ReceiptsController {
         hint: 'The path is /receipts/LINK/KEY, and the link must be enabled.',
       });
     }
+    const events = this.received.eventsOf(link, () => undefined);
+    const replies = repliesIn(rules, body, query);
+    if (replies.length > 0) {
+      for (const message of replies) await events.onMessage(message);
+      // Twilio would interpret a body as instructions.
+      reply.statusCode = 204;
+      return undefined;
+    }
     const receipts = receiptsIn(rules, body, query);
     if (receipts === null) {
+      const fields = [body, query].flatMap((part) =>
+        typeof part === 'object' && part !== null ? Object.keys(part) : [],
+      );
+      events.onUnreadableReceipt?.(`a request with the fields ${fields.slice(0, 50).join(', ')}`);
       throw new DomainError('invalid-input', `The receipt lacks the field ${rules.idField} or ${rules.stateField}.`, {
         hint: 'Configure the link with the field names that its provider sends.',
       });
     }
-    await Promise.all(receipts.map((receipt) => this.received.storeReceipt({ linkId: link.id, ...receipt }))).catch(
-      () => {
-        throw tryAgain('The receipt cannot be stored now.');
-      },
-    );
+    await Promise.all(receipts.map((receipt) => events.onReceipt(receipt))).catch(() => {
+      throw tryAgain('The receipt cannot be stored now.');
+    });
     return { receipts: receipts.length };
   }
 }

@@ -5,7 +5,7 @@ import type { Credentials } from '../accounts/credentials.js';
 import type { Accepted, Intake } from '../intake/intake.js';
 import { accountOf } from './http-account.js';
 import { readBody, submissionOf } from './message-bodies.js';
-import { newRequestId } from './problem.filter.js';
+import { newRequestId, pathOf } from './problem.filter.js';
 
 type Answer = Pick<Accepted, 'id' | 'parts'>;
 
@@ -50,6 +50,6 @@ function answersOf(
   return settled.map((one, place) => {
     if (one.status === 'fulfilled') return one.value;
     if (!(one.reason instanceof DomainError)) throw one.reason;
-    return { problem: problemOf(one.reason, `${request.url}#/messages/${place}`, requestId) };
+    return { problem: problemOf(one.reason, `${pathOf(request)}#/messages/${place}`, requestId) };
   });
 }

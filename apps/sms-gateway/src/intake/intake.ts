@@ -1,6 +1,12 @@
-import type { AcceptedMessage, SmsAccount, SmsClass, SmsEncoding } from '#libs/contracts';
+import {
+  LONGEST_SMS_TEXT,
+  type AcceptedMessage,
+  type SmsAccount,
+  type SmsClass,
+  type SmsEncoding,
+} from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { findSenderFault, previewText, readPhoneNumber, wholeCharacters } from '#libs/sms';
+import { findSenderFault, isShortCode, previewText, readPhoneNumber, wholeCharacters } from '#libs/sms';
 import { MOST_PARTS } from '#libs/smpp';
 import type { Allowances } from '../accounts/allowances.js';
 import type { LoadedConfiguration } from '../configuration/configuration.js';
@@ -8,6 +14,7 @@ import { NoRoute } from '../dispatch/admission.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
 import type { NewMessage } from '../dispatch/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
+import { findUnsendable } from '../links/user-data.js';
 import { newId } from '../shared/new-id.js';
 
 /** A message as submitted by a client. */
@@ -16,8 +23,9 @@ export interface Submission {
   readonly from: string | null;
   readonly text: string;
   readonly class: SmsClass | null;
-  /** Set for one part of a long text that the client has split itself, with the encoding that it used. */
-  readonly piece: { readonly part: NonNullable<AcceptedMessage['part']>; readonly encoding: SmsEncoding } | null;
+  /** Set for content that must be sent as one SMS in this encoding, such as a part that the client has split off. */
+  readonly piece: { readonly part: AcceptedMessage['part']; readonly encoding: SmsEncoding } | null;
+  readonly options?: AcceptedMessage['options'];
   readonly dueInMs: number;
   /** Null uses the validity period in the SMS settings. */
   readonly validForMs: number | null;
@@ -66,7 +74,7 @@ export class Intake {
     const { allowances, dispatcher, isClosed, now } = this.options;
     if (isClosed()) throw tryAgain('This gateway is being taken out of service.');
     const { section } = now();
-    const to = this.recipientOf(submission.to);
+    const to = this.recipientOf(submission.to, account.allowsShortCodes);
     const { text, encoding, parts } = writtenText(submission);
     const { settings } = section;
     const kind = submission.class ?? account.class;
@@ -89,6 +97,10 @@ export class Intake {
       tells: submission.tells,
       key: submission.key,
     };
+    if (submission.options && Object.keys(submission.options).length > 0) message.options = submission.options;
+    // The journal of release 0.2, which has no spool either, would drop the options.
+    if (section.spool === undefined && findUnsendable(message.options ?? {}, false) !== null)
+      throw tryAgain('This kind of message needs a newer manager.');
     allowances.countMessage(account);
     const result = await dispatcher.accept(message).catch((error: unknown): never => {
       if (error instanceof JournalUnavailable) throw tryAgain('Messages cannot be stored now.');
@@ -109,9 +121,11 @@ export class Intake {
   }
 
   /** Parses a recipient into its international number. Throws if the number is invalid or blocked. */
-  recipientOf(written: string): string {
+  recipientOf(written: string, allowsShortCodes = false): string {
     const { section, blocked } = this.options.now();
-    const read = readPhoneNumber(written, section.settings.country);
+    const digits = written.replace('+', '');
+    const read =
+      allowsShortCodes && isShortCode(digits) ? { number: digits } : readPhoneNumber(written, section.settings.country);
     if (!('number' in read)) {
       throw new DomainError('invalid-input', read.fault, { faults: [{ pointer: '/to', message: read.fault }] });
     }
@@ -126,10 +140,13 @@ export class Intake {
   }
 }
 
-function writtenText({ text, piece }: Submission): { text: string; encoding: SmsEncoding; parts: number } {
-  if (text === '' && piece === null) throw fault('invalid-input', '/text', 'is empty');
+function writtenText({ text, piece, options }: Submission): { text: string; encoding: SmsEncoding; parts: number } {
+  const isSignal = options?.protocolId !== undefined || options?.dataCoding !== undefined;
+  if (text === '' && piece === null && !isSignal) throw fault('invalid-input', '/text', 'is empty');
   if (text.includes('\0')) throw fault('invalid-input', '/text', 'contains a NUL character, which phones cannot show');
   if (piece !== null) return { text, encoding: piece.encoding, parts: 1 };
+  if (text.length > LONGEST_SMS_TEXT)
+    throw fault('invalid-input', '/text', `has more than ${LONGEST_SMS_TEXT} characters`);
   const preview = previewText(wholeCharacters(text));
   if (preview.parts > MOST_PARTS) {
     throw fault('invalid-input', '/text', `needs ${preview.parts} parts, but phones can join at most ${MOST_PARTS}`);

@@ -219,7 +219,11 @@ export class JournalClient {
       }
     });
     socket.once('close', () => this.forgetUnrepeatable());
-    const { epoch, leaseMs, joinsParts = false } = await this.sendRequest('open', { epoch: this.epoch }, socket);
+    const {
+      epoch,
+      leaseMs,
+      joinsParts = false,
+    } = await this.sendRequest('open', { epoch: this.epoch, knowsOptions: true }, socket);
     if (this.epoch !== null && epoch !== this.epoch) this.options.onLoss();
     this.epoch = epoch;
     this.leaseMs = leaseMs;

@@ -4,6 +4,7 @@ import { messageOf } from '#libs/errors';
 import type { LinkState } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
 import { Rate } from '../shared/rate.js';
+import { adaptToLink } from './adapt-to-link.js';
 import { Breaker } from './breaker.js';
 import { sendRemainingParts, splitIntoParts } from './long-texts.js';
 import type { OutgoingMessage, Outlet, SendOutcome, Transport } from './transport.js';
@@ -163,12 +164,15 @@ export class GatewayLink implements LinkState {
    * `sentPartIds` identifies the first parts of a long text, which an earlier attempt has already sent through this
    * link.
    */
-  async send(message: OutgoingMessage, sentPartIds: readonly string[] = []): Promise<SendOutcome> {
+  async send(given: OutgoingMessage, sentPartIds: readonly string[] = []): Promise<SendOutcome> {
     this.begun += 1;
+    const { transport } = this.config;
+    const message = adaptToLink(given, transport);
+    if (typeof message === 'string') return { kind: 'refused', reason: message };
     const parts = splitIntoParts(message);
     // HTTP providers split long texts themselves, and modems must keep the parts on one SIM.
     const outcome =
-      parts.length > 1 && this.config.transport.kind === 'smpp'
+      parts.length > 1 && transport.kind === 'smpp' && transport.longTexts !== 'payload'
         ? await sendRemainingParts(parts, sentPartIds, (part) => this.submit(part, 1))
         : await this.submit(message, Math.max(1, parts.length - sentPartIds.length), sentPartIds);
     this.answers.push(outcome.kind !== 'sent');
@@ -208,6 +212,7 @@ export class GatewayLink implements LinkState {
       binds: this.transport?.binds ?? 0,
       inFlight: this.used,
       window: this.transport?.window ?? 0,
+      modems: this.transport?.modemStates,
       queued: this.queued,
       perSecond,
       refused: this.answers.filter(Boolean).length,

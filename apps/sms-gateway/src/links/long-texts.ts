@@ -6,7 +6,7 @@ import type { OutgoingMessage, SendOutcome } from './transport.js';
  * unchanged.
  */
 export function splitIntoParts(message: OutgoingMessage): OutgoingMessage[] {
-  if (message.part !== null) return [message];
+  if (message.part !== null || message.options?.octets !== undefined) return [message];
   const { segments } = segmentText(message.text, message.encoding);
   if (segments.length === 1) return [message];
   const reference = referenceOf(message.id);

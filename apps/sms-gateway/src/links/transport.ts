@@ -1,4 +1,4 @@
-import type { MessageReceipt, SmsEncoding } from '#libs/contracts';
+import type { MessageOptions, MessageReceipt, ObservedSmsLink, SmsEncoding } from '#libs/contracts';
 import type { Part } from '#libs/smpp';
 import type { WireAddress } from '#libs/sms';
 
@@ -11,6 +11,7 @@ export interface OutgoingMessage {
   readonly encoding: SmsEncoding;
   readonly part: { readonly reference: number; readonly total: number; readonly number: number } | null;
   readonly validForMs: number;
+  readonly options?: MessageOptions | null | undefined;
 }
 
 /** A message from a phone, or one part of it, before decoding. */
@@ -50,6 +51,7 @@ export interface Transport {
   /** The maximum number of messages in flight. */
   readonly window: number;
   readonly binds: number;
+  readonly modemStates?: ObservedSmsLink['modems'];
   /** `sentPartIds` identifies the first parts, which an earlier attempt has already sent through this link. */
   send(message: OutgoingMessage, sentPartIds?: readonly string[]): Promise<SendOutcome>;
   /** Finishes the messages in flight, and then disconnects gracefully. */
@@ -61,6 +63,8 @@ export interface Transport {
 export interface TransportEvents {
   /** Resolves when the receipt is stored, or when it matches no known message. */
   readonly onReceipt: (receipt: Omit<MessageReceipt, 'linkId'>) => Promise<void>;
+  /** Shows the admin a receipt that has no id or no known state. */
+  readonly onUnreadableReceipt?: (text: string) => void;
   /** Handles a message from a phone, and resolves when it is stored. */
   readonly onMessage: (message: IncomingMessage) => Promise<void>;
   /** Called when the transport has connected or failed. */

@@ -8,6 +8,7 @@ import type { JournalClient } from '../journal/journal-client.js';
 import { waitMs } from '../shared/backoff.js';
 import type { SmppListener } from '../smpp/smpp-listener.js';
 import { postSigned } from './post.js';
+import { callReportUrl } from './report-url.js';
 
 export interface NoticesOptions {
   readonly journal: Pick<JournalClient, 'request' | 'fault'>;
@@ -18,6 +19,13 @@ export interface NoticesOptions {
 
 const BATCH = 100;
 const [FIRST_RETRY_MS, LONGEST_RETRY_MS] = [5000, 3_600_000];
+
+interface Settlement {
+  readonly id: string;
+  readonly retryInMs: number | null;
+}
+
+const isIntermediate = ({ content }: SmsNotice): boolean => content.kind === 'receipt' && content.state === 'sent';
 
 /** Delivers receipts and incoming messages to accounts and keyword targets, and retries until they are acknowledged. */
 export class Notices {
@@ -46,7 +54,7 @@ export class Notices {
       try {
         const { notices } = await journal.request('take-notices', { accountIds: smpp.receivers(), most: BATCH });
         if (notices.length === 0) continue;
-        const settled = await Promise.all(notices.map((notice) => this.tryDeliver(notice)));
+        const settled = await this.deliverInOrder(notices);
         await journal.request('settle-notices', { notices: settled });
         if (notices.length >= BATCH) this.isCalled = true;
       } catch (error) {
@@ -56,12 +64,28 @@ export class Notices {
     }
   }
 
-  private async tryDeliver(notice: SmsNotice): Promise<{ id: string; retryInMs: number | null }> {
+  /** Applications keep the last state that they got, so "sent" must not arrive after "delivered". */
+  private deliverInOrder(notices: readonly SmsNotice[]): Promise<Settlement[]> {
+    const sent = new Map(
+      notices.filter(isIntermediate).map((notice) => [notice.content.messageId, this.tryDeliver(notice)]),
+    );
+    const others = notices
+      .filter((notice) => !isIntermediate(notice))
+      .map(async (notice) => {
+        await sent.get(notice.content.messageId);
+        return this.tryDeliver(notice);
+      });
+    return Promise.all([...sent.values(), ...others]);
+  }
+
+  private async tryDeliver(notice: SmsNotice): Promise<Settlement> {
     const { id, attempts } = notice;
     try {
       await this.deliver(notice);
       return { id, retryInMs: null };
     } catch (error) {
+      // A retry could arrive after the final state.
+      if (isIntermediate(notice)) return { id, retryInMs: null };
       this.options.complaints.warn(`A notice could not be delivered and will be retried: ${messageOf(error)}`);
       return { id, retryInMs: Math.round(waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS)) };
     }
@@ -73,6 +97,15 @@ export class Notices {
     if (channel === 'bind') {
       if (accountId !== null && accountsById.has(accountId)) await this.options.smpp.deliver(accountId, content);
       return;
+    }
+    if (channel === 'report') {
+      const account = accountsById.get(accountId ?? '');
+      if (account === undefined || content.kind !== 'receipt') return;
+      return callReportUrl(
+        content,
+        account,
+        section.links.find((link) => link.id === content.details?.linkId)?.name ?? '',
+      );
     }
     const action = keywords.get(keywordId ?? '')?.action;
     if (channel === 'mail') {

@@ -1,5 +1,5 @@
 import type { EncodedText } from '#libs/contracts';
-import { decodeText } from '#libs/smpp';
+import { decodeText, describeBinary } from '#libs/smpp';
 
 /** The placeholder for parts that never arrived. */
 const GAP = '[...]';
@@ -17,7 +17,8 @@ export function joinText(parts: readonly (EncodedText | null)[]): string {
     if (last?.dataCoding === part.dataCoding) last.chunks.push(octets);
     else runs.push({ dataCoding: part.dataCoding, chunks: [octets] });
   }
-  return runs
-    .map((run) => (run === null ? GAP : (decodeText(Buffer.concat(run.chunks), run.dataCoding) ?? '')))
-    .join('');
+  return runs.map((run) => (run === null ? GAP : decodeRun(Buffer.concat(run.chunks), run.dataCoding))).join('');
 }
+
+const decodeRun = (octets: Buffer, dataCoding: number): string =>
+  decodeText(octets, dataCoding) ?? describeBinary(octets);

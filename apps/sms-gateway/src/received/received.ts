@@ -7,7 +7,7 @@ import type { MessageStore } from '../spool/message-store.js';
 import type { Inbox } from './inbox.js';
 
 export interface ReceivedOptions {
-  readonly store: Pick<MessageStore, 'storeDelivery'>;
+  readonly store: Pick<MessageStore, 'storeDelivery' | 'noteUnreadableReceipt'>;
   readonly dispatcher: Pick<Dispatcher, 'waitForWrites' | 'waitForLongTexts'>;
   readonly inbox: Pick<Inbox, 'receive'>;
 }
@@ -39,12 +39,13 @@ export class Received {
     return {
       onReceipt: (receipt) => this.storeReceipt({ linkId, ...receipt }),
       onMessage: (message) => this.options.inbox.receive(linkId, message),
+      onUnreadableReceipt: (text) => this.options.store.noteUnreadableReceipt(linkId, oneLine(text)),
       onChange,
     };
   }
 
   /** Resolves when the receipt is stored. If it matches no message yet, it is retried in the background. */
-  async storeReceipt(reported: MessageReceipt): Promise<void> {
+  private async storeReceipt(reported: MessageReceipt): Promise<void> {
     const receipt = {
       ...reported,
       to: oneLine(reported.to, 20),

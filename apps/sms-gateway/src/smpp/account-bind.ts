@@ -82,7 +82,7 @@ export class AccountBind {
 
   /** Resolves when the client has acknowledged the notice, and rejects otherwise. */
   async deliver(content: SmsNotice['content']): Promise<void> {
-    for (const [body, optional] of deliveriesOf(content)) {
+    for (const [body, optional] of deliveriesOf(content, this.account?.alphabet)) {
       const { status } = await this.session.request('deliver_sm', body, optional);
       if (status !== STATUS.ok) throw new Error(`the client refused it with command_status ${status}`);
     }
@@ -176,7 +176,7 @@ export class AccountBind {
         this.session.respond(request, await submitMulti(request, account, this.options.intake));
         return;
       }
-      const submission = submissionOf(request, account.callback !== null, Date.now());
+      const submission = submissionOf(request, account, Date.now());
       const { id } = await this.options.intake.submit(account, submission, 'smpp');
       this.session.respond(request, { body: { messageId: id } });
     } catch (error) {

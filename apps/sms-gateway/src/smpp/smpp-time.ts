@@ -20,3 +20,6 @@ export function msUntil(text: string, nowMs: number): number | null {
 
 /** Formats a time as `YYMMDDhhmm`, as used in receipts. */
 export const receiptTime = (at: Date): string => at.toISOString().replace(/\D/g, '').slice(2, 12);
+
+/** Formats a time as `YYMMDDhhmmss000+`, in UTC. */
+export const absoluteTime = (at: Date): string => `${at.toISOString().replace(/\D/g, '').slice(2, 14)}000+`;

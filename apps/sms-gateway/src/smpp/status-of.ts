@@ -1,8 +1,16 @@
 import { DomainError } from '#libs/errors';
-import { STATUS } from '#libs/smpp';
+import { STATUS, statusText } from '#libs/smpp';
+
+/** Refuses a request with a status that names the field at fault. */
+export class FieldRefusal extends RangeError {
+  constructor(readonly status: number) {
+    super(statusText(status));
+  }
+}
 
 /** Converts an error to an SMPP command_status. */
 export const statusOf = (error: unknown): number => {
+  if (error instanceof FieldRefusal) return error.status;
   if (error instanceof RangeError) return STATUS.submitFailed;
   if (!(error instanceof DomainError)) return STATUS.systemError;
   if (error.code === 'too-many-requests') return STATUS.throttled;
@@ -14,6 +22,8 @@ export const statusOf = (error: unknown): number => {
       return STATUS.invalidSource;
     case '/text':
       return STATUS.invalidMessageLength;
+    case '/sendAt':
+      return STATUS.invalidSchedule;
     default:
       return STATUS.submitFailed;
   }

@@ -25,7 +25,7 @@ export async function submitMulti(
       if ('list' in destination) return { ton: 0, npi: 0, address: destination.list, status: UNKNOWN_LIST };
       try {
         const single = { ...request, command: 'submit_sm', body: { ...shared, destination } } as const;
-        const submission = submissionOf(single, account.callback !== null, Date.now());
+        const submission = submissionOf(single, account, Date.now());
         return (await intake.submit(account, submission, 'smpp', memberId(groupId, place))).id;
       } catch (error) {
         return { ...destination, status: statusOf(error) };

@@ -35,6 +35,17 @@ export class MessageStore {
     return null;
   }
 
+  /** This only helps with troubleshooting, so it is not spooled. */
+  noteUnreadableReceipt(linkId: string, text: string): void {
+    void this.journal
+      .runUnlessDown(() => this.journal.request('unreadable-receipt', { linkId, text }))
+      .catch(() => undefined);
+  }
+
+  listReceived(accountId: string, afterSerial: number, most: number): Promise<JournalAnswer<'list-received'>> {
+    return this.journal.runUnlessDown(() => this.journal.request('list-received', { accountId, afterSerial, most }));
+  }
+
   async find(accountId: string, id: string): Promise<MessageWithHistory | null> {
     const entry = this.spool.messages.get(id);
     if (entry?.accountId === accountId) return describeEntry(entry);

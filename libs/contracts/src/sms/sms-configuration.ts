@@ -14,6 +14,18 @@ export const SMS_DOUBT_RULES = ['resend', 'await-receipt', 'ask'] as const;
  */
 export const SMS_PAIR_MODES = ['standalone', 'primary', 'secondary', 'data-sync', 'full-data-sync'] as const;
 
+/** What `data_coding` 0 means to an SMPP peer. The standard leaves that open. */
+export const SMS_ALPHABETS = ['gsm', 'gsm-packed', 'latin1'] as const;
+/** The HTTP APIs of other products that a gateway can answer. */
+export const SMS_COMPATIBLE_APIS = ['kannel', 'ozeki', 'sendquick'] as const;
+
+export const hexOctets = z
+  .string()
+  .max(2048)
+  .regex(/^([0-9a-fA-F]{2})*$/, 'must be pairs of hexadecimal digits');
+/** Optional parameters (TLVs) of SMPP. */
+export const smppParameters = z.array(z.strictObject({ tag: z.int().min(0).max(0xffff), hex: hexOctets })).max(32);
+
 const smsClass = z.enum(SMS_CLASSES);
 /** Digits of a number in its international form, without a plus sign. */
 const digits = z.string().regex(/^\d{1,20}$/, 'must be digits');
@@ -40,6 +52,13 @@ export const smsAccount = z.object({
   callback: z.object({ url: z.url().max(2000), secret: line(200) }).nullable(),
   /** The port on which gateways accept the account's messages by e-mail. Null or absent turns this off. */
   mailPort: port.min(1).nullable().optional(),
+  /** A further port for HTTP, for applications that cannot be pointed at the usual one. */
+  httpPort: port.min(1).nullable().optional(),
+  compatibleApis: z.array(z.enum(SMS_COMPATIBLE_APIS)).max(3).optional(),
+  /** The hosts, each with an optional port, that a callback URL in a message may point to. */
+  callbackHosts: z.array(line(260)).max(100).optional(),
+  alphabet: z.enum(SMS_ALPHABETS).optional(),
+  allowsShortCodes: z.boolean().optional(),
 });
 
 const provider = {
@@ -62,6 +81,13 @@ const httpReceipts = z.object({
   delivered: words.min(1),
   failed: words,
   expired: words,
+  errorField: line(300).optional(),
+  /** The fields of a message from a phone, which the provider sends to the same URL. */
+  replyFromField: line(300).optional(),
+  replyToField: line(300).optional(),
+  replyTextField: line(300).optional(),
+  /** For a provider that does not join long texts: the fields with the reference, the total and the number of a part. */
+  replyPartFields: z.array(line(300)).max(3).optional(),
 });
 
 const answerStates = z.array(line(100).min(1)).max(100);
@@ -107,6 +133,17 @@ export const smsTransport = z.discriminatedUnion('kind', [
     refusedStatuses: z.array(z.int().min(1).max(0xffff_ffff)).max(100).optional(),
     sourceTon: z.int().min(0).max(6).nullable(),
     sourceNpi: z.int().min(0).max(18).nullable(),
+    destinationTon: z.int().min(0).max(6).nullable().optional(),
+    destinationNpi: z.int().min(0).max(18).nullable().optional(),
+    addressRange: line(40).optional(),
+    alphabet: z.enum(SMS_ALPHABETS).optional(),
+    validity: z.enum(['relative', 'absolute', 'none']).optional(),
+    longTexts: z.enum(['header', 'sar', 'payload']).optional(),
+    /** The `service_type` and TLVs of every message. They replace what a client has set. */
+    serviceType: line(5).optional(),
+    parameters: smppParameters.optional(),
+    /** If true, the `service_type` and TLVs of clients are not passed on to this provider. */
+    omitsClientParameters: z.boolean().optional(),
   }),
   z.object({
     kind: z.literal('http'),
@@ -279,6 +316,10 @@ export const observedSmsLink = z.object({
   perSecond: z.number().min(0),
   /** How many of the last hundred responses were rejections. */
   refused: z.int().min(0).max(100),
+  modems: z
+    .array(z.object({ path: line(200), signalDbm: z.int().nullable(), network: line(50).nullable() }))
+    .max(64)
+    .optional(),
 });
 
 /** The status that a gateway reports to the journal every second. */

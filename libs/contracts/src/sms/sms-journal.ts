@@ -11,6 +11,7 @@ import {
   receivedMessage,
   receivedPart,
   smsNotice,
+  spooledMessage,
 } from './sms-messages.js';
 
 /** The journal's answer to a node that was removed. Such a node must not go on alone, as it would in an outage. */
@@ -24,7 +25,7 @@ const call = z.int().min(1);
 /** A gateway's request to the journal. Each request is atomic, and can be repeated if its answer was lost. */
 export const journalRequest = z.discriminatedUnion('verb', [
   /** The first request. `epoch` is that of the previous connection, if the gateway wants to resume it. */
-  z.object({ verb: z.literal('open'), call, epoch: epoch.nullable() }),
+  z.object({ verb: z.literal('open'), call, epoch: epoch.nullable(), knowsOptions: z.boolean().optional() }),
   z.object({ verb: z.literal('accept'), call, messages: z.array(acceptedMessage).min(1).max(BATCH) }),
   z.object({
     verb: z.literal('claim'),
@@ -49,6 +50,15 @@ export const journalRequest = z.discriminatedUnion('verb', [
     messages: z.array(spooledMessage).min(1).max(BATCH),
   }),
   z.object({ verb: z.literal('list-opt-outs'), call, afterSerial: z.int().min(0) }),
+  z.object({ verb: z.literal('unreadable-receipt'), call, linkId: id, text: line(300) }),
+  /** Lists an account's incoming messages in the order of their arrival. */
+  z.object({
+    verb: z.literal('list-received'),
+    call,
+    accountId: id,
+    afterSerial: z.int().min(0),
+    most: z.int().min(1).max(BATCH),
+  }),
   z.object({ verb: z.literal('receive'), call, message: receivedMessage }),
   z.object({ verb: z.literal('receive-part'), call, part: receivedPart }),
   z.object({ verb: z.literal('take-overdue-texts'), call }),
@@ -129,6 +139,12 @@ export const journalAnswers = {
   /** `isKnown`: the journal already had this message. The journal of release 0.2 does not report it. */
   receive: z.object({ isKnown: z.boolean().optional() }),
   merge: z.object({}),
+  'unreadable-receipt': z.object({}),
+  'list-received': z.object({
+    messages: z.array(
+      receivedMessage.pick({ id: true, from: true, to: true, text: true }).extend({ at: z.string(), serial: z.int() }),
+    ),
+  }),
   'list-opt-outs': z.object({
     changes: z.array(z.object({ number: z.string(), isOut: z.boolean(), serial: z.int() })),
   }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { id, line } from '../values.js';
-import { SMS_CLASSES, SMS_DOUBT_RULES } from './sms-configuration.js';
+import { hexOctets, smppParameters, SMS_CLASSES, SMS_DOUBT_RULES } from './sms-configuration.js';
 
 /**
  * `sending`: a gateway holds the message and may have transmitted it. `sent`: a provider has accepted it. `uncertain`:
@@ -17,8 +17,8 @@ export const SMS_STATES = [
   'cancelled',
 ] as const;
 export const SMS_ENCODINGS = ['gsm7', 'latin1', 'ucs2'] as const;
-/** How an account receives delivery receipts: through its SMPP binds or its callback URL. */
-export const SMS_CHANNELS = ['bind', 'post'] as const;
+/** How an account receives delivery receipts: through its SMPP binds, its callback URL, or a URL in the message. */
+export const SMS_CHANNELS = ['bind', 'post', 'report'] as const;
 /** `unresolved` is a number of an unknown country, which can be neither replied to nor opted out. */
 export const SMS_SENDER_KINDS = ['international', 'short-code', 'name', 'unresolved'] as const;
 export const LONGEST_SMS_TEXT = 40_000;
@@ -47,7 +47,33 @@ const short = z
 /** The provider's ids of the parts that it has accepted, in order. An id is empty if the provider gave none. */
 const partIds = z.array(line(70)).min(1).max(255);
 
+const octet = z.int().min(0).max(255);
+
+/** What a client has asked for beyond an ordinary text. Gateways of release 0.2 get no message with options. */
+const messageOptions = z
+  .object({
+    /** Set for binary data, and for a coding scheme of 3GPP TS 23.038 that says more than the alphabet, such as a class. */
+    dataCoding: octet,
+    /** The exact content, which is sent instead of the text. GSM septets are not packed. */
+    octets: hexOctets,
+    /** The elements of the user data header, except the one for long texts. */
+    header: hexOctets,
+    protocolId: octet,
+    hasReplyPath: z.boolean(),
+    replacesPending: z.boolean(),
+    serviceType: line(5),
+    parameters: smppParameters,
+    sourceType: z.object({ ton: octet, npi: octet }),
+    /** A link to prefer, if one of the message's routes has it. */
+    linkId: id,
+    /** The states that are reported by bind or report URL. Absent means all final states. */
+    reportedStates: z.array(z.enum(SMS_STATES)).max(8),
+    report: z.object({ api: z.enum(['kannel', 'ozeki']), url: line(2000), mask: octet, to: line(60) }),
+  })
+  .partial();
+
 const content = {
+  options: messageOptions.nullable().optional(),
   id,
   /** Null for the gateway's own reply to a keyword. */
   accountId: id.nullable(),
@@ -76,7 +102,7 @@ export const acceptedMessage = z.object({
   state: z.enum(['queued', 'sending']),
   dueInMs: milliseconds,
   validForMs: milliseconds,
-  tells: z.array(z.enum(SMS_CHANNELS)).max(2),
+  tells: z.array(z.enum(SMS_CHANNELS)).max(3),
   /** An idempotency key. While it is valid, another message of the account with the same key is a duplicate. */
   key: z.object({ text: line(300), validForMs: milliseconds }).nullable(),
 });
@@ -123,6 +149,8 @@ export const messageReceipt = z.object({
   state: z.enum(['delivered', 'failed', 'expired']),
   /** True if the provider sends one receipt for all parts of a long text. */
   coversAllParts: z.boolean().optional(),
+  /** True if a phone could have written the receipt, so that it may only end a message to that phone. */
+  mustFitNumber: z.boolean().optional(),
   /** True if the receipt matched no message before, so that the journal lists it as unmatched. */
   isRetry: z.boolean().optional(),
   reason,
@@ -181,7 +209,7 @@ export const receivedMessage = z.object({
 /** A receipt or received message that must be delivered to an account or to a keyword's target. */
 export const smsNotice = z.object({
   id: z.string().max(30),
-  channel: z.enum(['bind', 'post', 'mail']),
+  channel: z.enum([...SMS_CHANNELS, 'mail']),
   accountId: id.nullable(),
   keywordId: id.nullable(),
   attempts: z.int(),
@@ -195,6 +223,9 @@ export const smsNotice = z.object({
       reason,
       at: z.string(),
       acceptedAt: z.string(),
+      details: z
+        .object({ report: messageOptions.shape.report, linkId: id.optional(), providerId: z.string().optional() })
+        .optional(),
     }),
     z.object({
       kind: z.literal('message'),
@@ -248,3 +279,4 @@ export type ReceivedPart = z.infer<typeof receivedPart>;
 export type JoinedMessage = z.infer<typeof joinedMessage>;
 export type SmsNotice = z.infer<typeof smsNotice>;
 export type MessageWithHistory = z.infer<typeof messageWithHistory>;
+export type MessageOptions = z.infer<typeof messageOptions>;

@@ -31,6 +31,7 @@ export const peerRequest = z.discriminatedUnion('verb', [
       encoding: true,
       part: true,
       validForMs: true,
+      options: true,
     }),
     sentPartIds: z.array(z.string()),
   }),

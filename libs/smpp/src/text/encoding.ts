@@ -1,9 +1,16 @@
+import { isAscii } from 'node:buffer';
 import { decodeGsm7, encodeGsm7, septetsIn } from './gsm7.js';
 
 export type Encoding = 'gsm7' | 'latin1' | 'ucs2';
 
 /** `data_coding` of SMPP 3.4, section 5.2.19. */
 export const DATA_CODING: Readonly<Record<Encoding, number>> = { gsm7: 0, latin1: 3, ucs2: 8 };
+
+export const BINARY_CODING = 4;
+/** The coding scheme for message class 0. */
+export const FLASH_CODING = 0x10;
+const OTHER_CHARSETS: Readonly<Record<number, string>> = { 6: 'iso-8859-5', 7: 'iso-8859-8', 14: 'euc-kr' };
+const [HAS_CLASS, IS_COMPRESSED] = [0x10, 0x20];
 
 export const isGsm7 = (text: string): boolean => septetsIn(text) !== null;
 
@@ -23,7 +30,8 @@ export function encodeText(text: string, encoding: Encoding): Buffer {
 export function decodeText(octets: Uint8Array, dataCoding: number): string | null {
   switch (alphabetOf(dataCoding)) {
     case 'gsm7':
-      return decodeGsm7(octets);
+      // The GSM alphabet has only seven bits, so the peer's default alphabet must be another one.
+      return isAscii(octets) ? decodeGsm7(octets) : Buffer.from(octets).toString('latin1');
     case 'latin1':
       return Buffer.from(octets).toString('latin1');
     case 'ucs2':
@@ -32,18 +40,38 @@ export function decodeText(octets: Uint8Array, dataCoding: number): string | nul
         .swap16()
         .toString('utf16le');
     case null:
-      return null;
+      return dataCoding in OTHER_CHARSETS ? new TextDecoder(OTHER_CHARSETS[dataCoding]).decode(octets) : null;
   }
 }
 
 /** Values from 0x10 on are those of 3GPP TS 23.038, section 4, which many peers pass on unchanged. */
-function alphabetOf(dataCoding: number): Encoding | null {
+export function alphabetOf(dataCoding: number): Encoding | null {
   if (dataCoding < 0x10) {
     if (dataCoding === 0) return 'gsm7';
     if (dataCoding === 1 || dataCoding === 3) return 'latin1';
     return dataCoding === 8 ? 'ucs2' : null;
   }
   if (dataCoding >= 0xf0) return (dataCoding & 4) === 0 ? 'gsm7' : null;
-  if (dataCoding >= 0x80) return null;
+  if (dataCoding >= 0xc0) return dataCoding >= 0xe0 ? 'ucs2' : 'gsm7';
+  if (dataCoding >= 0x80 || (dataCoding & IS_COMPRESSED) !== 0) return null;
   return (['gsm7', null, 'ucs2', null] as const)[(dataCoding >> 2) & 3] ?? null;
+}
+
+/** Returns the message class of a coding scheme, or null if it has none. Class 0 is a flash message. */
+export const messageClassOf = (dataCoding: number): number | null =>
+  dataCoding >= 0xf0 || (dataCoding < 0x80 && (dataCoding & HAS_CLASS) !== 0) ? dataCoding & 3 : null;
+
+/** Returns the coding scheme for a text, with the class or the waiting indication of the requested scheme. */
+export function dataCodingFor(encoding: Encoding, requested: number | undefined): number {
+  if (requested === undefined || encoding === 'latin1') return DATA_CODING[encoding];
+  if (alphabetOf(requested) === encoding) return requested;
+  if (requested >= 0xf0) return HAS_CLASS | DATA_CODING[encoding] | (requested & 3);
+  if (requested >= 0xc0) return (encoding === 'ucs2' ? 0xe0 : 0xd0) | (requested & 0x0f);
+  return (requested & 0xf3) | DATA_CODING[encoding];
+}
+
+/** Shows binary data as text if it is printable ASCII, and otherwise in hexadecimal. */
+export function describeBinary(octets: Uint8Array): string {
+  const text = Buffer.from(octets).toString('latin1');
+  return /^[ -~\r\n]*$/.test(text) ? text : `[binary] ${Buffer.from(octets).toString('hex')}`;
 }

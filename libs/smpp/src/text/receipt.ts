@@ -31,33 +31,49 @@ const STATES: readonly Receipt['state'][] = [
   'unknown',
   'rejected',
 ];
-const WORDS: Readonly<Record<string, Receipt['state']>> = {
-  DELIVRD: 'delivered',
-  EXPIRED: 'expired',
-  DELETED: 'deleted',
-  UNDELIV: 'undeliverable',
-  ACCEPTD: 'accepted',
-  REJECTD: 'rejected',
-  ENROUTE: 'enroute',
-};
+const WORDS: readonly (readonly [RegExp, Receipt['state']])[] = [
+  [/^DELIV(E?RE?D)?$/, 'delivered'],
+  [/^EXPIRE?D$/, 'expired'],
+  [/^DELETE?D$/, 'deleted'],
+  [/^(UNDELIV|FAILED$)/, 'undeliverable'],
+  [/^(ACCEPTE?D|ACKED)$/, 'accepted'],
+  [/^REJECTE?D$/, 'rejected'],
+  [/^(ENROUTE|BUFFE?RE?D)$/, 'enroute'],
+];
+const WHOLE_FORM = /^id:\S+ .*\bdone[ _]date: ?\d{10}.* stat: ?\w+/i;
+const TEXT_BYTES_MAX = 600;
+
+/** Whether the PDU is marked as a receipt. Some providers forget that. */
+export const isMarkedAsReceipt = (pdu: PduOf<'deliver_sm' | 'data_sm'>): boolean =>
+  (pdu.body.esmClass & RECEIPT_BITS) !== 0;
 
 /**
- * Parses the receipt in a deliver_sm or data_sm, or returns null for a normal message. Some providers send only
- * parameters, and some only text.
+ * Returns the fields of a receipt without the quoted start of the message, which could look like further fields. They
+ * are ASCII whatever `data_coding` says, or else UCS-2.
+ */
+export function receiptTextOf(pdu: PduOf<'deliver_sm' | 'data_sm'>): string {
+  const text = Buffer.from(payloadOf(pdu).octets).toString('latin1', 0, TEXT_BYTES_MAX);
+  return text.replaceAll('\0', '').replace(/(^|\s)text:.*/is, '');
+}
+
+/**
+ * Parses the receipt in a deliver_sm or data_sm, or returns null if it has none. Some providers send only parameters,
+ * and some only text.
  */
 export function receiptOf(pdu: PduOf<'deliver_sm' | 'data_sm'>): Receipt | null {
-  if ((pdu.body.esmClass & RECEIPT_BITS) === 0) return null;
-  // The characters of ids are always ASCII, whatever data_coding says.
-  const text = Buffer.from(payloadOf(pdu).octets).toString('latin1');
-  const word = (name: string): string | undefined => new RegExp(`(?:^|\\s)${name}:(\\S+)`, 'i').exec(text)?.[1];
-  const { receiptedMessageId, messageState } = pdu.optional;
-  const messageId = receiptedMessageId ?? word('id');
-  if (messageId === undefined || messageId === '') return null;
-  const reported = WORDS[(word('stat') ?? '').toUpperCase()];
+  const text = receiptTextOf(pdu);
+  if (!isMarkedAsReceipt(pdu) && !WHOLE_FORM.test(text)) return null;
+  const word = (name: string): string | undefined =>
+    new RegExp(`(?:^|\\s)${name}:(\\S+| +[^\\s:]+(?!\\S| date:))`, 'i').exec(text)?.[1]?.trim();
+  const { receiptedMessageId = '', messageState, networkErrorCode } = pdu.optional;
+  const messageId = receiptedMessageId === '' ? word('id') : receiptedMessageId;
+  if (messageId === undefined) return null;
+  const stat = (word('stat') ?? '').toUpperCase();
   const receipt: Receipt = {
     messageId,
-    state: reported ?? STATES[messageState ?? 0] ?? 'unknown',
-    error: word('err') ?? null,
+    state: WORDS.find(([pattern]) => pattern.test(stat))?.[1] ?? STATES[messageState ?? 0] ?? 'unknown',
+    error:
+      word('err') ?? (networkErrorCode?.length === 3 ? String(Buffer.from(networkErrorCode).readUInt16BE(1)) : null),
   };
   const textId = word('id') ?? messageId;
   return textId === messageId ? receipt : { ...receipt, textId };

@@ -91,12 +91,29 @@ export function writeOptional(writer: ByteWriter, optional: Optional): void {
   }
 }
 
+/** Lists the parameters by tag, each with the octets of its value. */
+export function listOptional({ others, ...known }: Optional): [number, Uint8Array][] {
+  const named = Object.entries(known).map(([name, value]): [number, Uint8Array] => {
+    const [tag, form] = PARAMETERS[name as Name];
+    if (typeof value !== 'number')
+      return [tag, typeof value === 'string' ? Buffer.from(`${value}\0`, 'latin1') : value];
+    const octets = Buffer.alloc(4);
+    octets.writeUInt32BE(value);
+    return [tag, octets.subarray(4 - Number(form))];
+  });
+  return [...named, ...(others ?? [])];
+}
+
 export function readOptional(reader: ByteReader): Optional {
   if (reader.left === 0) return NO_OPTIONAL;
   const known: Partial<Record<Name, number | string | Uint8Array>> = {};
   const others = new Map<number, Uint8Array>();
   while (reader.left > 0) {
-    if (reader.left < 4) throw cut();
+    if (reader.left < 4) {
+      // Some peers end the message with a NUL, as if it were a C string.
+      if (reader.octets(reader.left).every((octet) => octet === 0)) break;
+      throw cut();
+    }
     const tag = reader.int2();
     const length = reader.int2();
     if (reader.left < length) throw cut();

@@ -15,7 +15,17 @@ export const STATUS = {
   queueFull: 0x14,
   submitFailed: 0x45,
   throttled: 0x58,
+  invalidPriority: 0x06,
+  invalidServiceType: 0x15,
+  invalidEsmClass: 0x43,
+  invalidSchedule: 0x61,
+  invalidValidity: 0x62,
+  invalidPredefinedMessage: 0x63,
   invalidOptionalParameters: 0xc0,
+  invalidParameterLength: 0xc2,
+  missingParameter: 0xc3,
+  /** From SMPP 5.0, because 3.4 has no status for it. */
+  invalidDataCoding: 0x104,
 } as const;
 
 const TEXTS: Readonly<Record<number, string>> = {

@@ -21,3 +21,5 @@ export function findSenderFault(sender: string): string | null {
   const character = Array.from(sender).find((one) => !isGsm7(one));
   return `has "${character}", which is not in the GSM alphabet: use Latin letters and digits`;
 }
+
+export const isShortCode = (digits: string): boolean => digits.length < LEAST_DIGITS && /^[1-9]\d{2,}$/.test(digits);

@@ -1,4 +1,4 @@
-import type { SmsClass, SmsLink, SmsRoute, SmsSection } from '#libs/contracts';
+import type { MessageOptions, SmsClass, SmsLink, SmsRoute, SmsSection } from '#libs/contracts';
 import { prefixesOf } from '../numbers/prefixes.js';
 
 export interface RoutedMessage {
@@ -12,6 +12,7 @@ export interface RoutedMessage {
   readonly avoidLinkId?: string | null;
   /** The number of attempts so far. Absent means none. */
   readonly attempts?: number;
+  readonly options?: Pick<MessageOptions, 'linkId'> | null | undefined;
 }
 
 /** The current state of a link, whichever gateway holds it. */
@@ -74,6 +75,8 @@ export class SmsRouter {
   }
 
   choose(message: RoutedMessage, states: ReadonlyMap<string, LinkState>): RouteChoice {
+    const preferred = this.choosePreferred(message, states);
+    if (preferred !== null) return preferred;
     let waiting: SmsRoute | null = null;
     let lastResort: RouteChoice | null = null;
     for (const route of this.candidates(message.to)) {
@@ -88,6 +91,16 @@ export class SmsRouter {
       waiting ??= route;
     }
     return lastResort ?? { route: waiting, linkId: null, isDetour: waiting !== null };
+  }
+
+  /** A client may name a link, but gets it only if a route allows that link for the message. */
+  private choosePreferred(message: RoutedMessage, states: ReadonlyMap<string, LinkState>): RouteChoice | null {
+    const linkId = message.options?.linkId;
+    if (linkId === undefined) return null;
+    const route = this.candidates(message.to).find(
+      (one) => findMismatch(one, message) === null && this.usable(one, states).some((link) => link.linkId === linkId),
+    );
+    return route === undefined ? null : { route, linkId, isDetour: false };
   }
 
   /** Explains a choice that was just made, in one line for the message's history. */

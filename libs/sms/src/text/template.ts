@@ -1,6 +1,22 @@
 import { wholeCharacters } from './whole-characters.js';
 
-export type Values = Readonly<Record<'to' | 'from' | 'text' | 'id' | 'secret', string>>;
+/** The placeholders in the request template of an HTTP link. */
+export const LINK_PLACEHOLDERS = [
+  'to',
+  'from',
+  'text',
+  'id',
+  'secret',
+  'secretBase64',
+  'receiptKey',
+  'fromWithPlus',
+  'coding',
+  'flash',
+  'validSeconds',
+  'validMinutes',
+  'expiresAt',
+] as const;
+export type Values = Readonly<Partial<Record<(typeof LINK_PLACEHOLDERS)[number], string>>>;
 /** How a value is escaped, so that none of its characters can break out of its place in the template. */
 export type Escaping = 'url' | 'json' | 'xml' | 'plain';
 
@@ -13,9 +29,16 @@ const ESCAPERS: Readonly<Record<Escaping, (value: string) => string>> = {
   plain: (value) => value.replace(/[\r\n\0]/g, ' '),
 };
 
-/** Replaces the placeholders `{to}`, `{from}`, `{text}`, `{id}` and `{secret}`. All other braces are left unchanged. */
+/** Replaces the placeholders that have a value. A number may be followed by its maximum, as in `{validSeconds:14400}`. */
 export const fillTemplate = (template: string, values: Values, writing: Escaping): string =>
-  template.replace(/\{(to|from|text|id|secret)\}/g, (_place, name: keyof Values) => ESCAPERS[writing](values[name]));
+  template.replace(/\{(\w+)(?::(\d+))?\}/g, (placeholder, name: keyof Values, most?: string) => {
+    const value = Object.hasOwn(values, name) ? values[name] : undefined;
+    if (value === undefined) return placeholder;
+    if (most === undefined) return ESCAPERS[writing](value);
+    return name.startsWith('valid') ? String(Math.min(Number(value), Number(most))) : placeholder;
+  });
+
+export const escapeXml = ESCAPERS.xml;
 
 /** Chooses the escaping for a request's content type. */
 export function chooseEscaping(contentType: string): Escaping {

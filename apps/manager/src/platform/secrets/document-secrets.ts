@@ -91,11 +91,12 @@ const inDatabases = ({ external, users, ...rest }: DatabaseServer, change: Chang
 });
 
 const inLookout = (
-  { ways: { mail, provider, snmp }, ...rest }: ManagerWatchdogSection,
+  { ways: { mail, provider, snmp, ...withoutSecret }, ...rest }: ManagerWatchdogSection,
   change: Change['password'],
 ): ManagerWatchdogSection => ({
   ...rest,
   ways: {
+    ...withoutSecret,
     mail:
       mail?.login === undefined ? mail : { ...mail, login: { ...mail.login, password: change(mail.login.password) } },
     provider: provider && { ...provider, secret: provider.secret === null ? null : change(provider.secret) },

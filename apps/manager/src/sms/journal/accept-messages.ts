@@ -10,6 +10,8 @@ import { withArrayLiterals } from './array-literals.js';
 export interface Writer {
   readonly machineId: string;
   readonly epoch: number;
+  /** Not set for a gateway of release 0.2, which would send a message without its options. */
+  readonly knowsOptions?: boolean;
 }
 
 /** The gateway's epoch has ended, and its messages were released to other gateways. */
@@ -30,11 +32,11 @@ const GIVEN = `given AS (
 
 const storing = (onConflict: string): string => `WITH ${GIVEN}, done AS (
     INSERT INTO sms.message (id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
-      key, route_id, link_id, epoch, attempts, due_at, expires_at, history)
+      key, route_id, link_id, epoch, attempts, due_at, expires_at, history, options)
     SELECT id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
       key, route_id, link_id, CASE WHEN state = 'sending' THEN $2::bigint END, (state = 'sending')::int,
       now() + due_ms * interval '1 ms', now() + valid_ms * interval '1 ms',
-      ARRAY[ROW(state, now(), $1, link_id, $21::jsonb ->> id)::sms.transition]
+      ARRAY[ROW(state, now(), $1, link_id, $21::jsonb ->> id)::sms.transition], $22::jsonb -> id
     FROM given
     WHERE EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)
       AND (via IN ('keyword', 'manager') OR NOT EXISTS (SELECT FROM sms.opt_out WHERE number = given.recipient))
@@ -141,6 +143,7 @@ async function store(
       all.map((one) => one.dueInMs),
       all.map((one) => one.validForMs),
       sparse(all, (one) => one.why),
+      sparse(all, (one) => one.options ?? undefined),
     ]),
   });
   const [{ stored, ids } = { stored: 0, ids: null }] = rows;

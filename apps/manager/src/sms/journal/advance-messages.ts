@@ -3,7 +3,7 @@ import type { MessageStep } from '#libs/contracts';
 import { withArrayLiterals } from './array-literals.js';
 import type { Writer } from './accept-messages.js';
 import { sparse } from './message-rows.js';
-import { QUEUE_FINAL_NOTICES } from './final-notices.js';
+import { NOTICE_COLUMNS, QUEUE_SENT_AND_FINAL_NOTICES } from './state-notices.js';
 
 export interface Advanced {
   readonly refused: readonly string[];
@@ -54,15 +54,14 @@ const ADVANCE = `WITH ${GIVEN}, done AS (
           ELSE '{}' END
     FROM given
     WHERE message.id = given.id AND ${IS_HELD} AND message.state IN ('sending', 'queued', 'uncertain')
-    RETURNING message.id, message.account_id, message.state, message.sender, message.recipient, message.tells,
-      message.accepted_at, message.link_id, message.parts, given.reason),
+    RETURNING ${NOTICE_COLUMNS}, message.parts, given.reason),
   counted AS (
     INSERT INTO sms.count AS total (day, kind, subject, machine_id, messages, parts)
     SELECT (now() AT TIME ZONE 'UTC')::date, 'sent', link_id, $1, count(*), sum(parts)
     FROM done WHERE state = 'sent' GROUP BY link_id ORDER BY link_id
     ON CONFLICT (day, kind, subject, machine_id)
       DO UPDATE SET messages = total.messages + excluded.messages, parts = total.parts + excluded.parts),
-  ${QUEUE_FINAL_NOTICES}
+  ${QUEUE_SENT_AND_FINAL_NOTICES}
   SELECT (SELECT count(*) FROM notified) > 0 AS "hasNotices",
     CASE WHEN count(*) < cardinality($2::text[]) THEN array_agg(id) END AS ids, count(*)::int AS done FROM done`;
 

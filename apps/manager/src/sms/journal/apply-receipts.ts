@@ -1,7 +1,7 @@
 import type pg from 'pg';
 import type { MessageReceipt } from '#libs/contracts';
 import type { Writer } from './accept-messages.js';
-import { QUEUE_FINAL_NOTICES } from './final-notices.js';
+import { NOTICE_COLUMNS, QUEUE_FINAL_NOTICES } from './state-notices.js';
 
 export interface AppliedReceipts {
   readonly strange: readonly number[];
@@ -9,8 +9,9 @@ export interface AppliedReceipts {
 }
 
 const GIVEN = `given AS (
-  SELECT * FROM unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::boolean[])
-  AS one (place, rank, link_id, form, phone, state, reason, covers_all))`;
+  SELECT * FROM unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::boolean[],
+    $10::boolean[])
+  AS one (place, rank, link_id, form, phone, state, reason, covers_all, must_fit))`;
 
 /** The ids are treated as a set, so that a repeated receipt counts once. */
 const DELIVERED_IDS = `ARRAY(SELECT DISTINCT unnest(message.delivered_ids || found.delivered_ids))`;
@@ -35,8 +36,7 @@ const APPLY = `found AS (
       history = CASE WHEN ${END_STATE} IS NULL THEN message.history
         ELSE message.history || ROW(${END_STATE}, now(), $1, message.link_id, found.reason)::sms.transition END
     FROM found WHERE message.id = found.id AND message.state IN ('sent', 'uncertain', 'sending', 'queued')
-    RETURNING message.id, message.account_id, message.state, message.sender, message.recipient, message.tells,
-      message.accepted_at, found.reason),
+    RETURNING ${NOTICE_COLUMNS}, found.reason),
   ${QUEUE_FINAL_NOTICES}
   SELECT (SELECT count(*) FROM notified) > 0 AS "hasNotices", array_agg(DISTINCT place) AS places FROM matched`;
 
@@ -61,7 +61,7 @@ const BY_ID = `WITH ${GIVEN},
       AND coalesce(message.link_id, given.link_id) = given.link_id),
   matched AS (
     SELECT DISTINCT ON (place) * FROM candidate
-    WHERE fits OR NOT EXISTS (
+    WHERE fits OR NOT must_fit AND NOT EXISTS (
       SELECT FROM sms.message WHERE message.recipient = candidate.phone AND message.link_id = candidate.link_id
         AND message.state IN ('sending', 'uncertain') AND message.provider_id IS NULL OFFSET 0)
     ORDER BY place, fits DESC, rank, id DESC),
@@ -126,6 +126,7 @@ const toColumns = (forms: readonly ReceiptForm[]): unknown[][] => [
   forms.map(({ state }) => state),
   forms.map(({ reason }) => reason),
   forms.map(({ coversAllParts }) => coversAllParts === true),
+  forms.map(({ mustFitNumber }) => mustFitNumber === true),
 ];
 
 async function run(

@@ -6,16 +6,18 @@ import { partOf } from './message-rows.js';
 type Claim = Extract<JournalRequest, { verb: 'claim' }>;
 
 const IS_OPEN = `EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)`;
-const FREE = `state = 'queued' AND epoch IS NULL AND expires_at > now()`;
+/** `knowsOptions` is the parameter that says whether the gateway can send messages with options. */
+const isFree = (knowsOptions: string): string =>
+  `state = 'queued' AND epoch IS NULL AND expires_at > now() AND (options IS NULL OR ${knowsOptions})`;
 const COLUMNS = `message.id, account_id AS "accountId", class, sender AS "from", recipient AS "to", body AS text, encoding,
-  part, parts, state, message.link_id AS "linkId", attempts,
+  part, parts, state, message.link_id AS "linkId", attempts, options,
   CASE WHEN part_ids IS NOT NULL THEN json_build_object('linkId', part_link_id, 'partIds', part_ids) END AS progress,
   greatest(0, extract(epoch FROM expires_at - now()) * 1000)::bigint AS "validForMs"`;
 
 const CLAIM = `WITH taken AS (
     SELECT free.id FROM unnest($3::text[], $4::text[], $5::int[]) AS wanted (link_id, least, most)
     CROSS JOIN LATERAL (
-      SELECT id FROM sms.message WHERE ${FREE} AND link_id = wanted.link_id AND class >= wanted.least
+      SELECT id FROM sms.message WHERE ${isFree('$7')} AND link_id = wanted.link_id AND class >= wanted.least
       ORDER BY class DESC, id LIMIT wanted.most FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN})
   UPDATE sms.message SET state = 'sending', epoch = $2, claim = $6, attempts = attempts + 1,
@@ -25,12 +27,12 @@ const CLAIM = `WITH taken AS (
 
 /** Claims messages that need a link. They stay queued, but belong to this gateway until it has routed them. */
 const CLAIM_UNROUTED = `WITH due AS (
-    SELECT id FROM sms.message WHERE ${FREE} AND link_id IS NULL AND due_at <= now() AND ${IS_OPEN}
+    SELECT id FROM sms.message WHERE ${isFree('$6')} AND link_id IS NULL AND due_at <= now() AND ${IS_OPEN}
     ORDER BY due_at LIMIT $3 FOR UPDATE SKIP LOCKED),
   stuck AS (
     SELECT free.id FROM unnest($4::text[]) AS troubled (link_id)
     CROSS JOIN LATERAL (
-      SELECT id FROM sms.message WHERE ${FREE} AND link_id = troubled.link_id
+      SELECT id FROM sms.message WHERE ${isFree('$6')} AND link_id = troubled.link_id
       ORDER BY class DESC, id LIMIT $3 FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN}),
   taken AS (SELECT id FROM due UNION ALL SELECT id FROM stuck)
@@ -41,7 +43,7 @@ type Row = Omit<ClaimedMessage, 'part' | 'validForMs' | 'epoch'> & { part: strin
 
 /** Assigns queued messages to a gateway, skipping rows that other gateways are claiming at the same time. */
 export async function claimMessages(pool: pg.Pool, writer: Writer, claim: Claim): Promise<ClaimedMessage[]> {
-  const { machineId, epoch } = writer;
+  const { machineId, epoch, knowsOptions = false } = writer;
   const { links, unrouted, troubled, call } = claim;
   const taken: Row[] = [];
   if (links.length > 0) {
@@ -49,12 +51,12 @@ export async function claimMessages(pool: pg.Pool, writer: Writer, claim: Claim)
     const { rows } = await pool.query<Row>({
       name: 'sms-claim',
       text: CLAIM,
-      values: [machineId, epoch, ...wanted, call],
+      values: [machineId, epoch, ...wanted, call, knowsOptions],
     });
     taken.push(...rows);
   }
   if (unrouted > 0) {
-    const values = [machineId, epoch, unrouted, troubled, call];
+    const values = [machineId, epoch, unrouted, troubled, call, knowsOptions];
     const { rows } = await pool.query<Row>({ name: 'sms-claim-unrouted', text: CLAIM_UNROUTED, values });
     taken.push(...rows);
   }

@@ -19,10 +19,10 @@ import type { LinkTerms } from './link-terms.js';
 import { mergeSpool } from './merge-spool.js';
 import { settleNotices, claimNotices } from './notices.js';
 import { listOptOutChanges, readOptOutSerial } from './opt-out-changes.js';
-import { storeReceived } from './received-messages.js';
+import { listReceived, storeReceived } from './received-messages.js';
 import { storePart, claimOverdueTexts } from './received-parts.js';
 import { cancelMessage, findMessage } from './stored-messages.js';
-import { applyEarlyReceipts, storeReceipts } from './unmatched-receipts.js';
+import { applyEarlyReceipts, storeReceipts, storeUnreadableReceipt } from './unmatched-receipts.js';
 
 export interface JournalHandlerOptions {
   readonly pool: pg.Pool;
@@ -163,6 +163,11 @@ export class JournalHandler {
       return {};
     },
     'list-opt-outs': async ({ afterSerial }) => ({ changes: await listOptOutChanges(this.options.pool, afterSerial) }),
+    'unreadable-receipt': async ({ linkId, text }) => {
+      await storeUnreadableReceipt(this.options.pool, linkId, text);
+      return {};
+    },
+    'list-received': async (request) => ({ messages: await listReceived(this.options.pool, request) }),
     receive: async ({ message }) => {
       const isNew = await storeReceived(this.options.pool, message);
       this.sessions.announce('notices');
@@ -174,7 +179,7 @@ export class JournalHandler {
     cancel: async ({ accountId, id }) => ({ isCancelled: await cancelMessage(this.options.pool, accountId, id) }),
     'take-notices': async ({ accountIds, most }, session) => {
       session.announced.delete('notices');
-      return { notices: await claimNotices(this.options.pool, accountIds, most) };
+      return { notices: await claimNotices(this.options.pool, accountIds, most, session.knowsOptions) };
     },
     'settle-notices': async ({ notices }) => {
       await settleNotices(this.options.pool, notices);

@@ -2,7 +2,7 @@ import type pg from 'pg';
 import type { JournalRequest } from '#libs/contracts';
 import { wholeCharacters } from '#libs/sms';
 import type { Writer } from './accept-messages.js';
-import { QUEUE_FINAL_NOTICES } from './final-notices.js';
+import { QUEUE_SENT_AND_FINAL_NOTICES } from './state-notices.js';
 import { partText } from './message-rows.js';
 
 /** Converts a time of the gateway's clock to the database's clock. */
@@ -13,7 +13,7 @@ const GIVEN = `given AS (
   FROM jsonb_to_recordset($3) AS one (id text, "accountId" text, class text, state text, "from" text, "to" text, text text,
     encoding text, part text, parts smallint, via text, doubt text, tells text[], key jsonb, "routeId" text, "linkId" text,
     "providerId" text, "partLinkId" text, "partIds" text[], attempts int, doubts int, "acceptedMs" bigint, "dueInMs" bigint,
-    "validForMs" bigint, history jsonb))`;
+    "validForMs" bigint, history jsonb, options jsonb))`;
 
 /** During the outage, the gateway could not see all idempotency keys and opt-outs, so they are checked now. */
 const CHECKED = `compared AS (
@@ -40,12 +40,12 @@ const MERGE = `WITH ${GIVEN}, ${CHECKED},
   done AS (
     INSERT INTO sms.message (id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
       key, route_id, link_id, provider_id, part_link_id, part_ids, attempts, accepted_at, due_at, expires_at, doubted_in,
-      is_doubled, history)
+      is_doubled, options, history)
     SELECT id, "accountId", class, CASE WHEN cancellation IS NULL THEN state ELSE 'cancelled' END, "from", "to", text,
       encoding, part, parts, via, doubt, array_to_string(tells, ','), CASE WHEN owns_key THEN key ->> 'text' END, "routeId",
       CASE WHEN state <> 'queued' OR via = 'keyword' THEN "linkId" END, "providerId", "partLinkId", "partIds", attempts,
       accepted_at, accepted_at + "dueInMs" * interval '1 ms', accepted_at + "validForMs" * interval '1 ms',
-      CASE WHEN doubts > 0 THEN $2::bigint END, repeats IS NOT NULL AND state = 'sent', ${HISTORY}
+      CASE WHEN doubts > 0 THEN $2::bigint END, repeats IS NOT NULL AND state = 'sent', options, ${HISTORY}
     FROM checked ON CONFLICT (id) DO NOTHING
     RETURNING *, history[cardinality(history)].reason),
   counted AS (
@@ -55,7 +55,7 @@ const MERGE = `WITH ${GIVEN}, ${CHECKED},
     WHERE kind = 'accepted' OR state = 'sent' GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
     ON CONFLICT (day, kind, subject, machine_id)
       DO UPDATE SET messages = total.messages + excluded.messages, parts = total.parts + excluded.parts),
-  ${QUEUE_FINAL_NOTICES}
+  ${QUEUE_SENT_AND_FINAL_NOTICES}
   SELECT`;
 
 /** Stores the messages of a gateway's spool in one transaction. Repeating a batch changes nothing. */

@@ -6,7 +6,7 @@ import type { AcceptedMessage } from '#libs/contracts';
  */
 export function sparse<T extends { readonly id: string }>(
   all: readonly T[],
-  valueOf: (one: T) => string | readonly string[] | undefined,
+  valueOf: (one: T) => string | object | undefined,
 ): string | null {
   const some = all.filter((one) => valueOf(one) !== undefined);
   return some.length === 0 ? null : JSON.stringify(Object.fromEntries(some.map((one) => [one.id, valueOf(one)])));

@@ -1,23 +1,33 @@
 import type pg from 'pg';
 import type { JournalRequest, SmsNotice } from '#libs/contracts';
 
+const IS_DUE = `due_at <= now() AND expires_at > now() AND ($3 OR NOT content ? 'details')`;
 /** A gateway that claims a notice has 60 seconds to report the result. After that, another gateway can claim it. */
 const CLAIM = `WITH other AS (
-    SELECT id FROM sms.notice WHERE channel <> 'bind' AND due_at <= now() AND expires_at > now()
+    SELECT id FROM sms.notice WHERE channel <> 'bind' AND ${IS_DUE}
     ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED),
   bound AS (
     SELECT due.id FROM unnest($1::text[]) AS account (id)
     CROSS JOIN LATERAL (
       SELECT id FROM sms.notice
-      WHERE channel = 'bind' AND account_id = account.id AND due_at <= now() AND expires_at > now()
+      WHERE channel = 'bind' AND account_id = account.id AND ${IS_DUE}
       ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED) due),
   taken AS (SELECT id FROM other UNION ALL SELECT id FROM bound)
   UPDATE sms.notice SET due_at = now() + interval '60 s', attempts = attempts + 1
   FROM taken WHERE notice.id = taken.id
   RETURNING notice.id::text, channel, account_id AS "accountId", keyword_id AS "keywordId", attempts, content`;
 
-export async function claimNotices(pool: pg.Pool, accountIds: readonly string[], most: number): Promise<SmsNotice[]> {
-  const { rows } = await pool.query<SmsNotice>({ name: 'sms-take-notices', text: CLAIM, values: [accountIds, most] });
+export async function claimNotices(
+  pool: pg.Pool,
+  accountIds: readonly string[],
+  most: number,
+  knowsOptions = false,
+): Promise<SmsNotice[]> {
+  const { rows } = await pool.query<SmsNotice>({
+    name: 'sms-take-notices',
+    text: CLAIM,
+    values: [accountIds, most, knowsOptions],
+  });
   return rows;
 }
 

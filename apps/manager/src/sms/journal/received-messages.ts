@@ -1,5 +1,5 @@
 import type pg from 'pg';
-import type { ReceivedMessage } from '#libs/contracts';
+import type { JournalAnswer, JournalRequest, ReceivedMessage } from '#libs/contracts';
 import { guessSenderKind } from '#libs/sms';
 import { inTransaction } from './journal-pool.js';
 import { markTextStored } from './received-parts.js';
@@ -23,6 +23,9 @@ export async function storeReceived(pool: pg.Pool, message: ReceivedMessage): Pr
     await markTextStored(client, id);
     const { rows } = await client.query<{ accountId: string; via: string }>(ACCOUNT, [from, to, toAsWritten]);
     const [account] = rows;
+    // An account's messages must commit in the order of their serial numbers, or its polling could skip one.
+    if (account !== undefined)
+      await client.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [account.accountId]);
     const { rowCount } = await client.query(
       `INSERT INTO sms.received (id, link_id, sender, recipient, body, account_id, keyword_id, sender_kind)
        VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING`,
@@ -49,4 +52,18 @@ export async function storeReceived(pool: pg.Pool, message: ReceivedMessage): Pr
     if (optOut === false) await client.query('DELETE FROM sms.opt_out WHERE number = $1', [from]);
     return true;
   });
+}
+
+type Listed = JournalAnswer<'list-received'>['messages'][number];
+
+export async function listReceived(
+  pool: pg.Pool,
+  { accountId, afterSerial, most }: Extract<JournalRequest, { verb: 'list-received' }>,
+): Promise<Listed[]> {
+  const { rows } = await pool.query<Omit<Listed, 'at'> & { at: Date }>(
+    `SELECT id, sender AS "from", recipient AS "to", body AS text, at, serial::float8 FROM sms.received
+     WHERE account_id = $1 AND serial > $2 ORDER BY received.serial LIMIT $3`,
+    [accountId, afterSerial, most],
+  );
+  return rows.map((row) => ({ ...row, at: row.at.toISOString() }));
 }

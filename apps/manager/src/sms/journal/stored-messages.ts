@@ -1,7 +1,7 @@
 import type pg from 'pg';
 import type { MessageWithHistory } from '#libs/contracts';
 import { partOf } from './message-rows.js';
-import { QUEUE_FINAL_NOTICES } from './final-notices.js';
+import { NOTICE_COLUMNS, QUEUE_FINAL_NOTICES } from './state-notices.js';
 
 const FIND = `SELECT id, account_id AS "accountId", class, sender AS "from", recipient AS "to", body AS text, encoding, part, parts,
     state, accepted_at AS "acceptedAt", due_at AS "dueAt", expires_at AS "expiresAt",
@@ -47,7 +47,7 @@ const EXPIRE = `WITH late AS (
     UPDATE sms.message SET state = 'expired',
       history = history || ROW('expired', now(), NULL, message.link_id, 'no gateway could send it in time')::sms.transition
     FROM late WHERE message.id = late.id
-    RETURNING message.id, account_id, state, sender, recipient, tells, accepted_at, 'no gateway could send it in time' AS reason),
+    RETURNING ${NOTICE_COLUMNS}, 'no gateway could send it in time' AS reason),
   ${QUEUE_FINAL_NOTICES}
   SELECT count(*)::int AS count FROM done`;
 

@@ -40,3 +40,12 @@ export async function applyEarlyReceipts(
   const receipts = rows.map(({ receipt }) => ({ ...receipt, isRetry: true }));
   if (receipts.length > 0) await storeReceipts(pool, writer, receipts);
 }
+
+/** Keeps a receipt that a gateway could not interpret, with its text in place of an id. */
+export async function storeUnreadableReceipt(pool: pg.Pool, linkId: string, text: string): Promise<void> {
+  await pool.query(
+    `INSERT INTO sms.unmatched_receipt (link_id, provider_id, forms, receipt) VALUES ($1, $2, '{}', '{}')
+     ON CONFLICT (link_id, provider_id) DO UPDATE SET at = now()`,
+    [linkId, text],
+  );
+}

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
-import { BlockedNumbers, findSenderFault, readPhoneNumber, readSender } from '#libs/sms';
+import { BlockedNumbers, findSenderFault, isShortCode, readPhoneNumber, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes/changes.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -31,7 +31,7 @@ export class MessagesService {
       title: 'Send an SMS',
       work: async (tx) => {
         const { country } = await readSmsSettings(tx);
-        const read = readPhoneNumber(input.to, country);
+        const read = isShortCode(input.to) ? { number: input.to } : readPhoneNumber(input.to, country);
         if ('fault' in read) throw invalidInput([{ pointer: '/to', message: read.fault }]);
         await assertNotBlocked(tx, read.number);
         const { accountId = null, text, class: urgency = 'urgent' } = input;

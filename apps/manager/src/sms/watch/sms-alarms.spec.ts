@@ -10,6 +10,8 @@ const gateway = (name: string, state: SmsGatewayState) => ({
   binds: 0,
   acceptedPerSecond: 0,
   version: null,
+  spooled: 0,
+  outageWarning: null,
 });
 
 describe(gatewaysDown.name, () => {

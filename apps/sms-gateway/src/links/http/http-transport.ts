@@ -1,7 +1,9 @@
 import type { SmsTransport } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { fillTemplate, guessContentType, type Values, chooseEscaping } from '#libs/sms';
+import { isGsm7 } from '#libs/smpp';
+import { chooseEscaping, fillTemplate, guessContentType, guessSenderKind, type Values } from '#libs/sms';
 import type { OutgoingMessage, SendOutcome, Transport } from '../transport.js';
+import { isFlash } from '../user-data.js';
 import { normalizeHttpId } from './receipts.js';
 import { readAnswer } from './read-answer.js';
 
@@ -48,11 +50,11 @@ export class HttpTransport implements Transport {
     this.stopping.abort(new Error('this gateway no longer holds the link'));
   }
 
-  private async post({ id, from, to, text }: OutgoingMessage): Promise<SendOutcome> {
-    const values: Values = { id, from, to, text, secret: this.provider.secret ?? '' };
+  private async post(message: OutgoingMessage): Promise<SendOutcome> {
+    const values = listValues(message, this.provider);
     const request = buildRequest(this.provider, values);
     if (request === null) {
-      return buildRequest(this.provider, { ...values, from: 'x', text: 'x' }) === null
+      return buildRequest(this.provider, { ...values, from: 'x', fromWithPlus: 'x', text: 'x' }) === null
         ? { kind: 'postponed', reason: 'the URL or a header of the link is not valid', isThrottled: false }
         : {
             kind: 'refused',
@@ -65,7 +67,7 @@ export class HttpTransport implements Transport {
       const outcome = readAnswer(this.provider, answer.status, (await answer.text()).slice(0, ANSWER_MAX));
       // If the provider returns no id, its receipts can only refer to the gateway's message id.
       const usesOurId = outcome.kind === 'sent' && outcome.providerId === null && this.provider.receipts;
-      return usesOurId ? { kind: 'sent', providerId: normalizeHttpId(id) } : outcome;
+      return usesOurId ? { kind: 'sent', providerId: normalizeHttpId(message.id) } : outcome;
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
       const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
@@ -75,6 +77,28 @@ export class HttpTransport implements Transport {
         : { kind: 'uncertain', reason };
     }
   }
+}
+
+function listValues(
+  { id, from, to, text, validForMs, options }: OutgoingMessage,
+  { secret, receiptKey }: Provider,
+): Required<Values> {
+  const validSeconds = Math.max(60, Math.floor(validForMs / 1000));
+  return {
+    id,
+    from,
+    to,
+    text,
+    secret: secret ?? '',
+    secretBase64: Buffer.from(secret ?? '').toString('base64'),
+    receiptKey: receiptKey ?? '',
+    fromWithPlus: guessSenderKind(from) === 'international' ? `+${from}` : from,
+    coding: isGsm7(text) ? 'text' : 'unicode',
+    flash: String(isFlash(options)),
+    validSeconds: String(validSeconds),
+    validMinutes: String(Math.round(validSeconds / 60)),
+    expiresAt: new Date(Date.now() + validSeconds * 1000).toISOString(),
+  };
 }
 
 /**

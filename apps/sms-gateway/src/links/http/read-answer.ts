@@ -6,7 +6,7 @@ import type { SendOutcome } from '../transport.js';
 import { toPointer, valuesAt } from './json-pointer.js';
 import { normalizeHttpId } from './receipts.js';
 
-type Provider = Pick<Extract<SmsTransport, { kind: 'http' }>, 'answer' | 'idPointer' | 'secret'>;
+type Provider = Pick<Extract<SmsTransport, { kind: 'http' }>, 'answer' | 'idPointer' | 'secret' | 'receiptKey'>;
 type Rules = NonNullable<Provider['answer']>;
 type Meaning = (typeof MEANINGS)[number];
 
@@ -31,10 +31,9 @@ export function readAnswer(provider: Provider, status: number, body: string): Se
   const expectsId = provider.idPointer !== null || rules.idPattern !== null;
   const hasId = ids.some((id) => id !== '');
   const isOk = status >= 200 && status < 300;
-  const explain = (finding: string): string =>
-    `the provider answers ${status}${finding}: ${quote(body, provider.secret)}`;
+  const explain = (finding: string): string => `the provider answers ${status}${finding}: ${quote(body, provider)}`;
   const failedState = states.find((state, index) => state !== null && meanings[index] !== 'accepted');
-  const withState = typeof failedState === 'string' ? ` with the state ${quote(failedState, provider.secret)}` : '';
+  const withState = typeof failedState === 'string' ? ` with the state ${quote(failedState, provider)}` : '';
 
   if (meanings.includes('refused')) return { kind: 'refused', reason: explain(withState) };
   // Do not retry a partly accepted text, because another attempt would duplicate the parts that were accepted.
@@ -104,7 +103,11 @@ function findMeaning(rules: Rules, found: string | null): Meaning | undefined {
 }
 
 /** Removes the secret, because accounts can read the reason and providers may echo the request in their response. */
-function quote(text: string, secret: Provider['secret']): string {
-  const safe = secret ? text.replaceAll(secret, '{secret}').replaceAll(encodeURIComponent(secret), '{secret}') : text;
+function quote(text: string, { secret, receiptKey }: Provider): string {
+  const forms = secret ? [secret, encodeURIComponent(secret), Buffer.from(secret).toString('base64')] : [];
+  const safe = [...forms, ...(receiptKey ? [receiptKey] : [])].reduce(
+    (rest, form) => rest.replaceAll(form, '{secret}'),
+    text,
+  );
   return safe.replace(/\s+/g, ' ').slice(0, QUOTED_MAX);
 }

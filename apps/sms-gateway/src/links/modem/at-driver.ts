@@ -1,19 +1,25 @@
+import { oneLine } from '../../shared/one-line.js';
 import type { OutgoingMessage } from '../transport.js';
 import { AtLine, ModemFault } from './at-line.js';
-import type { Driver, OnPdu } from './driver.js';
+import type { Driver, OnPdu, Reception } from './driver.js';
 import { readPdu, submitPdus } from './tpdu.js';
 
 /** The SIM refused the PIN. Three wrong PINs lock a SIM. */
 export class WrongPin extends Error {}
 
 const POLL_MS = 20_000;
-const REGISTERED = /\+CREG: \d,(1|5)\b/;
+/** At home or roaming, also "for SMS only" and "without voice fallback" (3GPP TS 27.007, section 7.2). */
+const REGISTERED = /REG: ?\d+, ?0*(1|5|6|7|9|10)\b/;
+/** Incoming messages stay on the SIM until they are durable. Reports are passed on at once, stored, or else not given. */
+const INDICATIONS = [1, 2, 0].flatMap((reports) => [2, 1, 3].map((mode) => `AT+CNMI=${mode},1,0,${reports},0`));
+const BEST_SIGNAL = 31;
 /** The error code for a busy SIM (3GPP TS 27.007, section 9.2.1). */
 const SIM_BUSY = 14;
 
 /** The built-in driver, which uses AT commands in PDU mode. */
 export class AtDriver implements Driver {
   readonly ended: Promise<string>;
+  reception: Reception = { signalDbm: null, network: null };
   private readonly line: AtLine;
   /** The SIM storage indexes whose messages are being stored in the journal. */
   private readonly storingIndexes = new Set<string>();
@@ -46,17 +52,16 @@ export class AtDriver implements Driver {
         throw error instanceof ModemFault && error.code !== SIM_BUSY ? new WrongPin('the SIM refused the PIN') : error;
       });
     } else if (!state.includes('READY')) throw new Error(`the SIM cannot be used: ${state.replace('+CPIN: ', '')}`);
-    if (!REGISTERED.test((await line.execute('AT+CREG?')).join(' ')))
-      throw new Error('the modem is not registered in a network yet');
+    if (!(await this.isRegistered())) throw new Error('the modem is not registered in a network yet');
     const own = await line.execute('AT+CNUM').catch(() => []);
     return /"\+?(\d+)"/.exec(own.join(' '))?.[1] ?? '';
   }
 
   async listen(): Promise<void> {
     await this.line.execute('AT+CMGF=0');
-    // Incoming messages stay on the SIM until they are stored in the journal. Delivery reports are passed on
-    // immediately.
-    await this.line.execute('AT+CNMI=2,1,0,1,0');
+    // A modem that accepts none of these can still send, and is polled for incoming messages.
+    for (const command of INDICATIONS) if ((await this.tryCommand(command)) !== null) break;
+    await this.readReception();
     this.isListening = true;
     await this.readStored();
     const timer = setInterval(() => void this.pollModem(), POLL_MS);
@@ -74,15 +79,55 @@ export class AtDriver implements Driver {
     this.line.close();
   }
 
+  /** Returns the answer, or null if the modem refuses the command. */
+  private async tryCommand(command: string): Promise<string | null> {
+    try {
+      return (await this.line.execute(command)).join(' ');
+    } catch (error) {
+      if (error instanceof ModemFault) return null;
+      throw error;
+    }
+  }
+
+  private async isRegistered(): Promise<boolean> {
+    for (const command of ['AT+CREG?', 'AT+CEREG?', 'AT+C5GREG?'])
+      if (REGISTERED.test((await this.tryCommand(command)) ?? '')) return true;
+    return false;
+  }
+
+  private async readReception(): Promise<void> {
+    const level = Number(/\+CSQ: ?(\d+)/.exec((await this.tryCommand('AT+CSQ')) ?? '')?.[1]);
+    const network = /\+COPS:[^"]*"([^"]+)"/.exec((await this.tryCommand('AT+COPS?')) ?? '')?.[1];
+    // Section 8.5: level 0 is -113 dBm, each step is 2 dB, and 99 means unknown.
+    this.reception = {
+      signalDbm: level <= BEST_SIGNAL ? 2 * level - 113 : null,
+      network: network === undefined ? null : oneLine(network, 50),
+    };
+  }
+
   private async pollModem(): Promise<void> {
-    const answer = await this.line.execute('AT+CREG?').catch(() => []);
-    if (REGISTERED.test(answer.join(' '))) await this.readStored().catch(() => undefined);
+    if (await this.isRegistered().catch(() => false))
+      await Promise.allSettled([this.readStored(), this.readReception()]);
     else this.close();
+  }
+
+  /** Reads a delivery report that the modem has stored, often in a memory of its own. */
+  private async readStoredReport(indication: string): Promise<void> {
+    const [, memory, index] = /"(\w+)", ?(\d+)/.exec(indication) ?? [];
+    const usual = /"(\w+)"/.exec((await this.tryCommand('AT+CPMS?')) ?? '')?.[1] ?? 'SM';
+    if (memory === undefined || index === undefined || memory === usual) return this.readStored();
+    // The three commands are queued together, so that no other command runs in the wrong memory.
+    const runInMemory = (command: string): Promise<string[][]> =>
+      Promise.all([`AT+CPMS="${memory}"`, command, `AT+CPMS="${usual}"`].map((one) => this.line.execute(one)));
+    const [, lines] = await runInMemory(`AT+CMGR=${index}`);
+    await this.forwardPdu(lines?.at(-1) ?? '');
+    await runInMemory(`AT+CMGD=${index}`);
   }
 
   private async handleUnsolicited(news: string, data: string): Promise<void> {
     if (data !== '') await this.forwardPdu(data);
     else if (news.startsWith('+CMTI') && this.isListening) await this.readStored();
+    else if (news.startsWith('+CDSI') && this.isListening) await this.readStoredReport(news);
   }
 
   /**

@@ -1,6 +1,7 @@
-import { DATA_CODING, decodeText, encodeText, partHeader, readHeader, segmentText } from '#libs/smpp';
-import { TON, type WireAddress } from '#libs/sms';
+import { BINARY_CODING, DATA_CODING, decodeText, encodeText, partHeader, readHeader, segmentText } from '#libs/smpp';
+import { isShortCode, TON, type WireAddress } from '#libs/sms';
 import type { OutgoingMessage } from '../transport.js';
+import { isFlash } from '../user-data.js';
 import type { ReceivedPdu } from './tpdu.js';
 
 /** See gammu-smsdrc(5). Retries are turned off, because only the journal may decide to resend a message. */
@@ -35,7 +36,7 @@ export const gammuSettings = (device: string): string =>
  * Builds a file for each part, in the format of gammu-smsbackup(5). The gateway splits the text itself, so that the
  * parts sent are the parts that were counted.
  */
-export function outboxFiles({ id, to, text, encoding, part }: OutgoingMessage): string[] {
+export function outboxFiles({ id, to, text, encoding, part, options }: OutgoingMessage): string[] {
   const segments = part === null ? segmentText(text, encoding).segments : [text];
   const [reference, total] = [id.charCodeAt(id.length - 1), segments.length];
   return segments.map((segment, place) => {
@@ -44,10 +45,10 @@ export function outboxFiles({ id, to, text, encoding, part }: OutgoingMessage): 
     return [
       '[SMSBackup000]',
       'PDU = Submit',
-      `Number = "+${to.replace(/\D/g, '')}"`,
+      `Number = "${isShortCode(to) ? '' : '+'}${to.replace(/\D/g, '')}"`,
       // released-wording: this key is Gammu's.
       'Folder = 2',
-      'Class = -1',
+      `Class = ${isFlash(options) ? 0 : -1}`,
       `Coding = ${encoding === 'gsm7' ? 'Default' : 'Unicode'}`,
       `Length = ${segment.length}`,
       ...(own === null ? [] : [`UDH = ${hexOf(partHeader(own))}`]),
@@ -89,6 +90,6 @@ export const readInboxFile = (file: string): ReceivedPdu[] =>
       }
       const header = fields.get('UDH');
       const part = header === undefined ? null : readHeader(Buffer.from(header, 'hex')).part;
-      const dataCoding = fields.get('Coding') === '8bit' ? DATA_CODING.latin1 : DATA_CODING.ucs2;
+      const dataCoding = fields.get('Coding') === '8bit' ? BINARY_CODING : DATA_CODING.ucs2;
       return { kind: 'message', from: readSender(fields), octets, dataCoding, part };
     });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { SmsTransport } from '#libs/contracts';
-import { segmentText } from '#libs/smpp';
 import { TON } from '#libs/sms';
+import { splitIntoParts } from '../long-texts.js';
 import type { OutgoingMessage, SendOutcome, Transport, TransportEvents } from '../transport.js';
 import { Modem } from './modem.js';
 import type { ReceivedPdu } from './tpdu.js';
@@ -53,11 +53,12 @@ export class ModemTransport implements Transport {
     return this.modems.filter(({ trouble }) => trouble === null).length;
   }
 
-  async send(given: OutgoingMessage, sentPartIds: readonly string[] = []): Promise<SendOutcome> {
-    // Phones do not support Latin-1.
-    const message: OutgoingMessage =
-      given.encoding === 'latin1' && given.part === null ? { ...given, encoding: 'ucs2' } : given;
-    const parts = message.part === null ? segmentText(message.text, message.encoding).segments.length : 1;
+  get modemStates(): Transport['modemStates'] {
+    return this.modems.map(({ state }) => state).sort((one, other) => one.path.localeCompare(other.path));
+  }
+
+  async send(message: OutgoingMessage, sentPartIds: readonly string[] = []): Promise<SendOutcome> {
+    const parts = splitIntoParts(message).length;
     for (;;) {
       const former = sentPartIds.length > 0 ? this.unfinished.get(message.id) : undefined;
       const resumes = former?.trouble === null && former.left >= parts - sentPartIds.length;

@@ -2,11 +2,11 @@ import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { decodeText, encodeText } from '#libs/smpp';
+import { decodeText, encodeText, pack, unpack } from '#libs/smpp';
 import type { OutgoingMessage, TransportEvents } from '../transport.js';
 import { ModemTransport } from './modem-transport.js';
 import { FakeModem } from './testing/fake-modem.js';
-import { pack, readPdu, submitPdus, unpack } from './tpdu.js';
+import { readPdu, submitPdus } from './tpdu.js';
 
 const message = (text: string, more: Partial<OutgoingMessage> = {}): OutgoingMessage => ({
   id: '01ARZ3NDEKTSV4RRFFQ69G5FAV',

@@ -5,7 +5,7 @@ import { allPartsSent, stoppedAfter } from '../long-texts.js';
 import type { OutgoingMessage, SendOutcome } from '../transport.js';
 import { AtDriver, WrongPin } from './at-driver.js';
 import { ModemFault, ModemSilent } from './at-line.js';
-import type { Driver, OnPdu } from './driver.js';
+import type { Driver, OnPdu, Reception } from './driver.js';
 import { GammuDriver } from './gammu-driver.js';
 import { SimDays } from './sim-days.js';
 
@@ -61,6 +61,10 @@ export class Modem {
     const { path, partsPerDay } = this.options;
     if (this.driver === null) return `${path}: ${this.fault}`;
     return this.left > 0 ? null : `${path}: the SIM has reached its limit of ${partsPerDay} parts for today`;
+  }
+
+  get state(): Reception & { readonly path: string } {
+    return { path: this.options.path, signalDbm: null, network: null, ...this.driver?.reception };
   }
 
   /** The number of parts that the SIM may still send today. */

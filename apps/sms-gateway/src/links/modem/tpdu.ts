@@ -1,16 +1,20 @@
 import {
+  alphabetOf,
+  BINARY_CODING,
   DATA_CODING,
   decodeText,
-  encodeText,
+  gapBehind,
   HAS_HEADER,
-  partHeader,
+  pack,
   readHeader,
-  segmentText,
-  userDataOf,
+  REPLY_PATH,
+  unpack,
   type Part,
 } from '#libs/smpp';
-import { TON, type WireAddress } from '#libs/sms';
+import { isShortCode, TON, type WireAddress } from '#libs/sms';
+import { splitIntoParts } from '../long-texts.js';
 import type { OutgoingMessage } from '../transport.js';
+import { buildUserData } from '../user-data.js';
 
 /**
  * The first octet of SMS-SUBMIT with a relative validity period, and the flag that requests a delivery report (3GPP TS
@@ -18,7 +22,7 @@ import type { OutgoingMessage } from '../transport.js';
  */
 const SUBMIT = 0x11;
 const REPORT_WANTED = 0x20;
-const INTERNATIONAL = 0x91;
+const [INTERNATIONAL, UNKNOWN_TYPE] = [0x91, 0x81];
 const SEPTET_BITS = 7;
 
 /** A PDU for AT+CMGS. `length` is its number of octets without the SMSC address. */
@@ -42,57 +46,24 @@ export type ReceivedPdu =
       readonly state: 'delivered' | 'failed' | 'waiting';
     };
 
-/** Packs septets into octets. After a header, `skippedBits` aligns the text to a septet boundary (section 9.2.3.24). */
-export function pack(septets: Uint8Array, skippedBits = 0): Buffer {
-  const packed = Buffer.alloc(Math.ceil((skippedBits + septets.length * SEPTET_BITS) / 8));
-  for (const [place, septet] of septets.entries()) {
-    const bit = skippedBits + place * SEPTET_BITS;
-    const [octet, shift] = [bit >> 3, bit & 7];
-    packed[octet] = (packed[octet] ?? 0) | ((septet << shift) & 0xff);
-    if (shift > 1) packed[octet + 1] = septet >> (8 - shift);
-  }
-  return packed;
-}
-
-export function unpack(octets: Uint8Array, count: number, skippedBits = 0): Buffer {
-  return Buffer.from(
-    Array.from({ length: count }, (_, place) => {
-      const bit = skippedBits + place * SEPTET_BITS;
-      const [octet, shift] = [bit >> 3, bit & 7];
-      return (((octets[octet] ?? 0) | ((octets[octet + 1] ?? 0) << 8)) >> shift) & 0x7f;
-    }),
-  );
-}
-
-/** The number of fill bits between a header and the text after it. */
-const gapBehind = (headerOctets: number): number => (SEPTET_BITS - ((headerOctets * 8) % SEPTET_BITS)) % SEPTET_BITS;
-
 /** Builds a PDU for each part of a message. Each PDU requests a delivery report. */
-export function submitPdus({ to, text, encoding, part, validForMs, id }: OutgoingMessage): SubmitPdu[] {
-  const reference = id.charCodeAt(id.length - 1);
-  const all =
-    part === null
-      ? userDataOf(segmentText(text, encoding), reference)
-      : [Buffer.concat([partHeader(part), encodeText(text, encoding)])];
-  const hasHeader = part !== null || all.length > 1;
-  return all.map((data) => {
-    const headerOctets = hasHeader ? (data[0] ?? 0) + 1 : 0;
-    const [header, rest] = [data.subarray(0, headerOctets), data.subarray(headerOctets)];
-    const gap = gapBehind(headerOctets);
-    const isPacked = encoding === 'gsm7';
-    const userData = isPacked ? Buffer.concat([header, pack(rest, gap)]) : data;
-    const length = isPacked ? Math.ceil((headerOctets * 8) / SEPTET_BITS) + rest.length : data.length;
-    const first = SUBMIT | (hasHeader ? HAS_HEADER : 0) | REPORT_WANTED;
-    const octets = Buffer.concat([
-      Buffer.from([first, 0, to.length, INTERNATIONAL]),
-      semiOctets(to),
-      // The data coding has the same values as in SMPP, except for the 8-bit alphabet.
-      Buffer.from([0, encoding === 'latin1' ? 4 : DATA_CODING[encoding], validity(validForMs), length]),
-      userData,
-    ]);
-    // The leading 00 is an empty SMSC address, which makes the modem use the address on the SIM.
-    return { hex: `00${octets.toString('hex').toUpperCase()}`, length: octets.length };
-  });
+export const submitPdus = (message: OutgoingMessage): SubmitPdu[] => splitIntoParts(message).map(buildSubmitPdu);
+
+function buildSubmitPdu(message: OutgoingMessage): SubmitPdu {
+  const { to, validForMs, options } = message;
+  const { header, octets: content, dataCoding, isGsm } = buildUserData(message);
+  const length = (isGsm ? Math.ceil((header.length * 8) / SEPTET_BITS) : header.length) + content.length;
+  const first =
+    SUBMIT | (header.length > 0 ? HAS_HEADER : 0) | REPORT_WANTED | (options?.hasReplyPath ? REPLY_PATH : 0);
+  const octets = Buffer.concat([
+    Buffer.from([first, 0, to.length, isShortCode(to) ? UNKNOWN_TYPE : INTERNATIONAL]),
+    semiOctets(to),
+    Buffer.from([options?.protocolId ?? 0, dataCoding, validity(validForMs), length]),
+    header,
+    isGsm ? pack(content, gapBehind(header.length)) : content,
+  ]);
+  // The leading 00 is an empty SMSC address, which makes the modem use the address on the SIM.
+  return { hex: `00${octets.toString('hex').toUpperCase()}`, length: octets.length };
 }
 
 /** Encodes a relative validity period (section 9.2.3.12.1). */
@@ -122,27 +93,25 @@ export function readPdu(hex: string): ReceivedPdu | null {
   }
   if ((first & 3) !== 0) return null;
   const { end, ...from } = addressAt(pdu, 1);
-  const dataCoding = pdu[end + 1] ?? 0;
+  const dataCoding = toSmppCoding(pdu[end + 1] ?? 0);
   const [length, data] = [pdu[end + 9] ?? 0, pdu.subarray(end + 10)];
   const hasHeader = (first & HAS_HEADER) !== 0;
   const headerOctets = hasHeader ? (data[0] ?? 0) + 1 : 0;
   const { part } = hasHeader ? readHeader(data) : { part: null };
-  if (!isPacked(dataCoding))
-    return { kind: 'message', from, octets: data.subarray(headerOctets, length), dataCoding: toSmpp(dataCoding), part };
+  if (dataCoding !== DATA_CODING.gsm7)
+    return { kind: 'message', from, octets: data.subarray(headerOctets, length), dataCoding, part };
   const skipped = Math.ceil((headerOctets * 8) / SEPTET_BITS);
   const octets = unpack(data.subarray(headerOctets), Math.max(0, length - skipped), gapBehind(headerOctets));
   return { kind: 'message', from, octets, dataCoding: DATA_CODING.gsm7, part };
 }
 
-/** Whether a data coding scheme uses packed septets (3GPP TS 23.038, section 4). */
-const isPacked = (dataCoding: number): boolean =>
-  dataCoding < 0x40
-    ? (dataCoding & 0x0c) === 0
-    : dataCoding >= 0xf0
-      ? (dataCoding & 4) === 0
-      : (dataCoding & 0xf0) !== 0xe0;
-const toSmpp = (dataCoding: number): number =>
-  (dataCoding & 0x0c) === 8 || dataCoding >= 0xe0 ? DATA_CODING.ucs2 : DATA_CODING.latin1;
+/** Reserved coding schemes mean the GSM alphabet (3GPP TS 23.038, section 4). */
+function toSmppCoding(scheme: number): number {
+  if (scheme < 0x80 ? (scheme & 0x0c) === 0x0c : scheme < 0xc0) return DATA_CODING.gsm7;
+  // Below 0x10, SMPP has values of its own. The bit for a message class avoids them, and does not affect the alphabet.
+  const alphabet = alphabetOf(scheme < 0x10 ? scheme | 0x10 : scheme);
+  return alphabet === null ? BINARY_CODING : DATA_CODING[alphabet];
+}
 
 function addressAt(pdu: Uint8Array, at: number): WireAddress & { readonly end: number } {
   const digits = pdu[at] ?? 0;

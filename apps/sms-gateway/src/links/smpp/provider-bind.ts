@@ -14,7 +14,7 @@ import {
 import { waitMs } from '../../shared/backoff.js';
 import type { OutgoingMessage, SendOutcome } from '../transport.js';
 import { normalizeSmppId } from './provider-ids.js';
-import { buildSubmission } from './submit.js';
+import { buildSubmission, type SubmitSm } from './submit.js';
 
 export type SmppProvider = Extract<SmsTransport, { kind: 'smpp' }>;
 
@@ -80,9 +80,9 @@ export class ProviderBind {
     return this.submit(sender, submission);
   }
 
-  private async submit(sender: Session, body: ReturnType<typeof buildSubmission>): Promise<SendOutcome> {
+  private async submit(sender: Session, { body, optional }: SubmitSm): Promise<SendOutcome> {
     try {
-      const { status, body: answer } = await sender.request('submit_sm', body);
+      const { status, body: answer } = await sender.request('submit_sm', body, optional);
       const kind = this.provider.refusedStatuses?.includes(status) === true ? 'permanent' : statusClass(status);
       if (kind === 'ok') {
         this.adaptive.accepted();
@@ -150,14 +150,20 @@ export class ProviderBind {
   }
 
   private async bind(command: 'bind_transceiver' | 'bind_transmitter' | 'bind_receiver'): Promise<Session> {
-    const { systemId, password, systemType, window } = this.provider;
+    const { systemId, password, systemType, window, addressRange = '' } = this.provider;
     const session = new Session(await this.connect(), {
       window,
       responseTimeoutMs: RESPONSE_MS,
       onRequest: this.events.onRequest,
     });
     this.sessions.push(session);
-    const { status } = await session.request(command, { systemId, password, systemType, interfaceVersion: VERSION });
+    const { status } = await session.request(command, {
+      systemId,
+      password,
+      systemType,
+      interfaceVersion: VERSION,
+      addresses: { ton: 0, npi: 0, address: addressRange },
+    });
     if (status !== 0) {
       session.close('the bind was refused');
       throw new Error(`the provider refuses the bind: ${statusText(status)}`);

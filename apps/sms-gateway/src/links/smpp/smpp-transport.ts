@@ -1,5 +1,15 @@
-import { type Incoming, payloadOf, receiptOf, type Receipt, type Session, STATUS } from '#libs/smpp';
+import {
+  isMarkedAsReceipt,
+  readContent,
+  receiptOf,
+  receiptTextOf,
+  STATUS,
+  type Incoming,
+  type Receipt,
+  type Session,
+} from '#libs/smpp';
 import type { MessageReceipt } from '#libs/contracts';
+import { formatReceiptReason } from '../../shared/receipt-reason.js';
 import type { OutgoingMessage, SendOutcome, Transport, TransportEvents } from '../transport.js';
 import { ProviderBind, type SmppProvider } from './provider-bind.js';
 import { candidateIds } from './provider-ids.js';
@@ -76,25 +86,30 @@ export class SmppTransport implements Transport {
 
   private async storeDelivery(request: Extract<Incoming, { command: 'deliver_sm' | 'data_sm' }>): Promise<void> {
     const receipt = receiptOf(request);
-    const { source, destination, dataCoding } = request.body;
+    const { source, destination } = request.body;
+    if (receipt === null ? isMarkedAsReceipt(request) : receipt.state === 'unknown') {
+      this.events.onUnreadableReceipt?.(receiptTextOf(request) || `no text; id ${receipt?.messageId ?? 'missing'}`);
+      return;
+    }
     if (receipt !== null) {
       const state = ENDS[receipt.state];
       if (state === undefined) return;
-      const reason = state === 'delivered' ? null : `the provider says ${receipt.state}${codeOf(receipt)}`;
+      const reason = state === 'delivered' ? null : formatReceiptReason(receipt.state, receipt.error);
       // A receipt travels back to the sender, so its source address is the message's recipient.
       await this.events.onReceipt({
         forms: candidateIds(receipt.messageId, this.provider.idForm, receipt.textId),
         coversAllParts: this.provider.longTextReceipts === 'one',
+        mustFitNumber: !isMarkedAsReceipt(request),
         to: digitsOf(source.address),
         state,
         reason,
       });
       return;
     }
-    await this.events.onMessage({ from: source, to: destination, dataCoding, ...payloadOf(request) });
+    const { payload, dataCoding } = readContent(request, this.provider.alphabet);
+    await this.events.onMessage({ from: source, to: destination, dataCoding, ...payload });
   }
 }
 
 const freeSlots = (bind: ProviderBind): number => bind.window - bind.inFlight;
-const codeOf = ({ error }: Receipt): string => (error === null || /^0*$/.test(error) ? '' : `, code ${error}`);
 const digitsOf = (address: string): string => address.replace(/^(\+|00)/, '').slice(0, 20);

@@ -20,6 +20,16 @@ export interface SmsAccountSpec extends Omit<SmsAccount, 'id' | 'name'> {
 const OTHER_PORTS: readonly number[] = [SMS_PORTS.http, SMS_PORTS.smpp, SMS_PORTS.smppTls];
 const { mostBinds, messagesPerSecond, messagesPerDay, senders, class: urgency } = smsAccount.shape;
 
+const ownPort = z
+  .int()
+  .min(1)
+  .max(65_535)
+  .refine(
+    (port) => !OTHER_PORTS.includes(port),
+    `must not be one of ${OTHER_PORTS.join(', ')}, which the gateways use for HTTP and SMPP`,
+  )
+  .nullable();
+
 const known = {
   enabled: z.boolean().describe("When false, the account's SMPP binds are closed and its messages are refused."),
   networks: z
@@ -39,18 +49,36 @@ const known = {
     'Allowed sender IDs. The first is the default for messages without a sender. Empty allows any sender.',
   ),
   class: urgency.describe('Priority class for messages that do not specify one.'),
-  mailPort: z
-    .int()
-    .min(1)
-    .max(65_535)
-    .refine(
-      (port) => !OTHER_PORTS.includes(port),
-      `must not be one of ${OTHER_PORTS.join(', ')}, which the gateways use for HTTP and SMPP`,
+  compatibleApis: smsAccount.shape.compatibleApis.describe(
+    'The HTTP APIs of other products that the account may use. sendquick has no password, so it requires `networks`.',
+  ),
+  callbackHosts: z
+    .array(
+      z
+        .string()
+        .max(260)
+        .regex(
+          /^([\w.-]+|\[[\da-fA-F:]+\])(:\d{1,5})?$/,
+          'must be a host with an optional port, such as shop.example:8080',
+        ),
     )
-    .nullable()
+    .max(100)
+    .optional()
     .describe(
-      "Port on which the gateways accept this account's messages by e-mail, such as 2525. Null turns e-mail off.",
+      'Hosts that a callback URL in a message may point to. A host without a port allows the standard ports only.',
     ),
+  httpPort: ownPort
+    .optional()
+    .describe('A further port on which the gateways serve HTTP, such as 13013 for clients of Kannel.'),
+  alphabet: smsAccount.shape.alphabet.describe(
+    "What data_coding 0 means in the account's SMPP binds. The default is gsm.",
+  ),
+  allowsShortCodes: smsAccount.shape.allowsShortCodes.describe(
+    'Whether the account may send to numbers of 3 to 6 digits, which may cost premium rates.',
+  ),
+  mailPort: ownPort.describe(
+    "Port on which the gateways accept this account's messages by e-mail, such as 2525. Null turns e-mail off.",
+  ),
 };
 
 /** Omitted fields keep their values, or get their defaults in a new account. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { SMS_PEER_PORT, SMS_PORTS } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { findSenderFault, hashPassword, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
@@ -56,6 +57,12 @@ export class SmsAccounts extends KindObjects<SmsAccountEntity, WrittenAccount> {
     assertNewSendersEncodable(senders?.map((sender) => readSender(sender, country)) ?? [], before?.senders ?? []);
     // Accounts created before `mailPort` existed lack the field, so "no mail port" is always stored as an absent field.
     const { mailPort, ...known } = { ...DEFAULTS, ...before, ...given(written) };
+    if (known.compatibleApis?.includes('sendquick') === true && known.networks.length === 0)
+      throw invalidInput([
+        { pointer: '/spec/networks', message: 'must not be empty, because the sendQuick API has no password' },
+      ]);
+    if (known.httpPort && [SMS_PORTS.https, SMS_PEER_PORT, mailPort].includes(known.httpPort))
+      throw invalidInput([{ pointer: '/spec/httpPort', message: 'is already used by the gateways' }]);
     return {
       ...known,
       ...(mailPort ? { mailPort } : {}),

@@ -12,7 +12,7 @@ import { given } from '../../../platform/schemas/written.js';
 import { findCountryFaults } from '../objects/country-faults.js';
 import { SmsLinkEntity } from './link.entity.js';
 import { linkApi, type ShownLink, type SmsLinkSpec, type WrittenLink, type WrittenTransport } from './link.schemas.js';
-import { secretsIn, completeTransport, shownTransport, withSecrets } from './transport.js';
+import { completeTransport, secretsIn, shownTransport, usesSecret, withSecrets } from './transport.js';
 
 const DEFAULTS: Omit<SmsLinkSpec, 'transport'> = {
   enabled: true,
@@ -90,7 +90,7 @@ export class SmsLinks extends KindObjects<SmsLinkEntity, WrittenLink> {
         },
       ]);
     }
-    const wantsSecret = encrypted.kind === 'http' && JSON.stringify(encrypted).includes('{secret}');
+    const wantsSecret = encrypted.kind === 'http' && usesSecret(JSON.stringify(encrypted));
     if (!wantsSecret || encrypted.secret !== null) return encrypted;
     throw invalidInput([
       { pointer: '/spec/transport/secret', message: 'is missing: the request template uses {secret}' },

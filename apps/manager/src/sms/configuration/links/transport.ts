@@ -1,6 +1,7 @@
 import { smsTransport, type SmsTransport } from '#libs/contracts';
 import type { FieldFault } from '#libs/errors';
 import { schemaFaults } from '#libs/nest-kit';
+import { LINK_PLACEHOLDERS } from '#libs/sms';
 import { given } from '../../../platform/schemas/written.js';
 import { answerFaults, mergeAnswerRules } from './answer-rules.js';
 import type { ShownTransport, WrittenTransport } from './link.schemas.js';
@@ -43,9 +44,11 @@ const RECEIPTS: NonNullable<TransportOfKind<'http'>['receipts']> = {
 };
 
 const AT = '/spec/transport';
-const PLACEHOLDERS = ['to', 'from', 'text', 'id', 'secret'];
+const PLACEHOLDERS: readonly string[] = LINK_PLACEHOLDERS;
 /** Matches the names of headers that usually carry a secret. */
 const SECRET_HEADER = /^(authorization|cookie)$|key|token|secret|password/i;
+
+export const usesSecret = (template: string): boolean => /\{secret(Base64)?\}/.test(template);
 
 /**
  * Merges the written fields with the stored transport of the same kind and with the defaults. Returns the complete
@@ -122,7 +125,7 @@ function httpFaults({ url, headers, body, receipts, idPointer, answer }: Transpo
     ...(isUrl ? [] : [{ pointer: `${AT}/url`, message: 'must be a URL that begins with https:// or http://' }]),
     ...texts.flatMap(([pointer, text]) => findPlaceholderFaults(`${AT}${pointer}`, text)),
     ...headers.flatMap(({ name, value }, index) =>
-      SECRET_HEADER.test(name) && !value.includes('{secret}')
+      SECRET_HEADER.test(name) && !usesSecret(value)
         ? [
             {
               pointer: `${AT}/headers/${index}/value`,
