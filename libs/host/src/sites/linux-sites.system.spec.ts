@@ -112,6 +112,19 @@ describe.runIf(process.getuid?.() === 0)('the directory of a site on an external
     }
   });
 
+  it('is completed if another node has created it as root and not yet handed it to the site', async () => {
+    const path = join(folder, 'for-root', 'half-made');
+    await mkdir(path, { mode: 0o710 });
+    await real.makeExternalDirectory(uid, path);
+    expect(await shown(path)).toBe(`${uid}:33 710`);
+  });
+
+  it('is refused if it belongs to root and has contents', async () => {
+    const path = join(folder, 'for-root', 'used');
+    await mkdir(join(path, 'data'), { recursive: true, mode: 0o710 });
+    await expect(real.makeExternalDirectory(uid, path)).rejects.toThrow(`${path} belongs to the user 0`);
+  });
+
   it('is refused if another user created it or its html directory first', async () => {
     const path = join(folder, 'shared', 'taken');
     await mkdir(join(path, 'html'), { recursive: true });

@@ -28,17 +28,28 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
     const [owner = '', mode = '', ...kind] = line.trim().split(' ');
     return { owner: Number(owner), mode: Number.parseInt(mode, 8), kind: kind.join(' ') };
   };
+  // mkdir runs without -p, and chown with -h, so that neither accepts or follows a link that a site has put there.
+  const giveToSite = (): Promise<string> =>
+    run({ program: '/usr/bin/chown', args: ['-h', `${uid}:${WEB_GROUP}`, path] });
   const createAsRoot = async (): Promise<void> => {
-    // mkdir runs without -p, and chown with -h, so that neither accepts or follows a link that a site has put there.
     await run({ program: '/usr/bin/mkdir', args: ['-m', '0710', path] });
-    await run({ program: '/usr/bin/chown', args: ['-h', `${uid}:${WEB_GROUP}`, path] });
+    await giveToSite();
+  };
+  // Another node may be between the two commands above, or may have died there.
+  const completeCreation = async (): Promise<void> => {
+    const args = [path, '-maxdepth', '0', '-type', 'd', '-uid', '0', '-perm', '0710', '-empty'];
+    if ((await run({ program: '/usr/bin/find', args })) !== '') await giveToSite();
   };
 
   const failure = await failureOf(runAsSite(WEB_GROUP, '/usr/bin/mkdir', '-p', '-m', '0710', path));
   if (failure !== null) await failureOf(createAsRoot());
-  const home = await inspect(path).catch((error: unknown) => {
+  let home = await inspect(path).catch((error: unknown) => {
     throw failure === null || isLate(error) ? error : new DomainError('command-failed', refusal(path, uid, failure));
   });
+  if (home.owner === 0) {
+    await failureOf(completeCreation());
+    home = await inspect(path);
+  }
   if (home.kind !== 'directory') throw conflict(`${path} is a ${home.kind}, not a directory`, uid);
   if (home.owner !== uid) throw conflict(`${path} belongs to the user ${home.owner}`, uid);
   if ((home.mode & OTHERS_WRITE) !== 0) await runAsSite(uid, '/usr/bin/chmod', 'o-w', path);
