@@ -23,6 +23,7 @@ const BESIDE = [
   'php-mysql',
   'mariadb-server',
   'socat',
+  'apache2-bin',
   'proftpd-core',
   'proftpd-mod-crypto',
   'msmtp',
