@@ -74,6 +74,7 @@ import { SiteApache1798500080000 } from './1798500080000-site-apache.js';
 import { CustomerRole1798500090000 } from './1798500090000-customer-role.js';
 import { SmsSpool1798600000000 } from './1798600000000-sms-spool.js';
 import { SmsOptions1798600010000 } from './1798600010000-sms-options.js';
+import { SmsCampaigns1798600020000 } from './1798600020000-sms-campaigns.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -153,4 +154,5 @@ export const MIGRATIONS = [
   CustomerRole1798500090000,
   SmsSpool1798600000000,
   SmsOptions1798600010000,
+  SmsCampaigns1798600020000,
 ];

@@ -45,3 +45,9 @@ export function commaList(text: string): string[] {
     .map((word) => word.trim())
     .filter((word) => word !== '');
 }
+
+/** Leaves out the fields whose flags were not given. */
+export const omitUnset = <T extends object>(fields: T): { [Name in keyof T]?: Exclude<T[Name], undefined> } =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as ReturnType<
+    typeof omitUnset<T>
+  >;

@@ -29,6 +29,7 @@ import type { StateDirectory } from './shared/state-directory.js';
 import type { Cron } from './compose-cron.js';
 import type { SiteLogs } from './sites/logs/site-logs.js';
 import type { SitesPart } from './sites/sites.part.js';
+import type { HostMonitorsPart } from './sms/host-monitors.part.js';
 import type { SmsPart } from './sms/sms.part.js';
 import type { UploadsPart } from './uploads/uploads.part.js';
 import type { Storage } from './storage/compose-storage.js';
@@ -49,6 +50,7 @@ export interface AgentParts {
   readonly sites: SitesPart;
   readonly siteLogs: SiteLogs;
   readonly cron: Cron;
+  readonly hostMonitors: HostMonitorsPart;
   readonly sms: SmsPart;
   readonly uploads: UploadsPart;
   readonly storage: Storage;
@@ -142,6 +144,7 @@ export class Agent {
     else await parts.redundancy.stop();
     await Promise.all([parts.databases.stop(), parts.siteLogs.stop()]);
     await parts.outbox.flushed();
+    parts.hostMonitors.stop();
     await Promise.all([parts.managerWatchdog.stop(), parts.queue.stop()]);
     await parts.journal.close();
     parts.log.info('the agent has stopped');

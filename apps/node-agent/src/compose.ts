@@ -52,6 +52,7 @@ import { ServiceCatalogue } from './services/service-catalogue.js';
 import { ServiceRecords } from './services/service-records.js';
 import { ServiceSupervisor, type ServiceStatus } from './services/service-supervisor.js';
 import { WordpressInstaller } from './sites/wordpress/wordpress-installer.js';
+import { HostMonitorsPart } from './sms/host-monitors.part.js';
 import { composeBackups } from './storage/backup/compose-backups.js';
 import { composeStorage } from './storage/compose-storage.js';
 import type { Clock } from './shared/clock.js';
@@ -242,6 +243,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
   });
+  const hostMonitors = new HostMonitorsPart({ probe: probeOnce, clock, random, onChange: () => reporter.wake() });
   const sms = new SmsPart({
     directory: new StateDirectory(directory.pathOf('sms')),
     // The gateway's bundle is next to the agent's, both in the package and in a build.
@@ -324,6 +326,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       new ChallengeListener(),
       sites,
       sms,
+      hostMonitors,
     ],
     services: (wanted) => services.reconcile(wanted),
     outbox,
@@ -396,6 +399,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     services,
     sites,
     uploads,
+    hostMonitors,
     programUpdates,
     load: systemLoad(config.queueFile, clock),
     resources: async () => ({ ...(await readResources(config.stateDir)), links: [...(await links.read())] }),
@@ -562,6 +566,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     siteLogs,
     cron,
     sms,
+    hostMonitors,
     uploads,
     storage,
     databases,

@@ -22,6 +22,7 @@ export * from './cron.js';
 export * from './cron-schedule.js';
 export * from './sms/sms-configuration.js';
 export * from './sms/gateway-file.js';
+export * from './sms/host-monitors.js';
 export * from './sms/sms-journal.js';
 export * from './sms/sms-messages.js';
 export * from './sms/sms-peers.js';

@@ -12,6 +12,7 @@ import { nodeLoad } from './node-load.js';
 import { listHash } from './shared-lists.js';
 import { observedPhp } from './site-php.js';
 import { observedSite } from './sites.js';
+import { HOST_MONITORS_MAX, observedHostMonitor } from './sms/host-monitors.js';
 import { statisticsReport } from './statistics.js';
 import { observedCopy, observedMount, observedReplica, observedStore } from './storage.js';
 import { observedUploadServer } from './uploads.js';
@@ -243,6 +244,7 @@ export const machineReport = z.object({
   writerRoles: z.array(observedWriterRole).max(256).optional(),
   /** The heartbeats from the other gateway of the node's SMS pair, if the two monitor each other. */
   smsPartner: observedArbiter.shape.heartbeats.optional(),
+  hostMonitors: z.array(observedHostMonitor).max(HOST_MONITORS_MAX).optional(),
   /** Empty on nodes that are not directors. */
   schedulers: z.array(line(20)).max(50),
   /** The capabilities and settings of IPVS. Null on nodes that are not directors. */

@@ -9,6 +9,7 @@ import { managerPairSection } from './redundancy/manager-pair.js';
 import { partnershipSection } from './redundancy/partnership.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
+import { HOST_MONITORS_MAX, hostMonitor } from './sms/host-monitors.js';
 import { smsSection } from './sms/sms-configuration.js';
 import { keptStore, mountedStore, outsideCopy, siteCopy, storeReplicaSection } from './storage.js';
 import { uploadsSection } from './uploads.js';
@@ -45,6 +46,8 @@ export const documentSections = z.object({
   challenges: challengesSection.optional(),
   /** The configuration of this node's SMS gateway. */
   sms: smsSection.optional(),
+  /** The hosts that this node monitors. */
+  hostMonitors: z.array(hostMonitor).max(HOST_MONITORS_MAX).optional(),
   /** The virtual IPs that fail over between this node and other directors. They are not listed in `addresses`. */
   failover: failoverSection.optional(),
   /** Who votes on writer roles. */
@@ -77,6 +80,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   uploads: 'SFTP',
   challenges: 'certificates for service domains',
   sms: 'SMS gateway',
+  hostMonitors: 'host monitors',
   failover: 'automatic failover between directors',
   arbiter: 'voting on writer roles',
   partnership: 'voting without a witness',

@@ -7,7 +7,16 @@ import { address, directorSettings, policy, realServer, virtualService } from '.
 import { mailRelay } from './descriptors/mail-relay.js';
 import { redundancy, redundancyGroup, smsPair } from './descriptors/redundancy.js';
 import { serviceDomain } from './descriptors/service-domain.js';
-import { smsAccount, smsBlockList, smsKeyword, smsLink, smsRoute, smsSettings } from './descriptors/sms.js';
+import {
+  smsAccount,
+  smsBlockList,
+  smsGroup,
+  smsKeyword,
+  smsLink,
+  smsMonitor,
+  smsRoute,
+  smsSettings,
+} from './descriptors/sms.js';
 import { uploadAccount } from './descriptors/upload-account.js';
 import type { Kind } from './kind.js';
 
@@ -38,6 +47,8 @@ const ALL = [
   smsRoute,
   smsKeyword,
   smsBlockList,
+  smsGroup,
+  smsMonitor,
   redundancy,
   redundancyGroup,
   smsPair,

@@ -30,6 +30,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { oneLine } from '../shared/one-line.js';
+import type { HostMonitorsPart } from '../sms/host-monitors.part.js';
 import type { Storage } from '../storage/compose-storage.js';
 import type { UploadsPart } from '../uploads/uploads.part.js';
 import { AGENT_VERSION } from '../version.js';
@@ -56,6 +57,7 @@ export interface ReporterOptions {
   readonly sites: Pick<SitesPart, 'report'>;
   readonly programUpdates: Pick<ProgramUpdates, 'report'>;
   readonly uploads: Pick<UploadsPart, 'report'>;
+  readonly hostMonitors: Pick<HostMonitorsPart, 'report'>;
   readonly load: LoadReader;
   readonly resources: () => Promise<MachineResources>;
   readonly tunnels: Pick<PresentModules, 'names'>;
@@ -205,6 +207,7 @@ export class Reporter {
       ...(document?.sections?.databaseServers === undefined ? {} : this.options.databases.report()),
       ...(shared === undefined ? {} : { failover: shared }),
       ...redundancy.report(),
+      ...this.options.hostMonitors.report(),
       ...this.options.uploads.report(),
       load: ownLoad,
       schedulers: [...schedulers],

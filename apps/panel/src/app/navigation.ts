@@ -65,6 +65,11 @@ const NAVIGATION: readonly Group[] = [
     entries: [
       { to: '/sms/overview', text: texts.smsOverview.nav },
       { to: '/sms/messages', text: texts.smsMessages.title },
+      { to: '/sms/campaigns', text: texts.smsCampaigns.title },
+      { to: '/sms/groups', text: texts.smsGroups.title },
+      { to: '/sms/monitors', text: texts.smsMonitors.title },
+      { to: '/sms/opt-outs', text: texts.smsOptOuts.title },
+      { to: '/sms/usage', text: texts.smsUsage.nav },
       { to: '/sms/accounts', text: texts.smsAccounts.nav },
       { to: '/sms/links', text: texts.smsLinks.nav },
       { to: '/sms/routes', text: texts.smsRoutes.nav },

@@ -125,6 +125,26 @@ const sms = [
     lazyPage(() => import('../pages/sms/keywords.js'), 'SmsKeywordsPage'),
   ),
   page(
+    '/sms/campaigns',
+    lazyPage(() => import('../pages/sms/campaigns.js'), 'SmsCampaignsPage'),
+  ),
+  page(
+    '/sms/groups',
+    lazyPage(() => import('../pages/sms/groups.js'), 'SmsGroupsPage'),
+  ),
+  page(
+    '/sms/monitors',
+    lazyPage(() => import('../pages/sms/monitors.js'), 'SmsMonitorsPage'),
+  ),
+  page(
+    '/sms/opt-outs',
+    lazyPage(() => import('../pages/sms/opt-outs.js'), 'SmsOptOutsPage'),
+  ),
+  page(
+    '/sms/usage',
+    lazyPage(() => import('../pages/sms/usage.js'), 'SmsUsagePage'),
+  ),
+  page(
     '/sms/pairs',
     lazyPage(() => import('../pages/sms/pairs.js'), 'SmsPairsPage'),
   ),

@@ -26,6 +26,8 @@ import { shared } from './en/shared.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteImports } from './en/site-imports.js';
 import { sitePhp } from './en/site-php.js';
+import { smsOperation } from './en/sms-operation.js';
+import { smsProviders } from './en/sms-providers.js';
 import { sms } from './en/sms.js';
 import { trials } from './en/trials.js';
 import { siteLogs } from './en/site-logs.js';
@@ -66,6 +68,8 @@ export const en = {
   ...siteImports,
   ...sitePhp,
   ...sms,
+  ...smsOperation,
+  smsProviders,
   ...trials,
   ...userSources,
   ...wizard,

@@ -9,3 +9,5 @@ export const wordsIn = (text: string): string[] =>
 export const countIn = (text: string): number | null => (text.trim() === '' ? null : Number(text));
 export const textOf = (count: number | null | undefined): string =>
   count === null || count === undefined ? '' : String(count);
+
+export const linesIn = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');

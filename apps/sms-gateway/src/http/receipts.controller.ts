@@ -24,7 +24,7 @@ export class ReceiptsController {
     @Req() { params, body, query }: FastifyRequest<{ Params: { link: string; key: string } }>,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<{ receipts: number } | undefined> {
-    const link = this.configuration.now.section.links.find(({ name }) => name === params.link);
+    const link = this.configuration.now.section.links.find(({ id, name }) => [id, name].includes(params.link));
     const { receipts: rules, receiptKey } = link?.transport.kind === 'http' ? link.transport : {};
     if (link === undefined || !rules || !receiptKey || !timingSafeEqual(digestOf(receiptKey), digestOf(params.key))) {
       throw new DomainError('not-found', 'No link accepts receipts with this name and key.', {

@@ -10,12 +10,12 @@ export const isSharedKind = ({ transport }: SmsLink): boolean =>
   transport.kind === 'http' || transport.kind === 'loopback';
 
 /** Opens the transport of a link. The last parameter is the directory in which modems keep their files on this node. */
-export function openTransport({ transport }: SmsLink, events: TransportEvents, modemDirectory: string): Transport {
+export function openTransport({ id, transport }: SmsLink, events: TransportEvents, modemDirectory: string): Transport {
   switch (transport.kind) {
     case 'smpp':
       return new SmppTransport(transport, events);
     case 'http':
-      return new HttpTransport(transport);
+      return new HttpTransport(transport, id);
     case 'loopback':
       return new LoopbackTransport(transport.delayMs, events);
     case 'modem':

@@ -53,3 +53,21 @@ export const smsBlockList = defineKind({
   scope: 'sms',
   exampleName: 'complaints',
 });
+
+export const smsGroup = defineKind({
+  type: 'sms-group',
+  noun: 'contact group',
+  plural: 'contact groups',
+  path: '/api/v1/sms/groups',
+  scope: 'sms',
+  exampleName: 'ops',
+});
+
+export const smsMonitor = defineKind({
+  type: 'sms-monitor',
+  noun: 'host monitor',
+  plural: 'host monitors',
+  path: '/api/v1/sms/monitors',
+  scope: 'sms',
+  exampleName: 'router',
+});

@@ -8,6 +8,7 @@ export const LINK_PLACEHOLDERS = [
   'id',
   'secret',
   'secretBase64',
+  'linkId',
   'receiptKey',
   'fromWithPlus',
   'coding',

@@ -1,11 +1,11 @@
 import { Option, type Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
-import { SMS_CLASSES, type SmsClass } from '#libs/contracts';
+import { SMS_ALPHABETS, SMS_CLASSES, type SmsClass } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
-import { commaList, wholeNumber } from '../../options.js';
+import { commaList, omitUnset, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 
@@ -22,7 +22,10 @@ const COLUMNS: readonly Column<Account>[] = [
   { heading: 'FROM', cell: ({ spec }) => (spec.networks.length === 0 ? 'anywhere' : spec.networks) },
 ];
 
-interface AccountOptions extends ControlledOptions {
+interface AccountOptions extends ControlledOptions, Pick<Account['spec'], 'alphabet' | 'callbackHosts'> {
+  readonly apis?: Account['spec']['compatibleApis'];
+  readonly httpPort?: number;
+  readonly shortCodes?: boolean;
   readonly senders?: string[];
   readonly networks?: string[];
   readonly class?: SmsClass;
@@ -44,6 +47,24 @@ const asAccount = (command: Command): Command =>
     .option('--per-second <count>', 'maximum messages per second; 0 for no limit', wholeNumber)
     .option('--per-day <count>', 'maximum messages per day; 0 for no limit', wholeNumber)
     .option('--binds <count>', 'maximum concurrent SMPP connections', wholeNumber)
+    .option(
+      '--apis <names>',
+      'HTTP APIs of other products that the account may use: kannel, ozeki, sendquick',
+      commaList,
+    )
+    .option(
+      '--callback-hosts <hosts>',
+      'hosts that a callback URL in a message may point to, as HOST or HOST:PORT',
+      commaList,
+    )
+    .option(
+      '--http-port <port>',
+      'further port on which gateways serve HTTP, such as 13013; 0 disables it',
+      wholeNumber,
+    )
+    .addOption(new Option('--alphabet <name>', 'what data_coding 0 means in SMPP binds').choices(SMS_ALPHABETS))
+    .option('--short-codes', 'allow messages to short codes, which may cost premium rates')
+    .option('--no-short-codes', 'refuse messages to short codes (the default)')
     .option('--callback <url>', 'URL that receives receipts and replies; prompts for the signing secret')
     .option(
       '--mail-port <port>',
@@ -87,7 +108,15 @@ export function addSmsAccounts(sms: Command, sessionOf: SessionOf, prompt: Promp
 
 async function specOf(options: AccountOptions, prompt: Prompt): Promise<Schemas['SmsAccountSpec']> {
   const { senders, networks, class: urgency, perSecond, perDay, binds, callback, mailPort, enable, disable } = options;
+  const { apis: compatibleApis, callbackHosts, httpPort, alphabet, shortCodes: allowsShortCodes } = options;
   return {
+    ...omitUnset({
+      compatibleApis,
+      callbackHosts,
+      alphabet,
+      allowsShortCodes,
+      httpPort: httpPort === 0 ? null : httpPort,
+    }),
     ...(senders === undefined ? {} : { senders }),
     ...(networks === undefined ? {} : { networks }),
     ...(urgency === undefined ? {} : { class: urgency }),

@@ -3,10 +3,14 @@ import type { SessionOf } from '../../cli.js';
 import type { Prompt } from '../../prompt.js';
 import { addSmsAccounts } from './accounts.js';
 import { addSmsBlocked } from './blocked.js';
+import { addSmsCampaigns } from './campaigns.js';
+import { addSmsGroups } from './groups.js';
 import { addSmsKeywords } from './keywords.js';
 import { addSmsLinks } from './links.js';
 import { addSmsMessages } from './messages.js';
+import { addSmsMonitors } from './monitors.js';
 import { addSmsPairs } from './pairs.js';
+import { addSmsReports } from './reports.js';
 import { addSmsRoutes } from './routes.js';
 import { addSmsStatus } from './status.js';
 
@@ -15,6 +19,10 @@ export function addSms(program: Command, sessionOf: SessionOf, prompt: Prompt): 
   const sms = program.command('sms').description('manage the SMS gateway: accounts, links, routes and messages');
   addSmsStatus(sms, sessionOf);
   addSmsMessages(sms, sessionOf);
+  addSmsCampaigns(sms, sessionOf);
+  addSmsGroups(sms, sessionOf);
+  addSmsMonitors(sms, sessionOf);
+  addSmsReports(sms, sessionOf);
   addSmsAccounts(sms, sessionOf, prompt);
   addSmsLinks(sms, sessionOf, prompt);
   addSmsRoutes(sms, sessionOf);

@@ -15,7 +15,8 @@ const GATEWAYS: readonly Column<Schemas['SmsGatewayView']>[] = [
   { heading: 'STATE', cell: ({ state }) => state },
   { heading: 'PER SECOND', cell: ({ acceptedPerSecond }) => acceptedPerSecond },
   { heading: 'BINDS', cell: ({ binds }) => binds },
-  { heading: 'REASON', cell: ({ reason }) => reason },
+  { heading: 'SPOOLED', cell: ({ spooled }) => spooled },
+  { heading: 'REASON', cell: ({ reason, outageWarning }) => (outageWarning ? `${reason} ${outageWarning}` : reason) },
 ];
 const LINKS: readonly Column<Schemas['SmsLinkStatusView']>[] = [
   { heading: 'LINK', cell: ({ name }) => name },
@@ -32,6 +33,12 @@ const LINKS: readonly Column<Schemas['SmsLinkStatusView']>[] = [
   { heading: 'PER SECOND', cell: ({ nodes }) => nodes.reduce((sum, { perSecond }) => sum + perSecond, 0) },
   { heading: 'QUEUED', cell: ({ queued }) => queued },
   { heading: 'REASON', cell: ({ reason }) => reason },
+];
+const MODEMS: readonly Column<Schemas['SmsModemView'] & { link: string }>[] = [
+  { heading: 'MODEM', cell: ({ path }) => path },
+  { heading: 'LINK', cell: ({ link }) => link },
+  { heading: 'NETWORK', cell: ({ network }) => network },
+  { heading: 'SIGNAL', cell: ({ signalDbm }) => (signalDbm === null ? '' : `${signalDbm} dBm`) },
 ];
 const REASONS: readonly Column<Schemas['SmsRouteReasonView']>[] = [
   { heading: 'ROUTE', cell: ({ route }) => route.name ?? route.id },
@@ -59,10 +66,15 @@ export function addSmsStatus(sms: Command, sessionOf: SessionOf): void {
       const { body } = unwrap(await session.api.GET('/api/v1/sms/status'));
       const { queue, gateways, links } = body;
       const age = queue.oldestSeconds === null ? '' : `, the oldest waiting for ${queue.oldestSeconds} s`;
+      // A manager of release 0.2 does not report modems.
+      const modems = links.flatMap(({ name, nodes }) =>
+        nodes.flatMap((node) => ('modems' in node ? node.modems : []).map((modem) => ({ ...modem, link: name }))),
+      );
       const parts = [
         `Queue: ${queue.messages} messages${age}. In doubt: ${queue.uncertain}.`,
         gateways.length === 0 ? 'No node has the role sms.' : renderTable(GATEWAYS, gateways),
         links.length === 0 ? 'There are no links yet.' : renderTable(LINKS, links),
+        ...(modems.length === 0 ? [] : [renderTable(MODEMS, modems)]),
       ];
       session.printer.text(parts.join('\n\n'), body);
     });

@@ -41,7 +41,9 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   const inGateway: string[] = [];
   if (sections?.sms !== undefined) inSms(sections.sms, (secret) => (inGateway.push(secret), secret));
   return new Set(
-    [...secretsIn([...healths, ...ofRoles]), ...keys, ...inGateway].filter((secret) => secret.startsWith(SEALED)),
+    [...secretsIn([...healths, ...ofRoles, ...(sections?.hostMonitors ?? [])]), ...keys, ...inGateway].filter(
+      (secret) => secret.startsWith(SEALED),
+    ),
   );
 }
 
@@ -71,6 +73,7 @@ const inSections = (
     ? {}
     : { databaseServers: sections.databaseServers.map((server) => inDatabases(server, change.password)) }),
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
+  ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
   ...(sections.uploads === undefined ? {} : { uploads: inUploads(sections.uploads, change.key) }),
   ...(sections.writerRoles === undefined ? {} : { writerRoles: inRoles(sections.writerRoles, change) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),

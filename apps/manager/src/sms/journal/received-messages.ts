@@ -8,8 +8,15 @@ import { markTextStored } from './received-parts.js';
 const ACCOUNT = `SELECT account_id AS "accountId", via FROM sms.message
   WHERE recipient = $1 AND sender IN ($2, $3) AND account_id IS NOT NULL ORDER BY id DESC LIMIT 1`;
 
-/** Keeps the time of the latest opt-out, because an opt-in whose sender is resolved later is compared with it. */
-const OPT_OUT = `INSERT INTO sms.opt_out (number, reason) VALUES ($1, $2)
+/**
+ * Opts a number out, and cancels the campaign messages that wait for it. The time of the latest opt-out is kept,
+ * because an opt-in whose sender is resolved later is compared with it.
+ */
+export const OPT_OUT = `WITH cancelled AS (
+    UPDATE sms.message SET state = 'cancelled', epoch = NULL,
+      history = history || ROW('cancelled', now(), NULL, NULL, 'its recipient has opted out')::sms.transition
+    WHERE recipient = $1 AND state = 'queued' AND campaign_id IS NOT NULL)
+  INSERT INTO sms.opt_out (number, reason) VALUES ($1, $2)
   ON CONFLICT (number) DO UPDATE SET at = excluded.at, reason = excluded.reason`;
 
 /**

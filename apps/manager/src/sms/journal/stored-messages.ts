@@ -76,4 +76,7 @@ export async function removeOld(pool: pg.Pool, before: string): Promise<void> {
   await pool.query(`DELETE FROM sms.unmatched_receipt WHERE at < now() - interval '7 days'`);
   await pool.query('DELETE FROM sms.notice WHERE expires_at < now()');
   while (((await pool.query({ name: 'sms-remove', text: REMOVE, values: [before] })).rowCount ?? 0) > 0);
+  await pool.query(
+    'DELETE FROM sms.campaign WHERE NOT EXISTS (SELECT FROM sms.message WHERE campaign_id = campaign.id)',
+  );
 }

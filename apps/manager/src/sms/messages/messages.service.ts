@@ -1,18 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
-import { BlockedNumbers, findSenderFault, isShortCode, readPhoneNumber, readSender } from '#libs/sms';
+import { findSenderFault, isShortCode, readPhoneNumber, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes/changes.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { readEntities } from '../../platform/database/prepared.js';
-import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SmsAccountEntity } from '../configuration/accounts/account.entity.js';
-import { SmsBlockListEntity } from '../configuration/block-lists/block-list.entity.js';
 import { readSmsSettings } from '../configuration/settings/read-settings.js';
 import { decide, type Decided } from './decisions.js';
 import type { DecideSmsMessages, NewSmsMessage } from './message.dto.js';
 import { OutgoingMessages } from './outgoing.js';
+import { findRefusedNumbers } from './refused-numbers.js';
 
 /** Lets admins send, resend and cancel messages. */
 @Injectable()
@@ -33,12 +32,10 @@ export class MessagesService {
         const { country } = await readSmsSettings(tx);
         const read = isShortCode(input.to) ? { number: input.to } : readPhoneNumber(input.to, country);
         if ('fault' in read) throw invalidInput([{ pointer: '/to', message: read.fault }]);
-        await assertNotBlocked(tx, read.number);
+        const refusal = (await findRefusedNumbers(tx, [read.number])).get(read.number);
+        if (refusal !== undefined) throw new DomainError('conflict', refusal.reason, { hint: refusal.hint });
         const { accountId = null, text, class: urgency = 'urgent' } = input;
-        const from =
-          (input.from === undefined ? null : readSender(input.from, country)) ?? (await firstSender(tx, accountId));
-        const senderFault = findSenderFault(from);
-        if (senderFault !== null) throw invalidInput([{ pointer: '/from', message: senderFault }]);
+        const from = await chooseSender(tx, input, country);
         const id = await this.outgoing.queue(tx, { to: read.number, from, text, class: urgency, accountId });
         // The audit entry contains neither the text nor the full phone number. Those must be deleted after the
         // retention period, but the audit log is kept forever.
@@ -70,20 +67,18 @@ export class MessagesService {
   }
 }
 
-/** Throws if the number is blocked or has opted out. This applies to admins too. */
-async function assertNotBlocked(tx: EntityManager, number: string): Promise<void> {
-  const lists = await readEntities(tx, SmsBlockListEntity, 'ORDER BY id');
-  const blocked = new BlockedNumbers(lists.map(({ name, spec }) => ({ name, ...spec }))).find(number);
-  if (blocked !== null) {
-    throw new DomainError('conflict', `The block list ${blocked.list} contains ${blocked.entry}.`, {
-      hint: 'Remove the number from the list first.',
-    });
-  }
-  const optOuts = await rowsOf(tx, 'SELECT FROM sms.opt_out WHERE number = $1', [number]);
-  if (optOuts.length === 0) return;
-  throw new DomainError('conflict', `The owner of ${number} has opted out of messages.`, {
-    hint: 'The owner can opt in again by sending the opt-in keyword.',
-  });
+/** Returns the given sender, or else the account's default. */
+export async function chooseSender(
+  tx: EntityManager,
+  input: Pick<NewSmsMessage, 'from' | 'accountId'>,
+  country: string | null,
+): Promise<string> {
+  const from =
+    (input.from === undefined ? null : readSender(input.from, country)) ??
+    (await firstSender(tx, input.accountId ?? null));
+  const senderFault = findSenderFault(from);
+  if (senderFault !== null) throw invalidInput([{ pointer: '/from', message: senderFault }]);
+  return from;
 }
 
 async function firstSender(tx: EntityManager, accountId: string | null): Promise<string> {

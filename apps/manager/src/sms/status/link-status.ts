@@ -66,6 +66,17 @@ function healthOf(isEnabled: boolean, seen: readonly SeenLink[], users: readonly
 }
 
 const onNode = ({ node: { id, name }, link }: SeenLink): SmsLinkOnNodeView => {
-  const { state, detail, since, binds, inFlight, window, perSecond, refused } = link;
-  return { node: { id, name }, state, detail, since: new Date(since), binds, inFlight, window, perSecond, refused };
+  const { state, detail, since, binds, inFlight, window, perSecond, refused, modems = [] } = link;
+  return {
+    node: { id, name },
+    state,
+    detail,
+    since: new Date(since),
+    binds,
+    inFlight,
+    window,
+    perSecond,
+    refused,
+    modems,
+  };
 };

@@ -6,12 +6,26 @@ import { NamedPartView } from '../messages/message.dto.js';
 export const SMS_LINK_STATES = ['connected', 'connecting', 'standby', 'paused', 'failed'] as const;
 export type SmsLinkState = (typeof SMS_LINK_STATES)[number];
 
+export class SmsModemView {
+  path!: string;
+
+  /** From -113 (none) to -51 (excellent). Null if the modem does not report it, and with the gammu driver. */
+  @ApiProperty({ type: 'integer', nullable: true })
+  signalDbm!: number | null;
+
+  @ApiProperty({ type: 'string', nullable: true })
+  network!: string | null;
+}
+
 /** The state of a link on one node. */
 export class SmsLinkOnNodeView {
   node!: NamedPartView;
 
   @ApiProperty({ enum: SMS_LINK_STATES, enumName: 'SmsLinkState' })
   state!: SmsLinkState;
+
+  @ApiProperty({ type: [SmsModemView] })
+  modems!: SmsModemView[];
 
   detail!: string;
   since!: Date;

@@ -6,8 +6,9 @@ import { ActionButton } from '../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../ui/dialogs/faults.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { PLAIN } from '../../ui/dialogs/form-dialog.js';
+import { LinesField } from '../../ui/dialogs/lines-field.js';
 import { draftOf, type LdapDraft, type LdapField, patchOf, PRESETS } from './source-draft.js';
-import { LinesField, RoleFields } from './source-fields.js';
+import { RoleFields } from './source-fields.js';
 import { LdapTest } from './source-test.js';
 import { type SourcesView, useSavingSource } from './use-saving-sources.js';
 

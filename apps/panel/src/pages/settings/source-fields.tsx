@@ -1,37 +1,10 @@
-import { TextArea } from '@patternfly/react-core';
 import type { ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { Field } from '../../ui/dialogs/field.js';
+import { LinesField } from '../../ui/dialogs/lines-field.js';
 import { ROLES, type Role } from './source-draft.js';
 
 const t = texts.userSources;
-
-interface LinesFieldProps {
-  readonly label: string;
-  readonly help?: string;
-  readonly pointer: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}
-
-/** A multi-line text field. */
-export function LinesField({ value, onChange, ...field }: LinesFieldProps): ReactElement {
-  return (
-    <Field {...field}>
-      {({ id, describedBy, isFaulty }) => (
-        <TextArea
-          id={id}
-          rows={2}
-          resizeOrientation="vertical"
-          aria-describedby={describedBy}
-          validated={isFaulty ? 'error' : 'default'}
-          value={value}
-          onChange={(_event, next) => onChange(next)}
-        />
-      )}
-    </Field>
-  );
-}
 
 interface RoleFieldsProps {
   /** The JSON pointer of the roles, such as `/spec/ldap/roles`. */

@@ -6,7 +6,7 @@ import { kindOf } from '#libs/kinds';
 import { KindForm } from '../../kinds/kind-form.js';
 import { KindPage } from '../../kinds/kind-page.js';
 import { texts } from '../../texts/index.js';
-import { Choice } from '../../ui/dialogs/choices.js';
+import { Choice, Ticks } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import type { Column } from '../../ui/table/columns.js';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';
@@ -19,6 +19,11 @@ const CLASSES = [
   ['normal', classes.normal],
   ['bulk', classes.bulk],
 ] as const;
+
+const APIS = (['kannel', 'ozeki', 'sendquick'] as const).map((name) => [name, t.apiNames[name]] as const);
+const ALPHABETS = (['gsm', 'gsm-packed', 'latin1'] as const).map(
+  (name) => [name, texts.smsProviders.choices.alphabet[name]] as const,
+);
 
 const COLUMNS: readonly Column<Account>[] = [
   {
@@ -49,7 +54,17 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
   const [callback, setCallback] = useState(spec?.callback?.url ?? '');
   const [secret, setSecret] = useState('');
   const [mailPort, setMailPort] = useState(textOf(spec?.mailPort));
+  const [compatibleApis, setApis] = useState(spec?.compatibleApis ?? []);
+  const [hosts, setHosts] = useState(spec?.callbackHosts?.join(', ') ?? '');
+  const [httpPort, setHttpPort] = useState(textOf(spec?.httpPort));
+  const [alphabet, setAlphabet] = useState(spec?.alphabet ?? 'gsm');
+  const [allowsShortCodes, setShortCodes] = useState(spec?.allowsShortCodes ?? false);
   const wanted: Schemas['SmsAccountSpec'] = {
+    compatibleApis,
+    callbackHosts: wordsIn(hosts),
+    httpPort: countIn(httpPort),
+    alphabet,
+    allowsShortCodes,
     senders: wordsIn(senders),
     class: urgency,
     enabled: isEnabled,
@@ -133,6 +148,42 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
             value={mailPort}
             onChange={setMailPort}
             pointer="/spec/mailPort"
+          />
+          <Ticks
+            label={t.apis}
+            help={t.apisHelp}
+            pointer="/spec/compatibleApis"
+            options={APIS}
+            chosen={compatibleApis}
+            onChange={(chosen) => setApis([...chosen])}
+          />
+          <TextField
+            label={t.hosts}
+            help={t.hostsHelp}
+            value={hosts}
+            onChange={setHosts}
+            pointer="/spec/callbackHosts"
+          />
+          <TextField
+            label={t.httpPort}
+            help={t.httpPortHelp}
+            type="number"
+            min={1}
+            value={httpPort}
+            onChange={setHttpPort}
+            pointer="/spec/httpPort"
+          />
+          <Choice
+            label={texts.smsProviders.labels.alphabet}
+            value={alphabet}
+            options={ALPHABETS}
+            onChange={setAlphabet}
+          />
+          <Checkbox
+            id="sms-account-short-codes"
+            label={t.shortCodes}
+            isChecked={allowsShortCodes}
+            onChange={(_event, checked) => setShortCodes(checked)}
           />
           <Checkbox
             id="sms-account-enabled"

@@ -1,6 +1,6 @@
-import { Button, TextArea } from '@patternfly/react-core';
+import { TextArea } from '@patternfly/react-core';
 import { BanIcon } from '@patternfly/react-icons';
-import { useRef, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { KindForm } from '../../kinds/kind-form.js';
@@ -9,6 +9,7 @@ import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
+import { readText, SpreadsheetPicker } from './spreadsheet-picker.js';
 
 type List = Schemas['SmsBlockListItemView'];
 const t = texts.smsBlocked;
@@ -18,20 +19,10 @@ const COLUMNS: readonly Column<List>[] = [
   { heading: t.count, value: ({ status }) => status.count, cell: ({ status }) => status.count.toLocaleString() },
 ];
 
-/** Reads a file as UTF-8, or as UTF-16 if it has that byte order mark, because spreadsheets also export UTF-16. */
-async function readText(file: File): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const [first, second] = bytes;
-  const encoding =
-    first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
-}
-
 function BlockListForm({ present, onClose }: { present: List | null; onClose: () => void }): ReactElement {
   const [added, setAdded] = useState('');
   const [file, setFile] = useState<File | null>(null);
   const [taken, setTaken] = useState('');
-  const files = useRef<HTMLInputElement>(null);
   const wanted = { added: added.trim(), ...(taken.trim() === '' ? {} : { removed: wordsIn(taken) }) };
   return (
     <KindForm<Schemas['SmsBlockListSpecPatch']>
@@ -55,21 +46,7 @@ function BlockListForm({ present, onClose }: { present: List | null; onClose: ()
           />
         )}
       </Field>
-      <div className="try-now">
-        <input
-          ref={files}
-          type="file"
-          hidden
-          onChange={({ target }) => {
-            setFile(target.files?.[0] ?? null);
-            target.value = '';
-          }}
-        />
-        <Button variant="secondary" size="sm" onClick={() => files.current?.click()}>
-          {t.file}
-        </Button>
-        <span className="soft">{file?.name ?? t.fileHelp}</span>
-      </div>
+      <SpreadsheetPicker file={file} onChange={setFile} />
       {present !== null && (
         <TextField label={t.taken} help={t.takenHelp} value={taken} onChange={setTaken} pointer="/spec/removed" />
       )}

@@ -31,7 +31,11 @@ const COLUMNS: readonly Column<Schemas['SmsGatewayView']>[] = [
       </Link>
     ),
   },
-  healthColumn(({ state, reason }) => ({ state: SHOWN[state], reason: reason || t.gatewayStates[state] })),
+  healthColumn(({ state, reason, outageWarning }) =>
+    state === 'serving' && outageWarning !== null
+      ? { state: 'degraded', reason: outageWarning }
+      : { state: SHOWN[state], reason: reason || t.gatewayStates[state] },
+  ),
   { heading: t.perSecond, value: ({ acceptedPerSecond }) => acceptedPerSecond },
   { heading: t.binds, value: ({ binds }) => binds },
 ];

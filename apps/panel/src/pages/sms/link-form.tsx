@@ -9,6 +9,7 @@ import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { Ticks } from '../../ui/dialogs/choices.js';
 import { countIn, textOf } from '../../ui/typed.js';
+import { DialectFields, PresetFields } from './provider-fields.js';
 import { draftOf, isFitTransport, transportOf, type TransportDraft } from './transport-draft.js';
 import { HttpFields, ModemFields, ReceiptFields, SmppAnswerFields, SmppFields } from './transport-fields.js';
 
@@ -23,6 +24,8 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
   const [draft, setDraft] = useState(draftOf(spec?.transport));
   const [nodeIds, setNodeIds] = useState<readonly string[]>(spec?.nodeIds ?? []);
   const [isManual, setManual] = useState(spec?.takeover === 'manual');
+  const [bindsAlone, setBindsAlone] = useState(spec?.bindsAlone ?? false);
+  const [perDay, setPerDay] = useState(textOf(spec?.messagesPerDay));
   const [isEnabled, setEnabled] = useState(spec?.enabled ?? true);
   const [perSecond, setPerSecond] = useState(textOf(spec?.messagesPerSecond));
   const [cost, setCost] = useState(String(spec?.cost ?? 0));
@@ -37,6 +40,8 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
     nodeIds: [...nodeIds],
     takeover: isManual ? 'manual' : 'automatic',
     enabled: isEnabled,
+    bindsAlone,
+    messagesPerDay: countIn(perDay),
     messagesPerSecond: countIn(perSecond),
     cost: Number(cost.replace(',', '.')),
     country: country.trim() === '' ? null : country.trim().toUpperCase(),
@@ -71,6 +76,15 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
             onChange={(_event, checked) => setManual(checked)}
           />
           {draft.kind === 'smpp' && (
+            <Checkbox
+              id="sms-link-alone"
+              label={t.bindsAlone}
+              description={t.bindsAloneHelp}
+              isChecked={bindsAlone}
+              onChange={(_event, checked) => setBindsAlone(checked)}
+            />
+          )}
+          {draft.kind === 'smpp' && (
             <TextField
               label={t.binds}
               type="number"
@@ -82,6 +96,7 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
             />
           )}
           {draft.kind === 'smpp' && <SmppAnswerFields draft={draft} set={set} />}
+          {draft.kind === 'smpp' && <DialectFields draft={draft.dialect} onChange={(dialect) => set({ dialect })} />}
           {hasWindow && (
             <TextField
               label={t.window}
@@ -103,8 +118,17 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
             onChange={setPerSecond}
             pointer="/spec/messagesPerSecond"
           />
+          <TextField
+            label={texts.smsAccounts.perDay}
+            help={texts.smsAccounts.limitHelp}
+            type="number"
+            min={1}
+            value={perDay}
+            onChange={setPerDay}
+            pointer="/spec/messagesPerDay"
+          />
           <TextField label={t.cost} help={t.costHelp} value={cost} onChange={setCost} pointer="/spec/cost" />
-          {(draft.kind === 'smpp' || draft.kind === 'modem') && (
+          {draft.kind !== 'loopback' && (
             <TextField
               label={t.country}
               help={t.countryHelp}
@@ -135,6 +159,7 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
         ))}
       </FormGroup>
       {draft.kind === 'smpp' && <SmppFields draft={draft} isNew={isNew} set={set} />}
+      {draft.kind === 'http' && <PresetFields draft={draft} set={set} />}
       {draft.kind === 'http' && <HttpFields draft={draft} isNew={isNew} set={set} />}
       {draft.kind === 'http' && <ReceiptFields draft={draft} isNew={!draftOf(spec?.transport).hasReceipts} set={set} />}
       {draft.kind === 'modem' && <ModemFields draft={draft} isNew={isNew} set={set} />}

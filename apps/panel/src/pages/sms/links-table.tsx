@@ -26,6 +26,13 @@ function Holders({ owner, moved, shared, nodes }: LinkStatus): ReactElement {
     <>
       {owner === null ? t.nobody : (owner.name ?? texts.sms.gone(owner.id))}{' '}
       {moved && <span className="soft">{t.moved}</span>}
+      {nodes
+        .flatMap(({ modems }) => modems)
+        .map(({ path, network, signalDbm }) => (
+          <div key={path} className="soft">
+            {[path, network, signalDbm === null ? null : `${signalDbm} dBm`].filter(Boolean).join(', ')}
+          </div>
+        ))}
       {standby.map(({ node }) => (
         <div key={node.id} className="soft">
           {node.name}: {t.standby}

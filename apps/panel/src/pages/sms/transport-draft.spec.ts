@@ -20,7 +20,18 @@ describe(transportOf.name, () => {
         retry: [],
         refused: ['6', '7'],
       },
-      receipts: { idField: 'id', stateField: 'state', delivered: ['1'], failed: ['not sent', '2'], expired: [] },
+      receipts: {
+        idField: 'id',
+        stateField: 'state',
+        delivered: ['1'],
+        failed: ['not sent', '2'],
+        expired: [],
+        errorField: 'code',
+        replyFromField: 'from',
+        replyToField: '',
+        replyTextField: 'text',
+        replyPartFields: ['ref', 'total', 'part'],
+      },
     };
     const { secret: _hidden, ...shown } = transport;
     expect(transportOf(draftOf(transport))).toEqual(shown);

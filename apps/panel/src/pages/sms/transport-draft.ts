@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';
+import { buildDialect, type DialectDraft, toDialectDraft } from './smpp-dialect.js';
 
 type Shown = Schemas['SmsTransport'];
 type Smpp = Extract<Shown, { kind: 'smpp' }>;
@@ -19,6 +20,7 @@ export interface TransportDraft {
   readonly idForm: Smpp['idForm'];
   readonly longTextReceipts: NonNullable<Smpp['longTextReceipts']>;
   readonly refusedStatuses: string;
+  readonly dialect: DialectDraft;
   readonly url: string;
   readonly method: 'GET' | 'POST';
   readonly headers: string;
@@ -33,6 +35,11 @@ export interface TransportDraft {
   readonly delivered: string;
   readonly failed: string;
   readonly expired: string;
+  readonly errorField: string;
+  readonly replyFromField: string;
+  readonly replyToField: string;
+  readonly replyTextField: string;
+  readonly replyPartFields: string;
   readonly devices: string;
   readonly driver: 'at' | 'gammu';
   readonly perSimDay: string;
@@ -51,6 +58,7 @@ const EMPTY: TransportDraft = {
   idForm: 'auto',
   longTextReceipts: 'each-part',
   refusedStatuses: '',
+  dialect: toDialectDraft({}),
   url: '',
   method: 'POST',
   headers: '',
@@ -68,6 +76,11 @@ const EMPTY: TransportDraft = {
   delivered: 'delivered',
   failed: 'failed, undelivered, rejected',
   expired: 'expired',
+  errorField: '',
+  replyFromField: '',
+  replyToField: '',
+  replyTextField: '',
+  replyPartFields: '',
 };
 
 export function draftOf(transport: Shown | undefined): TransportDraft {
@@ -77,7 +90,18 @@ export function draftOf(transport: Shown | undefined): TransportDraft {
     const { host, port, tls, systemId, binds, window, idForm, longTextReceipts = 'each-part' } = transport;
     const refusedStatuses = (transport.refusedStatuses ?? []).map((status) => `0x${status.toString(16)}`).join(', ');
     const counts = { port: String(port), binds: String(binds), window: String(window) };
-    return { ...EMPTY, ...counts, kind, host, isEncrypted: tls, systemId, idForm, longTextReceipts, refusedStatuses };
+    return {
+      ...EMPTY,
+      ...counts,
+      kind,
+      host,
+      isEncrypted: tls,
+      systemId,
+      idForm,
+      longTextReceipts,
+      refusedStatuses,
+      dialect: toDialectDraft(transport),
+    };
   }
   if (kind === 'http') {
     const { url, method, headers, body, idPointer, window } = transport;
@@ -116,9 +140,9 @@ function answerDraft({ answer }: Extract<Shown, { kind: 'http' }>): TransportDra
 
 function receiptsDraft({ receipts }: Extract<Shown, { kind: 'http' }>): Partial<TransportDraft> {
   if (!receipts) return {};
-  const { delivered, failed, expired, ...fields } = receipts;
+  const { delivered, failed, expired, replyPartFields = [], ...fields } = receipts;
   const words = { delivered: delivered.join(', '), failed: failed.join(', '), expired: expired.join(', ') };
-  return { hasReceipts: true, ...fields, ...words };
+  return { hasReceipts: true, ...fields, ...words, replyPartFields: replyPartFields.join(', ') };
 }
 
 /** Splits on commas only, because a provider's state name may contain spaces. */
@@ -148,6 +172,11 @@ function receiptsOf(draft: TransportDraft): Pick<Extract<Written, { kind: 'http'
       delivered: statesIn(draft.delivered),
       failed: statesIn(draft.failed),
       expired: statesIn(draft.expired),
+      errorField: draft.errorField.trim(),
+      replyFromField: draft.replyFromField.trim(),
+      replyToField: draft.replyToField.trim(),
+      replyTextField: draft.replyTextField.trim(),
+      replyPartFields: statesIn(draft.replyPartFields),
     },
     ...(receiptKey === '' ? {} : { receiptKey }),
   };
@@ -158,6 +187,7 @@ export function transportOf(draft: TransportDraft): Written {
   const { kind, secret } = draft;
   if (kind === 'smpp') {
     return {
+      ...buildDialect(draft.dialect),
       kind,
       host: draft.host.trim(),
       port: countIn(draft.port) ?? 2775,

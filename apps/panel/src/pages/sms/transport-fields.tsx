@@ -177,7 +177,20 @@ export function ReceiptFields({ draft, isNew, set }: TransportFieldsProps): Reac
             onChange={(receiptKey) => set({ receiptKey })}
             pointer={`${AT}/receiptKey`}
           />
-          {(['idField', 'stateField', 'delivered', 'failed', 'expired'] as const).map((field) => (
+          {(
+            [
+              'idField',
+              'stateField',
+              'delivered',
+              'failed',
+              'expired',
+              'errorField',
+              'replyFromField',
+              'replyToField',
+              'replyTextField',
+              'replyPartFields',
+            ] as const
+          ).map((field) => (
             <TextField
               key={field}
               {...t.receiptFields[field]}

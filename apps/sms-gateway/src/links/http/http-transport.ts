@@ -30,7 +30,10 @@ export class HttpTransport implements Transport {
   private readonly stopping = new AbortController();
   private readonly running = new Set<Promise<SendOutcome>>();
 
-  constructor(private readonly provider: Provider) {}
+  constructor(
+    private readonly provider: Provider,
+    private readonly linkId = '',
+  ) {}
 
   get window(): number {
     return this.provider.window;
@@ -51,7 +54,7 @@ export class HttpTransport implements Transport {
   }
 
   private async post(message: OutgoingMessage): Promise<SendOutcome> {
-    const values = listValues(message, this.provider);
+    const values = listValues(message, this.provider, this.linkId);
     const request = buildRequest(this.provider, values);
     if (request === null) {
       return buildRequest(this.provider, { ...values, from: 'x', fromWithPlus: 'x', text: 'x' }) === null
@@ -82,6 +85,7 @@ export class HttpTransport implements Transport {
 function listValues(
   { id, from, to, text, validForMs, options }: OutgoingMessage,
   { secret, receiptKey }: Provider,
+  linkId: string,
 ): Required<Values> {
   const validSeconds = Math.max(60, Math.floor(validForMs / 1000));
   return {
@@ -91,6 +95,7 @@ function listValues(
     text,
     secret: secret ?? '',
     secretBase64: Buffer.from(secret ?? '').toString('base64'),
+    linkId,
     receiptKey: receiptKey ?? '',
     fromWithPlus: guessSenderKind(from) === 'international' ? `+${from}` : from,
     coding: isGsm7(text) ? 'text' : 'unicode',

@@ -43,25 +43,28 @@ function tlsWith(secret: z.ZodType): z.ZodObject {
 const writtenTls = named('input', 'CheckTlsSpec', tlsWith(writtenSecret));
 const shownTls = named('output', 'CheckTls', tlsWith(hiddenSecret));
 
-const written = named('input', 'HealthCheckSpec', checksWith(writtenSecret, writtenTls.prefault({})));
-const shown = named('output', 'HealthCheck', checksWith(hiddenSecret, shownTls));
+export const writtenCheck = named('input', 'HealthCheckSpec', checksWith(writtenSecret, writtenTls.prefault({})));
+export const shownCheck = named('output', 'HealthCheck', checksWith(hiddenSecret, shownTls));
 
 /** Health settings in a request. Omitted secrets are filled in from the stored checks before full validation. */
 export const writtenHealth = named(
   'input',
   'ServiceHealthSpec',
-  serviceHealth.extend({ checks: z.array(written).max(8).default([]) }),
+  serviceHealth.extend({ checks: z.array(writtenCheck).max(8).default([]) }),
 );
-const shownHealth = named('output', 'ServiceHealth', serviceHealth.extend({ checks: z.array(shown) }));
+const shownHealth = named('output', 'ServiceHealth', serviceHealth.extend({ checks: z.array(shownCheck) }));
 
 export const writtenIdentityHealth = named(
   'input',
   'IdentityHealthSpec',
   identityHealth.extend({
-    checks: z.array(written).max(8).describe('Each check needs a port. The kinds program, file and icmp are refused.'),
+    checks: z
+      .array(writtenCheck)
+      .max(8)
+      .describe('Each check needs a port. The kinds program, file and icmp are refused.'),
   }),
 );
-named('output', 'IdentityHealth', identityHealth.extend({ checks: z.array(shown) }));
+named('output', 'IdentityHealth', identityHealth.extend({ checks: z.array(shownCheck) }));
 
 const writtenSorryServer = sorryServer.extend({
   id: sorryServer.shape.id

@@ -4,10 +4,12 @@ import { MEBIBYTE } from '#libs/nest-kit';
 export const BODY_LIMIT_BYTES = MEBIBYTE;
 export const LARGE_BODY_LIMIT_BYTES = 16 * MEBIBYTE;
 
-/** The routes that can carry a whole block list. All need credentials, which are checked before the body is read. */
+/** The routes that can carry a whole list of phones. All need credentials, which are checked before the body is read. */
 export const LARGE_BODY_ROUTES: readonly string[] = [
   'POST /api/v1/sms/block-lists',
   'PATCH /api/v1/sms/block-lists/:id',
+  'POST /api/v1/sms/campaigns',
+  'POST /api/v1/sms/campaign-previews',
   'POST /api/v1/change-sets/:id/items',
   'POST /api/v1/change-sets/apply',
 ];

@@ -16,13 +16,12 @@ const SAMPLE_LINES = 200;
 /** Matches a first line such as `sep=;`, which declares the delimiter for Excel. */
 const SEPARATOR_LINE = /^"?sep=([^\w\n"])"?[,;\t]*(?=\n|$)/i;
 
+/** Removes byte order marks and the direction marks that address books put around numbers, and narrows wide digits. */
+export const normalizeCell = (text: string): string => text.replaceAll(/\p{Cf}/gu, '').normalize('NFKC');
+
 /** Returns the non-empty rows of a CSV file. Any mix of line endings is accepted. */
 export function parseCsvRows(file: string): CsvRow[] {
-  const text = file
-    .replaceAll(/\r\n|[\r\v\f\u0085\u2028\u2029]/g, '\n')
-    // Remove byte order marks, and the direction marks that address books put around numbers.
-    .replaceAll(/\p{Cf}/gu, '')
-    .normalize('NFKC');
+  const text = file.replace(/^\ufeff/, '').replaceAll(/\r\n|[\r\v\f\u0085\u2028\u2029]/g, '\n');
   const declared = SEPARATOR_LINE.exec(text);
   const delimiter = declared?.[1] ?? guessDelimiter(text);
   const rows: CsvRow[] = [];

@@ -1,4 +1,4 @@
-import { type CsvRow, parseCsvRows } from './csv-rows.js';
+import { normalizeCell, parseCsvRows, type CsvRow } from './csv-rows.js';
 import { classifyHeading, findHeadingRow, type HeadingKind } from './headings.js';
 import { countDigits, looksLikeNumber, mentionsNumber, splitCell } from './number-cells.js';
 import { FAULTS_MAX, type ReadEntries, type ReadEntry, readEach } from './read-entries.js';
@@ -35,7 +35,7 @@ const SKIPPED_COLUMNS_SHOWN = 5;
  * mentioned in a note, because a silently dropped number would get messages that its owner has forbidden.
  */
 export async function readFile(text: string, country: string | null, at: string): Promise<ReadFile> {
-  const rows = parseCsvRows(text);
+  const rows = parseCsvRows(normalizeCell(text));
   if (rows.length === 0) return { entries: [], faults: [], notes: [] };
   const heading = findHeadingRow(rows);
   const headingLine = heading?.line ?? 0;

@@ -1,0 +1,40 @@
+/** English texts for the settings that adapt an SMS link to its provider. */
+export const smsProviders = {
+  preset: 'Preset',
+  presetHelp: 'Fills in the fields below for a well-known provider.',
+  presetSecret: (secret: string) => `Enter ${secret} as the secret below, and choose a key for the receipts.`,
+  noPreset: 'None',
+  gatewayUrl: 'Public address of the gateways',
+  gatewayUrlHelp: 'The provider sends receipts there.',
+  automatic: 'automatic',
+  labels: {
+    mode: 'Kind of bind',
+    alphabet: 'SMPP default alphabet',
+    validity: 'Validity period',
+    longTexts: 'Format of long texts',
+    sourceTon: 'Source TON',
+    sourceNpi: 'Source NPI',
+    destinationTon: 'Destination TON',
+    destinationNpi: 'Destination NPI',
+    systemType: 'System type',
+    serviceType: 'Service type',
+    addressRange: 'Address range',
+    parameters: 'TLVs for every message',
+  },
+  choices: {
+    mode: {
+      transceiver: 'Transceiver',
+      'transmitter-and-receiver': 'Transmitter and receiver',
+      transmitter: 'Transmitter only',
+    },
+    alphabet: { gsm: 'GSM', 'gsm-packed': 'GSM, packed', latin1: 'Latin-1' },
+    validity: { relative: 'Relative', absolute: 'Absolute', none: 'Not sent' },
+    longTexts: {
+      header: 'Parts with a header (UDH)',
+      sar: 'Parts with SAR parameters',
+      payload: 'Whole, in message_payload',
+    },
+  },
+  parametersHelp: 'One per line, as text (0x1400=1101) or as octets (0x1400=0x0a01).',
+  omit: 'Omit the service type and the TLVs that clients send',
+} as const;
