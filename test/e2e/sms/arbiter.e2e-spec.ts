@@ -20,7 +20,7 @@ let arbiter: LoneArbiter;
 async function startGateway(cluster: SmsCluster): Promise<void> {
   const gateway = new Gateway(await cluster.join('one'));
   // The other manager's gateway is out of reach, so it promises nothing.
-  await cluster.configure({ gateways: [...cluster.section.gateways, { machineId: ulid(), name: 'cut off' }] });
+  await cluster.configure({ gateways: [...cluster.section.gateways, { machineId: ulid(), name: 'cut-off' }] });
   gateways.set(cluster, gateway);
   await gateway.start(false);
 }

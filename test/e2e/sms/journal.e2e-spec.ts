@@ -355,7 +355,7 @@ describe('receipts', () => {
     const alone = journalPool({ connectionString: stores.postgres.url, max: 1 });
     onTestFinished(() => alone.end());
     await applyReceipts(alone, one, [{ linkId: LINK, forms: ['none'], to: '', state: 'delivered', reason: null }]);
-    const { rows } = await alone.query(`EXPLAIN EXECUTE "sms-receipts" (${Array(9).fill('NULL').join()})`);
+    const { rows } = await alone.query(`EXPLAIN EXECUTE "sms-receipts" (${Array(10).fill('NULL').join()})`);
     const plan = JSON.stringify(rows);
     for (const start of ['(part_ids @> ', '((provider_id = ', '(recipient = ', '(id = '])
       expect(plan).toContain(`Index Cond: ${start}`);

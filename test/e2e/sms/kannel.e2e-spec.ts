@@ -2,8 +2,7 @@ import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
-import { type AddressInfo, createServer as createListener } from 'node:net';
+import { createServer as createListener } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SmsLink } from '#libs/contracts';
 import { freePort } from '#libs/free-port';
@@ -14,6 +13,7 @@ import { Kannel } from '../../scenarios/support/kannel.js';
 import { Provider } from './harness/provider.js';
 import { ask } from './harness/sms-api.js';
 import { linkTo, PASSWORD, SmsCluster } from './harness/sms-cluster.js';
+import { WebRecorder } from './harness/web-recorder.js';
 
 const PHONE = '447700900123';
 /** Kannel's SMPP server requires a connection to this local port. */
@@ -37,18 +37,6 @@ async function gatewayTo(
   return { cluster, gateway };
 }
 
-/** The application behind Kannel, which receives receipts and replies. */
-async function application(): Promise<{ url: string; heard: Record<string, string>[] }> {
-  const heard: Record<string, string>[] = [];
-  const server = createServer((request, response) => {
-    heard.push(Object.fromEntries(new URLSearchParams(request.url?.slice(1))));
-    response.end();
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  endings.unshift(() => server.close());
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, heard };
-}
-
 const texts = (): string[] => provider.sent.map(({ text }) => text).sort();
 
 beforeEach(async () => {
@@ -63,7 +51,8 @@ afterEach(async () => {
 describe("Debian's Kannel", () => {
   it('as a client sends texts and gets receipts and replies, in PDUs that tshark accepts', async () => {
     const capture = kept(new Capture());
-    const { url, heard } = await application();
+    const application = kept(await new WebRecorder().start());
+    const url = `${application.url}/`;
     const { cluster, gateway } = await gatewayTo(provider.transport(10, { port: await capture.before(provider.port) }));
     const account = { systemId: 'shop', password: PASSWORD, repliesUrl: `${url}?from=%p&text=%a` };
     const kannel = kept(await Kannel.start(await capture.before(gateway.ports.smpp), account));
@@ -80,7 +69,7 @@ describe("Debian's Kannel", () => {
       await send(state, { 'dlr-mask': '3', 'dlr-url': `${url}?of=${state}&ended=%d` });
       await expect.poll(texts).toEqual([state]);
       for (const sent of provider.sent.splice(0)) provider.receipt(sent, state);
-      await expect.poll(() => heard).toContainEqual({ of: state, ended });
+      await expect.poll(() => application.queriesTo('/')).toContainEqual({ of: state, ended });
     }
 
     const [signs, unicode, first, second] = ['Grüße: 5 € @ {shop}', 'Привет 😀', 'a'.repeat(153), 'b'.repeat(40)];
@@ -91,7 +80,7 @@ describe("Debian's Kannel", () => {
     await expect.poll(() => cluster.states()).toEqual({ delivered: 1, failed: 1, sent: 4 });
 
     expect(await provider.phone(PHONE, 'Yes please')).toBe(0);
-    await expect.poll(() => heard).toContainEqual({ from: `+${PHONE}`, text: 'Yes please' });
+    await expect.poll(() => application.queriesTo('/')).toContainEqual({ from: `+${PHONE}`, text: 'Yes please' });
 
     const pdus = [...capture.pdus];
     const read = await dissect(pdus);

@@ -115,9 +115,11 @@ describe('e-mail to SMS', () => {
     await vi.waitFor(async () => expect(await send({ subject: 'x' })).toBe(250));
   });
 
-  it('answers with a temporary error while the journal is unreachable, and stores nothing', async () => {
+  it('answers with a temporary error without the journal and a spool, and stores nothing', async () => {
     const mail = { subject: 'Later', messageId: '<8@shop.example>', date: new Date(0) };
+    await cluster.configure({ spool: undefined });
     await cluster.closeJournal();
+    await expect.poll(async () => (await ask(gateway.ports.http, 'GET', '/health')).status).toBe(503);
     expect(await send(mail)).toBe(451);
     await cluster.openJournal();
     await cluster.configure({});

@@ -72,7 +72,7 @@ describe.concurrent('nothing that was accepted is lost', () => {
       expect(answer.command_status).toBe(STATUS.ok);
       expect((await ask(ports.http, 'GET', '/health')).status).toBe(200);
     }
-    await expect.poll(texts).toContain(accepted.at(-1));
+    await vi.waitFor(() => expect(texts()).toContain(accepted.at(-1)), LONG);
     await cluster.stores.postgres.start();
     await until({ sent: accepted.length });
     expect([texts(), provider.mostBinds, client.isOpen]).toEqual([accepted.toSorted(), 1, true]);

@@ -132,7 +132,8 @@ describe('a long text from a phone', { timeout: 90_000 }, () => {
     await vi.waitFor(() => expect(british.binds).toBe(1), SLOW);
     await sendPart([2, 2, 3], 'this ');
     await sendPart([2, 2, 3], 'this ');
-    expect([await texts(), await optOuts()]).toEqual([['Stop this please'], [PHONE]]);
+    // The gateway may not have reconnected yet. In that case, the parts are in its spool.
+    await expect.poll(async () => [await texts(), await optOuts()], SLOW).toEqual([['Stop this please'], [PHONE]]);
   });
 
   it('keeps a character that is split between parts, and parts in different alphabets', async () => {

@@ -194,6 +194,7 @@ describe('a gateway between SMPP clients and an SMPP provider', () => {
   });
 
   it('asks clients to retry while nothing can be stored, and recovers automatically', async () => {
+    await cluster.configure({ spool: undefined });
     await cluster.closeJournal();
     const health = async (): Promise<number> => (await ask(gateway.ports.http, 'GET', '/health')).status;
     await expect.poll(health).toBe(503);

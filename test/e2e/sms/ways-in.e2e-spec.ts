@@ -172,7 +172,8 @@ describe('gateways behind a virtual IP', () => {
     }
   });
 
-  it('answer "try again" while PostgreSQL is down, keep their binds, and lose nothing', async () => {
+  it('answer "try again" without PostgreSQL and a spool, keep their binds, and lose nothing', async () => {
+    await cluster.configure({ spool: undefined });
     const session = await bind();
     const text = 'Ж'.repeat(66) + '😀'.repeat(4967);
     const messageId = String((await post(one, text)).body['id']);

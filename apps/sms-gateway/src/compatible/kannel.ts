@@ -22,7 +22,7 @@ const STATE_BITS: readonly (readonly [SmsState, number])[] = [
   ['sent', KANNEL_EVENTS.sent],
   ['delivered', KANNEL_EVENTS.delivered],
   ['failed', KANNEL_EVENTS.failed | KANNEL_EVENTS.refused],
-  ['expired', KANNEL_EVENTS.expired | KANNEL_EVENTS.refused],
+  ['expired', KANNEL_EVENTS.failed | KANNEL_EVENTS.refused],
 ];
 
 /** Clients match on Kannel's wording. */
@@ -93,7 +93,7 @@ function readContent(parameters: Parameters): Pick<Draft, 'text' | 'piece' | 'op
   const coding = parameters.integer('coding', UCS2, misformed('Coding')) ?? (udh === undefined ? 0 : BINARY);
   const messageClass = parameters.integer('mclass', 3, misformed('MClass'));
   const read = (octets: Buffer, alphabet: number): ReturnType<typeof readContent> => {
-    const group = parameters.text('alt-dcs') === '1' && alphabet !== DATA_CODING.ucs2 ? 0xf0 : FLASH_CODING;
+    const group = parameters.text('alt-dcs') !== '0' && alphabet !== DATA_CODING.ucs2 ? 0xf0 : FLASH_CODING;
     return readEncodedContent(
       { ...header, octets },
       messageClass === undefined ? alphabet : group | alphabet | messageClass,

@@ -10,7 +10,7 @@ type Receipt = Extract<SmsNotice['content'], { kind: 'receipt' }>;
 type Report = NonNullable<NonNullable<Receipt['details']>['report']>;
 
 /** The bits of Kannel's `dlr-mask`. `refused` means that no provider accepted the message. */
-export const KANNEL_EVENTS = { delivered: 1, failed: 2, sent: 8, refused: 16, expired: 34 } as const;
+export const KANNEL_EVENTS = { delivered: 1, failed: 2, sent: 8, refused: 16 } as const;
 const TIMEOUT_MS = 10_000;
 const URL_LENGTH_MAX = 2000;
 
@@ -61,7 +61,7 @@ function fillKannelUrl(
   linkName: string,
 ): string | null {
   const { state, reason, from, messageId, details } = receipt;
-  const failure = parseReceiptReason(reason).state === '' ? 'refused' : state === 'expired' ? state : 'failed';
+  const failure = parseReceiptReason(reason).state === '' ? 'refused' : 'failed';
   const event = state === 'sent' || state === 'delivered' ? state : failure;
   if ((mask & KANNEL_EVENTS[event]) === 0) return null;
   const [at, providerId] = [new Date(receipt.at), details?.providerId ?? ''];

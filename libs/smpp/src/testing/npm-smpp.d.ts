@@ -19,6 +19,7 @@ declare module 'smpp' {
   export interface PeerSession {
     readonly socket: { write(octets: Uint8Array): void };
     on(event: string, heard: (pdu: PeerPdu) => void): void;
+    once(event: string, heard: (pdu: PeerPdu) => void): void;
     send(pdu: PeerPdu): void;
     readonly bind_transceiver: Ask;
     readonly submit_sm: Ask;

@@ -68,7 +68,8 @@ export function receiptOf(pdu: PduOf<'deliver_sm' | 'data_sm'>): Receipt | null 
   const { receiptedMessageId = '', messageState, networkErrorCode } = pdu.optional;
   const messageId = receiptedMessageId === '' ? word('id') : receiptedMessageId;
   if (messageId === undefined) return null;
-  const stat = (word('stat') ?? '').toUpperCase();
+  // Some providers omit the label of the state.
+  const stat = (word('stat') ?? /\s([a-z]+) err:/i.exec(text)?.[1] ?? '').toUpperCase();
   const receipt: Receipt = {
     messageId,
     state: WORDS.find(([pattern]) => pattern.test(stat))?.[1] ?? STATES[messageState ?? 0] ?? 'unknown',

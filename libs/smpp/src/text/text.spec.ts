@@ -123,7 +123,8 @@ describe(receiptOf.name, () => {
       state: 'undeliverable',
       error: null,
     });
-    expect(receiptOf(delivered(Buffer.from(text), 0))).toBeNull();
+    expect(receiptOf(delivered(Buffer.from(text), 0))).toMatchObject({ state: 'delivered' });
+    expect(receiptOf(delivered(Buffer.from('id:7 stat:DELIVRD'), 0))).toBeNull();
   });
 
   it('recognizes an id in the forms to which providers convert it', () => {

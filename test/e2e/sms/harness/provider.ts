@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo, Server } from 'node:net';
 import smpp, { type PeerPdu, type PeerSession } from 'smpp';
 import type { SmsLink } from '#libs/contracts';
+import { sendRaw, type RawMessage } from './raw-message.js';
 
 export interface Sent {
   readonly id: string;
@@ -81,6 +82,12 @@ export class Provider {
       const fields = { source_addr: from, destination_addr: '447700900000', short_message: text, ...more };
       session?.deliver_sm(fields, (answer) => resolve(answer.command_status));
     });
+  }
+
+  deliverRaw(message: Partial<RawMessage>): Promise<number> {
+    const [session] = this.sessions;
+    if (session === undefined) throw new Error('The provider has no bind.');
+    return sendRaw(session, 'deliver_sm', message);
   }
 
   async stop(): Promise<void> {

@@ -1,4 +1,5 @@
 import smpp, { type PeerPdu, type PeerSession } from 'smpp';
+import { sendRaw, type RawMessage } from './raw-message.js';
 import { PASSWORD } from './sms-cluster.js';
 
 /** An SMPP client of a gateway, built on the npm package `smpp`. */
@@ -37,6 +38,10 @@ export class SmppClient {
   submit(fields: object): Promise<PeerPdu> {
     const all = { source_addr: 'Shop', dest_addr_ton: 1, dest_addr_npi: 1, registered_delivery: 1, ...fields };
     return new Promise((resolve) => this.session.submit_sm(all, resolve));
+  }
+
+  submitRaw(message: Partial<RawMessage>): Promise<number> {
+    return sendRaw(this.session, 'submit_sm', message);
   }
 
   close(): void {

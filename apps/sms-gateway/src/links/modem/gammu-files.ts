@@ -1,5 +1,6 @@
-import { BINARY_CODING, DATA_CODING, decodeText, encodeText, partHeader, readHeader, segmentText } from '#libs/smpp';
+import { BINARY_CODING, DATA_CODING, decodeText, encodeText, partHeader, readHeader } from '#libs/smpp';
 import { isShortCode, TON, type WireAddress } from '#libs/sms';
+import { splitIntoParts } from '../long-texts.js';
 import type { OutgoingMessage } from '../transport.js';
 import { isFlash } from '../user-data.js';
 import type { ReceivedPdu } from './tpdu.js';
@@ -36,11 +37,8 @@ export const gammuSettings = (device: string): string =>
  * Builds a file for each part, in the format of gammu-smsbackup(5). The gateway splits the text itself, so that the
  * parts sent are the parts that were counted.
  */
-export function outboxFiles({ id, to, text, encoding, part, options }: OutgoingMessage): string[] {
-  const segments = part === null ? segmentText(text, encoding).segments : [text];
-  const [reference, total] = [id.charCodeAt(id.length - 1), segments.length];
-  return segments.map((segment, place) => {
-    const own = part ?? (total > 1 ? { reference, total, number: place + 1 } : null);
+export function outboxFiles(message: OutgoingMessage): string[] {
+  return splitIntoParts(message).map(({ to, text: segment, encoding, part: own, options }) => {
     const rows = hexOf(encodeText(segment, 'ucs2')).match(/.{1,200}/g) ?? [];
     return [
       '[SMSBackup000]',

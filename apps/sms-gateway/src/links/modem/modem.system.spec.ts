@@ -137,7 +137,7 @@ describe.each(['at', 'gammu'] as const)('modems with the driver %s', { timeout: 
     modem.refusal = '';
     await ready(transport);
     expect(await transport.send(long, ids.slice(0, 1))).toMatchObject({ kind: 'sent', partIds: ids });
-    expect(modem.pdus.map((hex) => /0500035603(..)/.exec(hex)?.[1])).toEqual(['01', '02', '02', '03']);
+    expect(modem.pdus.map((hex) => /050003DD03(..)/.exec(hex)?.[1])).toEqual(['01', '02', '02', '03']);
     const firstOctets = modem.pdus.map((hex) => Buffer.from(hex, 'hex')).map((pdu) => pdu[1 + (pdu[0] ?? 0)] ?? 0);
     expect(firstOctets.map((octet) => octet & 0x20)).toEqual([0x20, 0x20, 0x20, 0x20]);
   });
@@ -204,5 +204,37 @@ describe(ModemTransport.name, () => {
   it('says why a device cannot be used', async () => {
     const lost = place().open({ devices: [{ path: '/dev/no-such-modem', pin: null }] });
     await expect.poll(() => lost.trouble).toContain('ENOENT');
+  });
+});
+
+describe('LTE modems', { timeout: 60_000 }, () => {
+  it.each([
+    ['for SMS only', '+CREG: 0,6', '+CEREG: 0,0'],
+    ['in the LTE network only', '+CREG: 0,3', '+CEREG: 2,5,"1A2B","01A2D001",7'],
+  ])('work when registered %s, and report their signal and network', async (_name, classic, lte) => {
+    const { modem, open } = place();
+    modem.answers.set('AT+CREG?', [classic, 'OK']).set('AT+CEREG?', [lte, 'OK']);
+    modem.answers.set('AT+CSQ', ['+CSQ: 20,99', 'OK']).set('AT+COPS?', ['+COPS: 0,0,"Example",7', 'OK']);
+    const transport = open({});
+    await ready(transport);
+    expect(transport.modemStates).toEqual([{ path: modem.path, signalDbm: -73, network: 'Example' }]);
+  });
+
+  it('may store delivery reports in a memory of their own', async () => {
+    const { modem, told, open } = place();
+    for (const mode of [1, 2, 3]) modem.answers.set(`AT+CNMI=${mode},1,0,1,0`, ['+CMS ERROR: 303']);
+    modem.answers.set('AT+CMGR=4', ['+CMGR: 0,,25', '0006010C91447700091032622112210000006221122110000000', 'OK']);
+    await ready(open({}));
+    expect(modem.heard).toContain('AT+CNMI=2,1,0,2,0');
+    modem.writeLines('+CDSI: "SR",4');
+    await expect.poll(() => modem.heard.join(), LONG).toContain('AT+CPMS="SR",AT+CMGD=4,AT+CPMS="SM"');
+    expect(told).toMatchObject([{ to: '447700900123', state: 'delivered' }]);
+  });
+
+  it('get the class, the protocol and the header that a client has asked for', () => {
+    const options = { dataCoding: 0xf5, protocolId: 0x40, header: '05040b8423f0', octets: '01ff' };
+    expect(submitPdus(message('', { options }))).toMatchObject([
+      { hex: '0071000C9144770009103240F50B090605040B8423F001FF' },
+    ]);
   });
 });

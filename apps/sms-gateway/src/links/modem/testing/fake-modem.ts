@@ -30,6 +30,8 @@ export class FakeModem {
   /** The number of PDUs that are accepted before `refusal` applies. */
   refusesAfter = 0;
   isLocked = false;
+  /** Answers that replace the usual ones, by command. */
+  readonly answers = new Map<string, string[]>();
   private readonly master = openSync('/dev/ptmx', FLAGS);
   /** Keeps the terminal alive while no driver has it open. */
   private readonly other: number;
@@ -71,7 +73,7 @@ export class FakeModem {
     closeSync(this.other);
   }
 
-  private writeLines(...lines: string[]): void {
+  writeLines(...lines: string[]): void {
     writeSync(this.master, lines.map((line) => `\r\n${line}\r\n`).join(''));
   }
 
@@ -88,7 +90,7 @@ export class FakeModem {
     } else if (word.startsWith('AT+CMGS')) {
       this.awaitsPdu = true;
       writeSync(this.master, '\r\n> ');
-    } else this.writeLines(...this.answer(word));
+    } else this.writeLines(...(this.answers.get(word) ?? this.answer(word)));
   }
 
   private answer(word: string): string[] {
