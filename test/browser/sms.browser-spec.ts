@@ -2,6 +2,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { buildPreset } from '#libs/kinds';
 import { SmsWatch } from '../../apps/manager/src/sms/watch/sms-watch.js';
 import { SmallCluster } from '../e2e/harness/small-cluster.js';
 import { bringTo, connectedLink, hearGateway } from '../e2e/sms-admin/journal-by-hand.js';
@@ -271,6 +272,81 @@ describe('SMS dispatch', () => {
     await field('Mode of A').selectOption('Standalone');
     await save();
     await page.getByText('sms-1: Standalone').waitFor();
+  });
+
+  it('watches a host for a contact group', async () => {
+    await page.goto('/panel/sms/monitors');
+    await page.getByRole('link', { name: 'First add a contact group' }).click();
+    await button('Add group').click();
+    await field('Name').fill('ops');
+    await field('Members').fill('+44 7700 900001, On call\n+44 7700 900002');
+    await expectFit(page, 'sms-group-dialog');
+    await save();
+    await page.getByRole('link', { name: 'Host monitors' }).click();
+    await button('Add monitor').click();
+    await field('Name').fill('router');
+    await field('Host').fill('192.0.2.1');
+    await expectFit(page, 'sms-monitor-dialog');
+    await save();
+    await page.getByRole('row', { name: /router.*192.0.2.1.*icmp.*ops/ }).waitFor();
+    await expectFit(page, 'sms-monitors');
+  });
+
+  it('previews, sends and stops a campaign, which skips an opt-out', async () => {
+    await page.getByRole('link', { name: 'Opt-outs' }).click();
+    await button('Add number').click();
+    await field('Number').fill('+44 7700 900702');
+    await button('Opt out').click();
+    await page.getByRole('row', { name: /447700900702/ }).waitFor();
+    await expectFit(page, 'sms-opt-outs');
+    await page.getByRole('link', { name: 'Campaigns' }).click();
+    await button('New campaign').click();
+    const buffer = Buffer.from('Mobile;Order\n+447700900701;<b>7</b>\n+447700900702;8');
+    await dialog().locator('input[type=file]').setInputFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer });
+    await field('Text').fill('Order {order} is ready');
+    await expectFit(page, 'sms-campaign-dialog');
+    await button('Preview').click();
+    await dialog().getByText('Order <b>7</b> is ready').waitFor();
+    await dialog()
+      .getByText(/Line 3: .*opted out/)
+      .waitFor();
+    await expectFit(page, 'sms-campaign-preview');
+    await button('Send 1 message').click();
+    await button('Stop sending').click();
+    await dialog().getByRole('button', { name: 'Stop sending' }).click();
+    await page.getByRole('row', { name: /cancelled/i }).waitFor();
+    await expectFit(page, 'sms-campaigns');
+    await page.getByRole('link', { name: 'Usage', exact: true }).click();
+    await page
+      .getByRole('row', { name: /Account.*shop/ })
+      .first()
+      .waitFor();
+    await expectFit(page, 'sms-usage');
+  });
+
+  it('fills in a link from a preset, and lists unreadable receipts', async () => {
+    await page.getByRole('link', { name: 'Links', exact: true }).click();
+    await button('Add link').click();
+    await field('Name').fill('twilio');
+    await field('Provider by HTTP').check();
+    await field('Preset').selectOption('Twilio');
+    await field('Account SID').fill('AC123');
+    await field('Public address of the gateways').fill('https://sms.example:9443');
+    for (const secret of await dialog().locator('input[type=password]').all()) await secret.fill('AC123-a-long-secret');
+    await expectFit(page, 'sms-link-preset');
+    await save();
+    const id = await idOf('links', 'twilio');
+    expect((await cluster.admin.get(`/sms/links/${id}`)).body).toMatchObject({
+      spec: { transport: buildPreset('twilio', 'AC123', 'https://sms.example:9443') },
+    });
+    await cluster.database.rows(
+      `INSERT INTO sms.unmatched_receipt (link_id, provider_id, forms, receipt) VALUES ($1, 'It arrived', '{}', '{}')`,
+      [id],
+    );
+    await page.getByRole('link', { name: 'Messages', exact: true }).click();
+    await page.getByText('Unmatched receipts').click();
+    await page.getByRole('row', { name: /twilio.*Cannot be read.*It arrived/ }).waitFor();
+    await expectFit(page, 'sms-unmatched-receipts');
   });
 
   it('sends alarm notifications by SMS when that is configured', async () => {

@@ -90,6 +90,7 @@ const file: SmsGatewayFile = {
   section: {
     journal: { addresses: ['127.0.0.1'], port: journal.port },
     gateways: [{ machineId, name: 'one' }],
+    spool: { mostMessages: 100_000 },
     links: [link],
     settings: {
       country: null,

@@ -74,8 +74,8 @@ async function run(place: BenchPlace): Promise<readonly Comparison[]> {
   const thousand = (way: keyof Round): number[] => all(way).map((perSecond) => 1_000_000 / perSecond);
   const kannel = { unit: 'ms', peer: thousand('kannel'), peerName: 'Kannel 1.4.5, HTTP, store in a file' } as const;
   return [
-    { ...kannel, name: 'sms-smpp-in', ours: thousand('smpp'), maxRatio: 0.666 },
-    { ...kannel, name: 'sms-http-in', ours: thousand('http'), maxRatio: 2 },
+    { ...kannel, name: 'sms-smpp-in', ours: thousand('smpp'), maxRatio: 0.5 },
+    { ...kannel, name: 'sms-http-in', ours: thousand('http'), maxRatio: 1 },
     againstBar({ name: 'sms-accept-p99', unit: 'ms', ours: all('p99Ms') }, P99_MS, 'p99 at half load'),
     againstBar({ name: 'sms-window-10', unit: 'ms', ours: all('longestMs') }, STALL_MS, 'the longest wait'),
   ];

@@ -127,6 +127,9 @@ beforeAll(async () => {
   const schedule = await idOf('/backup-schedules', { name: 'nightly', spec: {} });
   const mailRelay = await idOf('/mail-relays', { name: 'provider', spec: { host: 'smtp.example.net' } });
   const smsKeyword = await idOf('/sms/keywords', { name: 'stop', spec: { action: { kind: 'opt-out', text: '' } } });
+  const smsGroup = await idOf('/sms/groups', { name: 'sales', spec: {} });
+  await idOf('/sms/groups', { name: 'ops', spec: {} });
+  const smsMonitor = await idOf('/sms/monitors', { name: 'router', spec: { host: '192.0.2.1', group: 'ops' } });
   const smsBlockList = await idOf('/sms/block-lists', { name: 'nobody', spec: {} });
   // The object is inserted as a database row without identities, because this cluster is too small for an identity.
   await database.rows(`INSERT INTO redundancy_group (id, revision, name, spec) VALUES ($1, 1, 'office', $2)`, [
@@ -243,6 +246,10 @@ beforeAll(async () => {
     'DELETE /sms-pairs/{id}': [`/sms-pairs/${PAIR}`],
     'PATCH /sms/keywords/{id}': [`/sms/keywords/${smsKeyword}`, { tags: ['a'] }],
     'DELETE /sms/keywords/{id}': [`/sms/keywords/${smsKeyword}`],
+    'PATCH /sms/groups/{id}': [`/sms/groups/${smsGroup}`, { tags: ['a'] }],
+    'DELETE /sms/groups/{id}': [`/sms/groups/${smsGroup}`],
+    'PATCH /sms/monitors/{id}': [`/sms/monitors/${smsMonitor}`, { tags: ['a'] }],
+    'DELETE /sms/monitors/{id}': [`/sms/monitors/${smsMonitor}`],
     'PATCH /sms/block-lists/{id}': [`/sms/block-lists/${smsBlockList}`, { tags: ['a'] }],
     'DELETE /sms/block-lists/{id}': [`/sms/block-lists/${smsBlockList}`],
     'PATCH /alarms/notification': ['/alarms/notification', { spec: { enabled: false } }],

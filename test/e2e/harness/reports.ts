@@ -101,13 +101,22 @@ export async function hear(
   await app.get(ObservationStore, { strict: false }).put(reader, directorId, observation);
 }
 
-/** Delivers the load report of a node that is not a director, as runnable tasks per CPU. */
-export async function hearLoad(app: NestFastifyApplication, machineId: string, loadPerCpu: number): Promise<void> {
+/** Delivers the report of a node that is not a director. `observe` adds what the node reports about its document. */
+export async function hearNode(
+  app: NestFastifyApplication,
+  machineId: string,
+  observe: (document: MachineState) => Promise<Partial<MachineReport>>,
+): Promise<void> {
   const { reader } = app.get(Transactor, { strict: false });
   const document = (await app.get(MachineStateRepository, { strict: false }).newest()).get(machineId);
   if (document === undefined) throw new Error('The machine has no document');
+  const report = { ...reportOf(document, {}), ...(await observe(document)) };
+  await app.get(ObservationStore, { strict: false }).put(reader, machineId, { report, observedAt: new Date() });
+}
+
+/** Delivers a node's load, as runnable tasks per CPU. */
+export function hearLoad(app: NestFastifyApplication, machineId: string, loadPerCpu: number): Promise<void> {
   const at = new Date().toISOString();
   const pressure = { cpuPressurePercent: null, memoryPressurePercent: null, ioPressurePercent: null };
-  const report = { ...reportOf(document, {}), load: { at, ...pressure, loadPerCpu, queueLength: null } };
-  await app.get(ObservationStore, { strict: false }).put(reader, machineId, { report, observedAt: new Date() });
+  return hearNode(app, machineId, () => Promise.resolve({ load: { at, ...pressure, loadPerCpu, queueLength: null } }));
 }

@@ -41,6 +41,9 @@ async function done(...args: string[]): Promise<string> {
   return out + err;
 }
 
+const sms = (line: string): Promise<string> => done('sms', ...line.split(' '));
+const specOf = async (line: string): Promise<unknown> =>
+  (JSON.parse(await sms(`${line} -o json`)) as { spec: unknown }).spec;
 const idIn = (text: string): string => /[0-9A-HJKMNP-TV-Z]{26}/.exec(text)?.[0] ?? '';
 const linkId = async (name: string): Promise<string> => idIn(await done('-o', 'json', 'sms', 'links', 'show', name));
 
@@ -213,6 +216,54 @@ describe('directorate sms', () => {
     await done('apply', '-f', file, '--yes');
     await done('apply', '-f', file, '--dry-run', '--exit-code');
     expect(await done('sms', 'routes', 'list')).toMatch(/20 +rest +\+4917 +any +any +other/);
+  });
+
+  it('adapts links to providers, and accounts to applications', async () => {
+    await sms('links update provider --alphabet latin1 --validity none --tlv 0x1400=11 --source-ton 5 --bind-alone');
+    expect(await specOf('links show provider')).toMatchObject({
+      bindsAlone: true,
+      transport: { alphabet: 'latin1', validity: 'none', parameters: [{ tag: 0x1400, hex: '3131' }], sourceTon: 5 },
+    });
+    for (const name of ['twilio', 'vonage', 'infobip', 'sinch']) {
+      await sms(`links add ${name} --preset ${name} --provider-account us.example --gateway-url https://sms.example`);
+      expect(await specOf(`links show ${name}`)).toHaveProperty('transport.receipts.replyTextField');
+    }
+    await sms('accounts update shop --apis kannel,ozeki --callback-hosts shop.example --http-port 13013');
+    expect(await specOf('accounts show shop')).toMatchObject({ compatibleApis: ['kannel', 'ozeki'], httpPort: 13_013 });
+  });
+
+  it('manages contact groups and host monitors, also by apply', async () => {
+    await sms('groups add ops --member 07700900001,Desk --member +447700900002');
+    await sms('groups update ops --remove-member +447700900002');
+    expect(await specOf('groups show ops')).toEqual({ members: [{ number: '+447700900001', name: 'Desk' }] });
+    await sms('monitors add router --host 192.0.2.1 --group ops');
+    await sms('monitors add shop --host shop.example --group ops --check https --check-port 443');
+    await sms('monitors update router --fall 5');
+    expect(await sms('monitors list')).toMatch(/router +192.0.2.1 +icmp +ops +unknown.*\nshop +shop.example +http/);
+    const file = join(stores.dir, 'all.yaml');
+    const documents = await done('export');
+    expect(documents).toContain('kind: sms-monitor');
+    await writeFile(file, documents);
+    await sms('monitors remove router shop');
+    await sms('groups remove ops');
+    await done('apply', '-f', file, '--yes');
+    await done('apply', '-f', file, '--dry-run', '--exit-code');
+  });
+
+  it('previews a file in UTF-16, sends to a group, and reports', async () => {
+    const file = join(stores.dir, 'customers.csv');
+    await writeFile(file, '\ufeffMobile;City\r\n07700900001;Köln\r\n07700900002;York', 'utf16le');
+    await sms('opt-outs opt-out 07700900002');
+    expect(await sms(`campaigns send {city} --file ${file} --from Shop --dry-run`)).toMatch(
+      /Rows read: 2. Skipped: 1.*Köln/s,
+    );
+    const id = idIn(await sms('campaigns send {name} --group ops --from Shop'));
+    expect(await sms(`campaigns cancel ${id}`)).toContain('Cancelled: 1.');
+    expect(await sms('campaigns list')).toContain('1 cancelled');
+    expect(await sms('usage --csv')).toContain(',account,shop,');
+    expect(await sms('opt-outs list')).toMatch(/\+447700900002.*admin added it/);
+    await sms('opt-outs opt-in +447700900002');
+    expect(await sms('opt-outs export')).not.toContain('900002');
   });
 
   it('removes what nothing needs any more', async () => {

@@ -18,6 +18,12 @@ async function run(cluster: RoleCluster, measure: Measure): Promise<void> {
   const { api, stack } = cluster;
   const traffic = new SmsTraffic(cluster.machine(CLIENT), api);
   await traffic.start([cluster.nodeId(FIRST), cluster.nodeId(SECOND)], true);
+  await api.run('POST', '/sms-pairs', {
+    body: {
+      name: 'gateways',
+      spec: { nodeAId: cluster.nodeId(FIRST), nodeBId: cluster.nodeId(SECOND), mode: 'data-sync' },
+    },
+  });
   const sendThrough = async (
     survivor: ScenarioMember,
     what: string,
@@ -43,13 +49,19 @@ async function run(cluster: RoleCluster, measure: Measure): Promise<void> {
       () => cluster.run(FIRST, 'nft', 'delete table inet apart'),
     );
   }
+  await api.run('POST', '/sms/groups', { body: { name: 'ops', spec: { members: [{ number: '+447700900998' }] } } });
+  await api.run('POST', '/sms/monitors', { body: { name: 'branch', spec: { host: SECOND.ipv4, group: 'ops' } } });
   await sendThrough(
     FIRST,
     'the second location is lost',
-    () => cluster.powerOff(SECOND),
+    async () => {
+      await cluster.powerOff(SECOND);
+      await traffic.untilTextArrives('DOWN branch');
+    },
     () => cluster.powerOn(SECOND),
   );
 
+  await traffic.untilTextArrives('UP branch');
   await api.change('PATCH', '/alarms/notification', { spec: { enabled: true, phones: ['+447700900999'] } });
   const loseManager = async (): Promise<void> => {
     await cluster.cut(FIRST);

@@ -52,6 +52,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
+    hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   reporter.start();
   await vi.waitFor(() => expect(told.length).toBeGreaterThan(3));
@@ -91,6 +92,7 @@ it.each([
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
+    hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());
   expect(['certificate', 'hasIpvs', 'held', 'resources', 'sections'].filter((field) => fields.includes(field))).toEqual(

@@ -7,7 +7,7 @@ import type { MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 
 export interface HostMonitorsOptions extends Pick<CheckEngineOptions, 'probe' | 'random' | 'onChange'> {
-  readonly clock: Clock;
+  readonly clock: Pick<Clock, 'now' | 'monotonicMs'>;
 }
 
 /** Checks the hosts of the monitoring rules. The manager compares the nodes' results, and sends the SMS. */
