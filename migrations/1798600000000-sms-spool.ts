@@ -10,6 +10,7 @@ const UP = [
     PRIMARY KEY (link_id, provider_id))`,
   `CREATE INDEX IF NOT EXISTS unmatched_receipt_forms ON sms.unmatched_receipt USING gin (forms)`,
   `CREATE INDEX IF NOT EXISTS unmatched_receipt_at ON sms.unmatched_receipt (at)`,
+  `CREATE INDEX IF NOT EXISTS unmatched_receipt_spooled ON sms.unmatched_receipt (at) WHERE receipt ? 'isSpooled'`,
   // The latest change for each number, from which gateways update their copies of the opt-outs.
   `CREATE TABLE IF NOT EXISTS sms.opt_out_change (
     number text COLLATE "C" PRIMARY KEY,

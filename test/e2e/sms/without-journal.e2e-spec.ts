@@ -31,6 +31,7 @@ async function startPair({ onTestFinished }: TestContext, linkSettings: Partial<
     links: [{ ...link, nodeIds: [cluster.machineId('holder'), cluster.machineId('other')] }],
     keywords: [
       { id: ulid(), name: 'stop', order: 1, word: 'stop', numbers: [], action: { kind: 'opt-out', text: 'Done' } },
+      { id: ulid(), name: 'start', order: 2, word: 'start', numbers: [], action: { kind: 'opt-in', text: '' } },
     ],
   });
   const call = (name: Name, method: string, path: string, body?: object, headers?: Record<string, string>) =>
@@ -158,6 +159,48 @@ describe('gateways without their journal', () => {
       async () => (await rows(`SELECT status -> 'spool' ->> 'fault' FROM sms.gateway`)).flat(),
       expect.arrayContaining(['the spool is full']),
     );
+  });
+
+  it('cancel what waits for a phone that opts out, and let no older opt-in undo an opt-out', async (context) => {
+    const { provider, cluster, post, rows, closeJournal } = await startPair(context);
+    await closeJournal();
+    await post('holder', { text: 'later', sendAt: new Date(Date.now() + 3_600_000).toISOString() });
+    await provider.phone(PHONE, 'STOP');
+    await provider.phone(OTHER_PHONE, 'START');
+    await rows(
+      `INSERT INTO sms.opt_out (number, reason, at) VALUES ('${OTHER_PHONE}', 'at another gateway', now() + interval '1 minute')`,
+    );
+    await cluster.openJournal();
+    await until(() => rows('SELECT count(*)::int FROM sms.received'), [[2]]);
+    expect(await rows(`SELECT state FROM sms.message WHERE body = 'later'`)).toEqual([['cancelled']]);
+    expect(await rows('SELECT number FROM sms.opt_out ORDER BY 1')).toEqual([[PHONE], [OTHER_PHONE]]);
+  });
+
+  it('match a receipt by its number only when all spools are merged, and reuse an expired key', async (context) => {
+    const { provider, cluster, post, call, kill, start, rows, closeJournal } = await startPair(context);
+    await post('holder', { text: 'old' }, 'reused');
+    await until(() => cluster.states(), { sent: 1 });
+    await rows(
+      `UPDATE sms.message SET state = 'uncertain', provider_id = NULL, accepted_at = now() - interval '2 days'`,
+    );
+    await closeJournal();
+    const { body } = await post('other', { text: 'new' }, 'reused');
+    await until(async () => (await call('other', 'GET', `/messages/${String(body['id'])}`)).body['state'], 'sent');
+    for (const sent of provider.sent.toReversed()) provider.receipt(sent, sent.text === 'new' ? 'UNDELIV' : 'DELIVRD');
+    await provider.phone(PHONE, 'Hello');
+    await kill('other');
+    await cluster.openJournal();
+    await until(() => rows('SELECT count(*)::int FROM sms.received'), [[1]]);
+    expect(await cluster.states()).toEqual({ uncertain: 1 });
+    await start('other');
+    await until(
+      () => rows('SELECT body, state FROM sms.message ORDER BY 1'),
+      [
+        ['new', 'failed'],
+        ['old', 'delivered'],
+      ],
+    );
+    expect((await post('holder', { text: 'new' }, 'reused')).body).toEqual(body);
   });
 
   it('take a link over alone if it allows that, send alarms, and stop when they were removed', async (context) => {

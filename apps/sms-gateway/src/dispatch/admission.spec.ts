@@ -53,6 +53,17 @@ describe(Admission.name, () => {
     expect([await accepted, first.provider.sent, first.link.inFlight]).toEqual([known, [], 0]);
   });
 
+  it('queues a message again that was stored as being sent in an epoch that has ended since', async () => {
+    const { admission, journal, first } = createDispatch();
+    const accepted = admission.accept(newMessage('m1'));
+    const { resolve } = await journal.next('accept');
+    journal.epoch = EPOCH + 1;
+    resolve({ epoch: EPOCH + 1, exceptions: [{ id: 'm1', is: 'elsewhere', as: null }] });
+    await accepted;
+    expect(await journal.storeSteps()).toMatchObject([{ id: 'm1', state: 'queued', epoch: EPOCH }]);
+    expect(first.provider.sent).toEqual([]);
+  });
+
   it.each([
     ['cancelled', null],
     ['queued', KEY],

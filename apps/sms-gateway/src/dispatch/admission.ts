@@ -101,10 +101,14 @@ export class Admission {
       state: isTaken ? ('sending' as const) : ('queued' as const),
     });
     if (choice.isDetour && way !== null) stored.why = oneLine(now().router.describeChoice(message, links.all, choice));
+    const { epoch } = journal;
     const storing = this.accepting.add(stored).then(
       (result) => {
         const exception = 'is' in result ? result : null;
         if (exception === null && stored.key !== null) spool.keys.add(stored, Date.now());
+        // The journal has stored the message as being sent, but its answer was lost, and the message never left.
+        if (isTaken && exception?.is === 'elsewhere' && epoch !== journal.epoch)
+          this.undoFailedCommit(stored, epoch, true);
         if (isTaken) this.sendStored(link, stored, result);
         else if (link !== undefined && exception === null) {
           claims.queueOf(link).queued();
@@ -126,8 +130,7 @@ export class Admission {
    * would be stored but no gateway would send it. The message is therefore queued again if it is in the spool or has an
    * idempotency key, and cancelled otherwise.
    */
-  private undoFailedCommit({ id, key }: AcceptedMessage, isSpooled: boolean): void {
-    const { epoch } = this.options.journal;
+  private undoFailedCommit({ id, key }: AcceptedMessage, epoch: number | null, isSpooled: boolean): void {
     const state = key === null && !isSpooled ? 'cancelled' : 'queued';
     const reason = isSpooled ? 'the journal did not confirm that it was stored' : 'its client was asked to retry';
     if (epoch !== null) void this.options.writeBack.recordStep({ id, epoch, state, linkId: null, reason });
@@ -177,7 +180,10 @@ export class Admission {
     storing: Promise<unknown>,
     cause: unknown,
   ): Promise<Exception | null> {
-    const { spool } = this.options;
+    const {
+      spool,
+      journal: { epoch },
+    } = this.options;
     const wanted = message.routeId === null ? message.linkId : null;
     if (cause instanceof NotOffered) return spool.accept(message, wanted, null);
     if (!(cause instanceof JournalUnavailable)) throw cause;
@@ -189,7 +195,7 @@ export class Admission {
       this.cancelTimedOut(message, storing);
       throw error;
     } finally {
-      if (message.state === 'sending') void storing.catch(() => this.undoFailedCommit(message, isSpooled));
+      if (message.state === 'sending') void storing.catch(() => this.undoFailedCommit(message, epoch, isSpooled));
     }
   }
 

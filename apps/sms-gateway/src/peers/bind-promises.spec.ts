@@ -105,3 +105,8 @@ it('keeps the bind of a less preferred gateway through an outage', async () => {
   await simulation.run(100);
   expect(simulation.holders).toEqual(['c']);
 });
+
+it('needs a promise from the node to which a link was moved, even if the link no longer lists that node', () => {
+  const { promises } = new Simulation().start('a');
+  expect([null, 'b'].map((heldBy) => promises.mayHold({ ...LINK, nodeIds: ['a'], heldBy }))).toEqual([true, false]);
+});

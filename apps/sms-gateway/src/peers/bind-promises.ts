@@ -80,13 +80,15 @@ export class BindPromises {
   }
 
   /** Whether this gateway may have the link's binds without a lease from the journal. */
-  mayHold({ id, nodeIds, transport, bindsAlone }: SmsLink): boolean {
+  mayHold({ id, nodeIds, heldBy, transport, bindsAlone }: SmsLink): boolean {
     const { nowMs, mayWorkAlone, machineId: ownId } = this.options;
     if (!mayWorkAlone()) return false;
     // Each node has its own modems.
     if (transport.kind === 'modem' || bindsAlone === true) return true;
     return this.listGatewaysInService()
-      .filter(({ machineId }) => machineId !== ownId() && (nodeIds.length === 0 || nodeIds.includes(machineId)))
+      .filter(
+        ({ machineId }) => machineId !== ownId() && (nodeIds.length === 0 || [...nodeIds, heldBy].includes(machineId)),
+      )
       .map(({ machineId }) => this.received.get(machineId))
       .every((promise) => promise !== undefined && promise.untilMs > nowMs() && promise.linkIds.includes(id));
   }

@@ -1,10 +1,11 @@
+import { decodeTime } from 'ulid';
 import type { JoinedMessage } from '#libs/contracts';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { SpoolEntry } from './spool-entry.js';
 import type { Delivery, Spool } from './spool.js';
 
 export interface MergeOptions {
-  readonly spool: Pick<Spool, 'messages' | 'deliveries' | 'lockedIds'>;
+  readonly spool: Pick<Spool, 'messages' | 'deliveries' | 'lockedIds' | 'listUnmergedOptOuts'>;
   readonly journal: Pick<JournalClient, 'request' | 'runUnlessDown' | 'fault'>;
   /** Resolves when the journal has the results of the messages that were in flight when the outage began. */
   readonly waitForWrites: () => Promise<void>;
@@ -13,9 +14,12 @@ export interface MergeOptions {
 
 const BATCH = 200;
 
-/** Moves the spool into the journal. Messages go first, because receipts and replies refer to them. */
+/** Moves the spool into the journal. Opt-outs go first, so that they stop waiting messages. Receipts and replies go last, because they refer to messages. */
 export async function mergeSpool(options: MergeOptions): Promise<void> {
   const { spool, journal } = options;
+  const numbers = spool.listUnmergedOptOuts();
+  for (let start = 0; start < numbers.length; start += BATCH)
+    await journal.request('merge-opt-outs', { numbers: numbers.slice(start, start + BATCH) });
   for (let batch = selectBatch(spool); batch.length > 0 && journal.fault === null; batch = selectBatch(spool))
     await mergeMessages(options, batch);
   if (spool.deliveries.size > 0) await options.waitForWrites();
@@ -55,10 +59,15 @@ async function mergeMessages({ spool, journal, waitForWrites }: MergeOptions, ba
 }
 
 async function mergeDelivery({ journal, onJoined }: MergeOptions, delivery: Delivery): Promise<void> {
-  if (delivery.verb !== 'receive-part') {
-    await journal.request(delivery.verb, delivery);
-    return;
+  if (delivery.verb === 'receipts') {
+    await journal.request('receipts', {
+      receipts: delivery.receipts.map((receipt) => ({ ...receipt, isSpooled: true })),
+    });
+  } else if (delivery.verb === 'receive') {
+    const { message } = delivery;
+    await journal.request('receive', { message, ageMs: Math.max(0, Date.now() - decodeTime(message.id)) });
+  } else {
+    const { joined } = await journal.request(delivery.verb, delivery);
+    if (joined !== null) await onJoined(joined);
   }
-  const { joined } = await journal.request(delivery.verb, delivery);
-  if (joined !== null) await onJoined(joined);
 }

@@ -1,4 +1,3 @@
-import type { PeerStatus } from '#libs/contracts';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { DurableMap } from './durable-map.js';
 
@@ -15,9 +14,9 @@ export class OptOutCopy {
     return this.numbers.get(number) !== undefined;
   }
 
-  async apply(changes: PeerStatus['optOuts']): Promise<void> {
-    const differing = changes.filter(({ number, isOut }) => this.has(number) !== isOut);
-    await Promise.all(differing.map(({ number, isOut }) => this.numbers.force(number, isOut ? 1 : null)));
+  async apply(numbers: readonly string[], isOut: boolean): Promise<void> {
+    const differing = numbers.filter((number) => this.has(number) !== isOut);
+    await Promise.all(differing.map((number) => this.numbers.force(number, isOut ? 1 : null)));
   }
 
   /** Copies the next changes, if the journal's serial number shows that there are any. */

@@ -173,7 +173,7 @@ export class OutageMode {
     const { now, journal, links, promises, spool, dispatcher } = this.options;
     switch (request.verb) {
       case 'status':
-        if (journal.isDown) void spool.optOuts.apply(request.status.optOuts);
+        if (journal.isDown) void spool.optOuts.apply(request.status.optOuts, true);
         return promises.answer(peerId, request.status, links.listOwnIds());
       case 'send':
         return (links.all.get(request.linkId)?.outlet ?? NO_OUTLET).send(request.message, request.sentPartIds);

@@ -6,7 +6,7 @@ import { applyOutcome, beginAttempt, type SpoolEntry } from './spool-entry.js';
 import type { Spool } from './spool.js';
 
 export interface SpoolSenderOptions {
-  readonly spool: Pick<Spool, 'messages' | 'lockedIds'>;
+  readonly spool: Pick<Spool, 'messages' | 'lockedIds' | 'optOuts'>;
   readonly links: ReadonlyMap<string, GatewayLink>;
   readonly router: () => SmsRouter;
   /** Returns this gateway's own link, or the gateway that holds it. Null if the link cannot be used now. */
@@ -66,11 +66,12 @@ export class SpoolSender {
     }
   }
 
-  /** An expired message stays queued, and the journal ends it after the merge. */
+  /** A message that has expired, or whose recipient has opted out, stays queued. The journal ends it after the merge. */
   private findSendable(id: string): SpoolEntry | null {
-    const { messages, lockedIds } = this.options.spool;
+    const { messages, lockedIds, optOuts } = this.options.spool;
     const entry = messages.get(id);
     if (entry?.state !== 'queued' || entry.isOffered || lockedIds.has(id)) return null;
+    if (entry.accountId !== null && optOuts.has(entry.to)) return null;
     return entry.acceptedMs + entry.validForMs > Date.now() ? entry : null;
   }
 

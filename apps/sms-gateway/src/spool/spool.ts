@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { MessageReceipt, PeerStatus, ReceivedMessage, ReceivedPart, SmsSection } from '#libs/contracts';
+import type { MessageReceipt, ReceivedMessage, ReceivedPart, SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Exception, NewMessage } from '../dispatch/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
@@ -39,7 +39,7 @@ export class Spool {
   /** Why the spool last refused a write. It is cleared after the manager has had time to raise an alarm. */
   fault: string | null = null;
   private readonly numbers: DurableMap<number>;
-  private readonly unmergedOptOuts = new Map<string, boolean>();
+  private readonly unmergedOptOuts = new Set<string>();
   private readonly firstWrites = new Map<string, Promise<void>>();
   private pausedUntilMs = 0;
   private isOpen = false;
@@ -121,9 +121,9 @@ export class Spool {
     await this.applyOptOut(delivery);
   }
 
-  listUnmergedOptOuts(): PeerStatus['optOuts'] {
+  listUnmergedOptOuts(): string[] {
     if (this.deliveries.size === 0) this.unmergedOptOuts.clear();
-    return [...this.unmergedOptOuts].map(([number, isOut]) => ({ number, isOut }));
+    return [...this.unmergedOptOuts];
   }
 
   private async store(entry: SpoolEntry, offer: Promise<unknown> | null): Promise<void> {
@@ -149,8 +149,9 @@ export class Spool {
   private async applyOptOut(delivery: Delivery): Promise<void> {
     if (delivery.verb !== 'receive' || delivery.message.optOut === null) return;
     const { from: number, optOut: isOut } = delivery.message;
-    this.unmergedOptOuts.set(number, isOut);
-    await this.optOuts.apply([{ number, isOut }]);
+    if (isOut) this.unmergedOptOuts.add(number);
+    else this.unmergedOptOuts.delete(number);
+    await this.optOuts.apply([number], isOut);
   }
 
   private async write<Value>(map: DurableMap<Value>, key: string, value: Value): Promise<void> {

@@ -50,6 +50,7 @@ export const journalRequest = z.discriminatedUnion('verb', [
     messages: z.array(spooledMessage).min(1).max(BATCH),
   }),
   z.object({ verb: z.literal('list-opt-outs'), call, afterSerial: z.int().min(0) }),
+  z.object({ verb: z.literal('merge-opt-outs'), call, numbers: z.array(receivedMessage.shape.from).max(BATCH) }),
   z.object({ verb: z.literal('unreadable-receipt'), call, linkId: id, text: line(300) }),
   /** Lists an account's incoming messages in the order of their arrival. */
   z.object({
@@ -59,7 +60,8 @@ export const journalRequest = z.discriminatedUnion('verb', [
     afterSerial: z.int().min(0),
     most: z.int().min(1).max(BATCH),
   }),
-  z.object({ verb: z.literal('receive'), call, message: receivedMessage }),
+  /** `ageMs` is how long the message has waited in the spool. */
+  z.object({ verb: z.literal('receive'), call, message: receivedMessage, ageMs: milliseconds.optional() }),
   z.object({ verb: z.literal('receive-part'), call, part: receivedPart }),
   z.object({ verb: z.literal('take-overdue-texts'), call }),
   z.object({ verb: z.literal('find'), call, accountId: id, id }),
@@ -139,6 +141,7 @@ export const journalAnswers = {
   /** `isKnown`: the journal already had this message. The journal of release 0.2 does not report it. */
   receive: z.object({ isKnown: z.boolean().optional() }),
   merge: z.object({}),
+  'merge-opt-outs': z.object({}),
   'unreadable-receipt': z.object({}),
   'list-received': z.object({
     messages: z.array(

@@ -153,6 +153,8 @@ export const messageReceipt = z.object({
   mustFitNumber: z.boolean().optional(),
   /** True if the receipt matched no message before, so that the journal lists it as unmatched. */
   isRetry: z.boolean().optional(),
+  /** True if the receipt arrived during an outage. Its message may still be in the spool of another gateway. */
+  isSpooled: z.boolean().optional(),
   reason,
 });
 

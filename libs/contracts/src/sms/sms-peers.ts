@@ -13,8 +13,8 @@ const peerStatus = z.object({
   /** The links through which it can send for others. */
   links: z.array(z.object({ linkId: id, trouble: z.string().nullable(), window: z.int() })),
   binds: z.array(z.object({ accountId: id, count: z.int() })),
-  /** Opt-outs and opt-ins that the journal does not have yet. */
-  optOuts: z.array(z.object({ number: z.string(), isOut: z.boolean() })),
+  /** The opt-outs that the journal does not have yet. Opt-ins wait for it, because only it can put both in order. */
+  optOuts: z.array(z.string()),
 });
 
 export const peerRequest = z.discriminatedUnion('verb', [

@@ -87,7 +87,16 @@ export async function acceptMessages(
 ): Promise<Exceptions> {
   const left = await storeFirst(pool, writer, messages);
   if (left.length === 0) return [];
-  const keyed = left.filter(({ key }) => key !== null);
+  const rest = (await freeExpiredKeys(pool, left)) ? await store(pool, writer, left) : left;
+  return rest.length === 0 ? [] : explainSkipped(pool, writer, rest);
+}
+
+/** Returns whether any of these messages' keys had expired. */
+export async function freeExpiredKeys(
+  pool: pg.Pool,
+  messages: readonly Pick<AcceptedMessage, 'accountId' | 'key'>[],
+): Promise<boolean> {
+  const keyed = messages.filter(({ key }) => key !== null);
   const { rowCount } = await pool.query({
     name: 'sms-free-keys',
     text: FREE_KEYS,
@@ -97,8 +106,7 @@ export async function acceptMessages(
       keyed.map(({ key }) => key?.validForMs),
     ],
   });
-  const rest = rowCount === 0 ? left : await store(pool, writer, left);
-  return rest.length === 0 ? [] : explainSkipped(pool, writer, rest);
+  return rowCount !== 0;
 }
 
 async function storeFirst(pool: pg.Pool, writer: Writer, all: readonly AcceptedMessage[]): Promise<AcceptedMessage[]> {

@@ -110,7 +110,10 @@ export async function applyReceipts(
   const byId = await run(pool, 'sms-receipts', BY_ID, [machineId, ...toColumns(forms)]);
   const left = forms.filter(({ place, rank }) => rank === 0 && !byId.places.has(place));
   if (left.length === 0) return { strange: [], hasNotices: byId.hasNotices };
-  const byNumber = await run(pool, 'sms-receipts-by-number', BY_NUMBER, [machineId, ...toColumns(left)]);
+  const byNumber = await run(pool, 'sms-receipts-by-number', BY_NUMBER, [
+    machineId,
+    ...toColumns(left.filter(({ isSpooled }) => isSpooled !== true)),
+  ]);
   return {
     strange: left.map(({ place }) => place).filter((place) => !byNumber.places.has(place)),
     hasNotices: byId.hasNotices || byNumber.hasNotices,
@@ -126,7 +129,7 @@ const toColumns = (forms: readonly ReceiptForm[]): unknown[][] => [
   forms.map(({ state }) => state),
   forms.map(({ reason }) => reason),
   forms.map(({ coversAllParts }) => coversAllParts === true),
-  forms.map(({ mustFitNumber }) => mustFitNumber === true),
+  forms.map(({ mustFitNumber, isSpooled, to }) => mustFitNumber === true || (isSpooled === true && to !== '')),
 ];
 
 async function run(

@@ -19,10 +19,15 @@ import type { LinkTerms } from './link-terms.js';
 import { mergeSpool } from './merge-spool.js';
 import { settleNotices, claimNotices } from './notices.js';
 import { listOptOutChanges, readOptOutSerial } from './opt-out-changes.js';
-import { listReceived, storeReceived } from './received-messages.js';
+import { listReceived, OPT_OUT, storeReceived } from './received-messages.js';
 import { storePart, claimOverdueTexts } from './received-parts.js';
 import { cancelMessage, findMessage } from './stored-messages.js';
-import { applyEarlyReceipts, storeReceipts, storeUnreadableReceipt } from './unmatched-receipts.js';
+import {
+  applyEarlyReceipts,
+  retrySpooledReceipts,
+  storeReceipts,
+  storeUnreadableReceipt,
+} from './unmatched-receipts.js';
 
 export interface JournalHandlerOptions {
   readonly pool: pg.Pool;
@@ -162,14 +167,19 @@ export class JournalHandler {
       this.sessions.announce('messages');
       return {};
     },
+    'merge-opt-outs': async ({ numbers }) => {
+      for (const number of numbers)
+        await this.options.pool.query(OPT_OUT, [number, 'it opted out during an outage', 0]);
+      return {};
+    },
     'list-opt-outs': async ({ afterSerial }) => ({ changes: await listOptOutChanges(this.options.pool, afterSerial) }),
     'unreadable-receipt': async ({ linkId, text }) => {
       await storeUnreadableReceipt(this.options.pool, linkId, text);
       return {};
     },
     'list-received': async (request) => ({ messages: await listReceived(this.options.pool, request) }),
-    receive: async ({ message }) => {
-      const isNew = await storeReceived(this.options.pool, message);
+    receive: async ({ message, ageMs }) => {
+      const isNew = await storeReceived(this.options.pool, message, ageMs);
       this.sessions.announce('notices');
       return { isKnown: !isNew };
     },
@@ -202,6 +212,7 @@ export class JournalHandler {
       await returnClaimed(pool, session, lostClaims);
     }
     const keepBinds = await saveStatus(pool, session, request.status, request.keepDays);
+    await retrySpooledReceipts(pool, session);
     const { rows } = await pool.query<{ kind: string; id: string; count: number }>({
       name: 'sms-counts',
       text: COUNTS,

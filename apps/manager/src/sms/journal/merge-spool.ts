@@ -1,7 +1,7 @@
 import type pg from 'pg';
 import type { JournalRequest } from '#libs/contracts';
 import { wholeCharacters } from '#libs/sms';
-import type { Writer } from './accept-messages.js';
+import { freeExpiredKeys, type Writer } from './accept-messages.js';
 import { QUEUE_SENT_AND_FINAL_NOTICES } from './state-notices.js';
 import { partText } from './message-rows.js';
 
@@ -73,6 +73,14 @@ export async function mergeSpool(
   // PostgreSQL refuses JSON with half a surrogate pair, and one such text would block the whole spool.
   const json = JSON.stringify(rows, (_key, value: unknown) =>
     typeof value === 'string' ? wholeCharacters(value) : value,
+  );
+  // What counts is whether a key had expired when its message was accepted.
+  await freeExpiredKeys(
+    pool,
+    messages.map(({ accountId, key, acceptedMs }) => ({
+      accountId,
+      key: key && { ...key, validForMs: key.validForMs + Math.max(0, nowMs - acceptedMs) },
+    })),
   );
   await pool.query({ name: 'sms-merge', text: MERGE, values: [machineId, epoch, json, nowMs] });
 }

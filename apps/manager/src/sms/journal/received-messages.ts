@@ -16,14 +16,17 @@ export const OPT_OUT = `WITH cancelled AS (
     UPDATE sms.message SET state = 'cancelled', epoch = NULL,
       history = history || ROW('cancelled', now(), NULL, NULL, 'its recipient has opted out')::sms.transition
     WHERE recipient = $1 AND state = 'queued' AND campaign_id IS NOT NULL)
-  INSERT INTO sms.opt_out (number, reason) VALUES ($1, $2)
-  ON CONFLICT (number) DO UPDATE SET at = excluded.at, reason = excluded.reason`;
+  INSERT INTO sms.opt_out (number, reason, at) VALUES ($1, $2, now() - $3 * interval '1 ms')
+  ON CONFLICT (number) DO UPDATE SET at = greatest(opt_out.at, excluded.at), reason = excluded.reason`;
+
+/** An opt-in that has waited in a spool must not undo a newer opt-out. */
+const OPT_IN = `DELETE FROM sms.opt_out WHERE number = $1 AND ($2::float8 = 0 OR at <= now() - $2 * interval '1 ms')`;
 
 /**
  * Stores an incoming message, queues the notices for its account and keyword, and applies an opt-out or opt-in. Returns
  * false if the message was already stored.
  */
-export async function storeReceived(pool: pg.Pool, message: ReceivedMessage): Promise<boolean> {
+export async function storeReceived(pool: pg.Pool, message: ReceivedMessage, ageMs = 0): Promise<boolean> {
   const { id, linkId, from, to, text, keywordId, tells, optOut } = message;
   const { fromKind = guessSenderKind(from), toAsWritten = to } = message;
   return inTransaction(pool, async (client) => {
@@ -54,9 +57,9 @@ export async function storeReceived(pool: pg.Pool, message: ReceivedMessage): Pr
     }
     if (optOut === true) {
       const reason = `it sent "${text.slice(0, 100)}" to ${to}`;
-      await client.query(OPT_OUT, [from, reason]);
+      await client.query(OPT_OUT, [from, reason, ageMs]);
     }
-    if (optOut === false) await client.query('DELETE FROM sms.opt_out WHERE number = $1', [from]);
+    if (optOut === false) await client.query(OPT_IN, [from, ageMs]);
     return true;
   });
 }

@@ -37,6 +37,28 @@ export async function applyEarlyReceipts(
 ): Promise<void> {
   const providerIds = messages.flatMap(({ providerId, progress }) => progress?.partIds ?? providerId ?? []);
   const { rows } = await pool.query<{ receipt: MessageReceipt }>(FIND, [providerIds, messages.map(({ id }) => id)]);
+  await retryReceipts(pool, writer, rows);
+}
+
+/** A gateway that has not reported since the receipt was merged is waited for up to an hour. */
+const TAKE_SPOOLED = `UPDATE sms.unmatched_receipt SET receipt = receipt - 'isSpooled' WHERE (link_id, provider_id) IN (
+    SELECT link_id, provider_id FROM sms.unmatched_receipt AS kept
+    WHERE receipt ? 'isSpooled' AND kept.at < greatest(now() - interval '1 hour', (
+      SELECT min(CASE WHEN (status -> 'spool' ->> 'messages')::int > 0 THEN '-infinity' ELSE heard_at END) FROM sms.gateway) - interval '5 seconds')
+    LIMIT 1000 FOR UPDATE SKIP LOCKED)
+  RETURNING receipt`;
+
+/** Receipts from an outage first need an exact match. Once all spools are merged, the usual rules apply to the rest. */
+export async function retrySpooledReceipts(pool: pg.Pool, writer: Writer): Promise<void> {
+  const { rows } = await pool.query<{ receipt: MessageReceipt }>({ name: 'sms-spooled-receipts', text: TAKE_SPOOLED });
+  await retryReceipts(pool, writer, rows);
+}
+
+async function retryReceipts(
+  pool: pg.Pool,
+  writer: Writer,
+  rows: readonly { receipt: MessageReceipt }[],
+): Promise<void> {
   const receipts = rows.map(({ receipt }) => ({ ...receipt, isRetry: true }));
   if (receipts.length > 0) await storeReceipts(pool, writer, receipts);
 }

@@ -41,7 +41,7 @@ export class SmsOptOuts {
         const read = readPhoneNumber(written, (await readSmsSettings(tx)).country);
         if (optedOut && 'fault' in read) throw invalidInput([{ pointer: '/number', message: read.fault }]);
         const number = 'number' in read ? read.number : written.replace('+', '');
-        if (optedOut) await tx.query(OPT_OUT, [number, `${actor.userName} added it`]);
+        if (optedOut) await tx.query(OPT_OUT, [number, `${actor.userName} added it`, 0]);
         else {
           const removed = await rowsOf(
             tx,

@@ -21,7 +21,7 @@ interface JournalCall {
 /** Leaves each request pending until the spec answers it, so that the spec decides the order of events. */
 export class ScriptedJournal {
   fault: string | null = null;
-  readonly epoch = EPOCH;
+  epoch = EPOCH;
   readonly isExpelled = false;
   readonly pending: JournalCall[] = [];
 
