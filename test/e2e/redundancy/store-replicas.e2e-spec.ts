@@ -93,7 +93,7 @@ describe('the replica of a store', () => {
     for (const node of [first, second]) await isTold(node, { arbiter: { electionSeconds: 3 } });
   });
 
-  it('keeps other stores and sites off its nodes', async () => {
+  it('keeps other stores off its nodes, and sites off those of release 0.2', async () => {
     const other = await admin.post('/stores', {
       name: 'more',
       spec: { nodeId: second.machine.id, sizeBytes: 2 ** 30 },

@@ -57,7 +57,11 @@ export class LineWriter {
   async verify(): Promise<string> {
     await this.process?.kill('SIGKILL');
     await this.process?.exited;
-    const { stdout, stderr } = await this.machine.exec(this.asUser('dd', `if=${this.path}`, 'iflag=direct', 'bs=1M'));
+    return this.readBack(this.machine);
+  }
+
+  async readBack(machine: LabMachine): Promise<string> {
+    const { stdout, stderr } = await machine.exec(this.asUser('dd', `if=${this.path}`, 'iflag=direct', 'bs=1M'));
     const lines = stdout.split('\n');
     const lost = Array.from({ length: this.acknowledged }, (_, index) => index + 1).filter(
       (n) => lines[n - 1] !== String(n),

@@ -39,11 +39,16 @@ const PATIENCE_MS = 120_000;
 /** Two storage nodes whose disks survive a power cut, a store on the first, and a node that has mounted it. */
 export class StoreCluster {
   private path = '';
+  private writers = 0;
 
-  private constructor(readonly roles: RoleCluster) {}
+  private constructor(
+    readonly roles: RoleCluster,
+    private readonly user: ScenarioMember,
+  ) {}
 
-  static async up(place: ClusterPlace): Promise<StoreCluster> {
-    const members = [FIRST, SECOND, USER, ...WITNESSES];
+  /** `user` is the node that mounts the store. */
+  static async up(place: ClusterPlace, user = USER): Promise<StoreCluster> {
+    const members = [...new Set([FIRST, SECOND, user]), ...WITNESSES];
     const shape = ({ name }: MachineSpec): Partial<MachineSpec> => {
       const one = members.find((other) => other.name === name);
       if (one === undefined) return {};
@@ -53,7 +58,7 @@ export class StoreCluster {
         ...(isFiler(one) ? { disk: filerDisk(place.stateDir, name) } : { extraNics: [] }),
       };
     };
-    return new StoreCluster(await RoleCluster.up(place, { name: 'ddrbd', members, shape }));
+    return new StoreCluster(await RoleCluster.up(place, { name: 'ddrbd', members, shape }), user);
   }
 
   async makeStore(): Promise<void> {
@@ -74,14 +79,38 @@ export class StoreCluster {
   async addSite(name: string): Promise<number> {
     const spec = { domains: [`${name}.example`], php: false, quotaBytes: 2 * MIB, virtualIp: VIRTUAL_IP };
     const { uid } = await this.create<Schemas['SiteView']>('/sites', { name, spec });
-    await this.untilSaid(USER, `df -k --output=size /srv/stores/main/${name}`, /\s2048\n/);
+    await this.untilSaid(this.user, `df -k --output=size /srv/stores/main/${name}`, /\s2048\n/);
     return uid;
   }
 
-  async write(site: string, uid: number, mode: 'locked' | 'unlocked'): Promise<LineWriter> {
-    const writer = new LineWriter(this.roles.machine(USER), uid, `/srv/stores/main/${site}/${mode}`);
+  async write(site: string, uid: number, mode: 'locked' | 'unlocked', node = this.user): Promise<LineWriter> {
+    this.writers += 1;
+    const writer = new LineWriter(this.roles.machine(node), uid, `/srv/stores/main/${site}/lines-${this.writers}`);
     await writer.start(mode);
     return writer;
+  }
+
+  async makeAppServer(node: ScenarioMember): Promise<void> {
+    const { roles } = this;
+    const { status, body } = await roles.api.change('PATCH', `/nodes/${roles.nodeId(node)}`, {
+      spec: { roles: ['storage', 'app-server'] },
+    });
+    expect(status < 300, `make ${node.name} an app server: ${JSON.stringify(body)}`);
+    await this.untilSaid(node, 'cat /proc/mounts', /\/srv\/stores\/main nfs4/);
+  }
+
+  /** Writes a new page on a node, and fetches it from that node's web server. */
+  async untilPageIsServed(site: string, uid: number, node: ScenarioMember): Promise<void> {
+    const name = `page-${Date.now()}`;
+    await this.roles.run(
+      node,
+      'setpriv',
+      `--reuid=${uid}`,
+      'sh',
+      '-c',
+      `echo served > /srv/stores/main/${site}/html/${name}.txt`,
+    );
+    await this.untilSaid(node, `curl -sm 20 -H 'Host: ${site}.example' http://${node.ipv4}/${name}.txt`, /^served/);
   }
 
   async change(spec: Schemas['StoreSpecPatch']): Promise<void> {
@@ -97,14 +126,14 @@ export class StoreCluster {
     await this.untilMounted(ADDRESS);
   }
 
-  async unreplicate(holder: ScenarioMember): Promise<void> {
+  async unreplicate(holder: ScenarioMember, running = [FIRST, SECOND]): Promise<void> {
     await this.change({ replica: null });
     await this.until(
       `the store to be on ${holder.name} alone`,
       ({ spec, status }) => status.replica === null && spec.nodeId === this.roles.nodeId(holder),
     );
     await this.untilMounted(holder.ipv4);
-    for (const one of [FIRST, SECOND])
+    for (const one of running)
       await this.untilSaid(one, 'cat /proc/drbd; losetup -a; nft list tables', /^(?!.*(cs:|\.drbd|_gate))/s);
   }
 
@@ -162,13 +191,15 @@ export class StoreCluster {
 
   async traces(): Promise<string> {
     const script =
-      'hostname; cat /proc/drbd; grep stores /proc/mounts; ss -tan | grep :2049; dmesg | grep -iE "drbd|nfs|ext4" | tail -40';
-    const said = [FIRST, SECOND, USER].map((one) => this.roles.run(one, 'sh', '-c', script).catch(String));
+      'hostname; cat /proc/drbd; grep stores /proc/mounts; ss -tan | grep :2049; ps -eo stat,wchan,args | grep ^D; dmesg | grep -iE "drbd|nfs|ext4" | tail -40';
+    const said = [...new Set([FIRST, SECOND, this.user])].map((one) =>
+      this.roles.run(one, 'sh', '-c', script).catch(String),
+    );
     return [...(await Promise.all(said)), await this.roles.traces()].join('\n');
   }
 
   private untilMounted(server: string): Promise<void> {
-    return this.untilSaid(USER, 'grep stores /proc/mounts', new RegExp(`^${server}:/main `));
+    return this.untilSaid(this.user, 'grep /srv/stores /proc/mounts', new RegExp(`^${server}:/main `));
   }
 
   private async rolePath(): Promise<string> {

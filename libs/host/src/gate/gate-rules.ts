@@ -34,6 +34,12 @@ const chainLines = (table: string, name: string, hook: string, rules: readonly s
   ...rules.map((rule) => `add rule ${table} ${name} ${rule}`),
 ];
 
+/**
+ * A node may mount the store that it serves. Like any other client, its kernel must see no write acknowledged behind a
+ * closed gate. Health checks use unprivileged ports, and still pass.
+ */
+const NFS_REPLY = 'tcp sport 2049 tcp dport < 1024';
+
 /** These hooks come before IPVS. A neighbour advertisement has the advertised address as its source. */
 const OWN_TRAFFIC = [
   ...chainLines(
@@ -46,7 +52,7 @@ const OWN_TRAFFIC = [
     INET,
     'output',
     'output priority 0',
-    SHUT_SOURCES.map((shut) => `${shut} oif != lo drop`),
+    SHUT_SOURCES.flatMap((shut) => [`${shut} oif != lo drop`, `${shut} ${NFS_REPLY} drop`]),
   ),
   ...chainLines(ARP, 'output', 'output priority 0', [`${SHUT_ARP} drop`]),
 ];

@@ -139,6 +139,23 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     expect(await answering(ALIASES, here)).toEqual(ALIASES);
   });
 
+  it('keeps the replies of an NFS server from the node’s own mounts while it is shut', async () => {
+    const connects = (localPort: number): Promise<string> =>
+      within(
+        here,
+        process.execPath,
+        '-e',
+        `net.createServer().listen(2049, () => {
+        const end = (result) => () => process.stdout.write(result, () => process.exit());
+        net.connect({ host: '10.97.0.50', port: 2049, localPort: ${localPort} }, end('yes'));
+        setTimeout(end('no'), 3000);
+      })`,
+      );
+    expect([await connects(900), await connects(40_000)]).toEqual(['no', 'yes']);
+    await keeper.tell(OPEN);
+    expect(await connects(901)).toBe('yes');
+  });
+
   it('drops packets from a neighbour that still knows the MAC', async () => {
     await keeper.tell(OPEN);
     expect(await answering()).toEqual(ALIASES);

@@ -3,6 +3,7 @@ import { documentSections } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { SiteEntity } from '../sites/site.entity.js';
+import type { Replica } from '../stores/replica.js';
 import { StoreEntity } from '../stores/store.entity.js';
 import { hostingSections, type HostingView } from './hosting-sections.js';
 
@@ -125,5 +126,44 @@ describe(hostingSections.name, () => {
       folders: [{ name: 'gone', state: 'archived' }],
       purged: [{ name: 'old', uid: 30_001 }],
     });
+  });
+});
+
+describe('the app servers that hold a replicated store', () => {
+  const copyOn = ({ id }: ViewedMachine) => ({ nodeId: id, device: null, linkAddress: '10.0.0.1' });
+  function build(change: Partial<Replica>, messages = 3) {
+    const replica: Replica = {
+      id: idOf('replica'),
+      phase: 'wanted',
+      copies: [copyOn(FILER), copyOn(NODE)],
+      address: '10.0.0.35',
+      prefixLength: 24,
+      holderId: FILER.id,
+      formerId: null,
+      ...change,
+    };
+    const machines = [FILER, NODE].map((one): ViewedMachine => ({
+      ...one,
+      messages,
+      roles: ['storage', 'app-server'],
+      sections: ['storeReplica'],
+    }));
+    return hostingSections({ ...VIEW, machines, stores: [store({ replica })] }).get(FILER.id);
+  }
+
+  it.each([
+    ['wanted', ['10.0.0.35']],
+    ['ended', ['192.0.2.30', '10.0.0.30']],
+  ] as const)('mount it by NFS when the replica is %s', (phase, servers) => {
+    const sections = build({ phase });
+    expect(sections?.mounts).toMatchObject([{ source: { kind: 'nfs', servers } }]);
+    expect(sections?.stores?.[0]?.clients).toContainEqual({ address: '10.0.0.30', isStore: false });
+  });
+
+  it('are refused with an old agent, with IPv6, and while the first replica starts', () => {
+    expect(() => build({}, 2)).toThrow('role app-server');
+    expect(() => build({ address: 'fd00::35' })).toThrow('role app-server');
+    expect(() => build({ holderId: null })).toThrow('role app-server');
+    expect(build({ holderId: null, formerId: idOf('former') })?.storeReplica?.isFounder).toBe(true);
   });
 });

@@ -17,7 +17,7 @@ import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../move-rec
 import type { SiteEntity } from '../sites/site.entity.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
-import { asCopyOn, replicaSection } from './replica-sections.js';
+import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
 
 /** The directory of a purged site, which may still exist on its store. */
 export interface PurgedDirectory {
@@ -84,7 +84,7 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
   const { sites, purged, machines, borrowed, moving = NO_MOVES } = view;
   const { id, name, fsid, device, sizeBytes } = store;
   const clients = machines
-    .filter((machine) => !isOn(store, machine.id))
+    .filter((machine) => !isOn(store, machine.id) || mountsOwnExport(machine, store))
     .filter(({ roles }) => roles.includes('app-server') || roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
   const released = moving.copies.filter(({ state }) => state === 'released');
@@ -182,7 +182,7 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
   const replica = livingReplica(store);
   if (replica !== null)
     return [{ id, name, source: { ...source, servers: [replica.address], version: '4.1', isFloating: true } }];
-  if (store.nodeId === machine.id) return [{ id, name, source: { kind: 'own' } }];
+  if (store.nodeId === machine.id && !mountsOwnExport(machine, store)) return [{ id, name, source: { kind: 'own' } }];
   const storeNode = view.machines.find((other) => other.id === store.nodeId);
   const servers = storeNode === undefined ? [] : nearestFirst(storeNode, machine, view.borrowed);
   return servers.length === 0 ? [] : [{ id, name, source: { ...source, servers, version: '4.2' } }];

@@ -1,8 +1,12 @@
+import { isIPv6 } from 'node:net';
 import type { DocumentSections, KeptStore } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import { livingReplica } from '../stores/replica.js';
+import { livingReplica, type Replica } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
+
+/** The first message version whose agents close the gate for their node's own NFS mounts. */
+const OWN_MOUNTS_SINCE = 3;
 
 /** Adapts a store's configuration for one of the store's two nodes, if the store has a replica or used to have one. */
 export function asCopyOn(machineId: string, kept: KeptStore, { replica }: StoreEntity): KeptStore {
@@ -24,7 +28,8 @@ export function replicaSection(
 ): DocumentSections {
   const store = kept.find((one) => livingReplica(one) !== null);
   if (!store?.replica) return {};
-  assertDedicated(machine, store, kept);
+  assertOnlyStore(machine, store, kept);
+  if (machine.roles.includes('app-server')) assertMayServe(machine, store.name, store.replica);
   const { id, phase, holderId, copies } = store.replica;
   const isFirst = copies[0].nodeId === machine.id;
   const [own, other] = isFirst ? copies : [copies[1], copies[0]];
@@ -48,11 +53,44 @@ export function replicaSection(
  * Throws if a node of a replicated store also has other storage duties. A node has only one NFS server, and that server
  * fails over with the store. The check is made here so that it catches a change to any of the objects involved.
  */
-function assertDedicated({ name, roles }: ViewedMachine, store: StoreEntity, kept: readonly StoreEntity[]): void {
+function assertOnlyStore({ name }: ViewedMachine, store: StoreEntity, kept: readonly StoreEntity[]): void {
   const other = kept.find((one) => one !== store);
-  if (other === undefined && !roles.includes('app-server')) return;
-  const more = other === undefined ? 'have the role app-server' : `host the store ${other.name}`;
-  throw new DomainError('conflict', `${name} cannot both have a copy of the store ${store.name} and ${more}.`, {
-    hint: 'The two nodes of a replicated store cannot host another store or serve sites.',
-  });
+  if (other === undefined) return;
+  throw new DomainError(
+    'conflict',
+    `${name} cannot both have a copy of the store ${store.name} and host the store ${other.name}.`,
+    {
+      hint: 'The two nodes of a replicated store cannot host another store.',
+    },
+  );
 }
+
+function assertMayServe(machine: ViewedMachine, storeName: string, replica: Replica): void {
+  const hint = findObstacleToServing(machine, replica);
+  if (hint === null) return;
+  throw new DomainError(
+    'conflict',
+    `${machine.name} cannot both have a copy of the store ${storeName} and have the role app-server.`,
+    { hint },
+  );
+}
+
+function findObstacleToServing(
+  { id, messages }: ViewedMachine,
+  { address, copies, holderId, formerId }: Replica,
+): string | null {
+  if (messages < OWN_MOUNTS_SINCE) return 'Update its agent first.';
+  // The kernel would use an IPv6 address as the source of the holder's own mount, and keep it after the address has moved.
+  if (isIPv6(address)) return 'That needs a replica with an IPv4 address.';
+  // Sites that use the disk directly would keep DRBD from taking it over.
+  if (id === copies[0].nodeId && holderId === null && formerId === null)
+    return 'Let other nodes serve the sites until the replica has started, and then give this node the role again.';
+  return null;
+}
+
+/**
+ * Whether an app server that hosts this store mounts it by NFS instead of directly. It keeps doing so after the replica
+ * is removed, so that a lost partner can be replaced while the sites' files stay open.
+ */
+export const mountsOwnExport = ({ roles, messages }: ViewedMachine, { replica }: StoreEntity): boolean =>
+  Boolean(replica) && roles.includes('app-server') && messages >= OWN_MOUNTS_SINCE;

@@ -28,8 +28,7 @@ export const hosting = {
       addWhy:
         'A second node receives every write and takes over if this node fails. Sites pause once, briefly, and then keep running while the store is copied.',
       node: 'Second node',
-      nodeHelp:
-        'It needs the storage or manager role and the drbd-utils package. Neither node may hold another store or serve sites.',
+      nodeHelp: 'It needs the storage or manager role and the drbd-utils package. Neither node may hold another store.',
       address: 'Store address',
       addressHelp: 'An unused address in a network that both nodes share. It moves with the store on failover.',
       device: 'Device on the second node',

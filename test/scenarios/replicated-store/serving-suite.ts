@@ -1,0 +1,56 @@
+import { STORAGE, WRITER_ROLES } from '../support/covered.js';
+import type { Scenario, Suite } from '../support/scenario.js';
+import { FIRST, SECOND, StoreCluster } from './store-cluster.js';
+
+const servingReplicas: Scenario<StoreCluster> = {
+  name: 'serving-replicas',
+  about: 'both nodes of a replicated store serve its sites, and no line that either has acknowledged is lost',
+  async run(cluster, measure) {
+    const { roles } = cluster;
+    await cluster.makeStore();
+    await cluster.makeAppServer(SECOND);
+    const uid = await cluster.addSite('shop');
+    const early = await cluster.write('shop', uid, 'unlocked');
+    await cluster.replicate();
+    measure(`replica added on the app server: ${await early.goesOn()}; ${await early.verify()}`);
+
+    await cluster.makeAppServer(FIRST);
+    const onFirst = await cluster.write('shop', uid, 'unlocked', FIRST);
+    const onSecond = await cluster.write('shop', uid, 'locked');
+    for (const node of [FIRST, SECOND]) await cluster.untilPageIsServed('shop', uid, node);
+    await cluster.handOver(SECOND);
+    measure(`handover: on the former holder ${await onFirst.goesOn()}, on the new one ${await onSecond.goesOn()}`);
+    await onSecond.verify();
+
+    // The cut-off holder has writes in flight through its loopback interface. None of them may be acknowledged.
+    const cutOff = await cluster.write('shop', uid, 'unlocked');
+    await cluster.untilAt(SECOND, 'in-sync');
+    await roles.cut(SECOND);
+    await cluster.untilAt(FIRST, 'degraded');
+    measure(`the holder is cut off: ${await onFirst.goesOn()}`);
+    await roles.mend(SECOND);
+    await cluster.untilAt(FIRST, 'in-sync');
+    measure(`the former holder is back: ${await cutOff.goesOn()}`);
+
+    await roles.machine(FIRST).killAll();
+    await cluster.untilAt(SECOND, 'degraded');
+    measure(
+      `power cut of the holder: ${await cutOff.goesOn()}; of its own, ${await onFirst.readBack(roles.machine(SECOND))}`,
+    );
+
+    await cluster.unreplicate(SECOND, [SECOND]);
+    measure(`replica taken away: ${await cutOff.goesOn()}; ${await cutOff.verify()}`);
+    await cluster.untilPageIsServed('shop', uid, SECOND);
+  },
+};
+
+/** A replicated store whose two nodes are the only app servers. */
+export const servingStore: Suite<StoreCluster> = {
+  name: 'serving-store',
+  file: 'test/scenarios/replicated-store/serving-suite.ts',
+  covers: [...STORAGE, ...WRITER_ROLES, 'apps/manager/src/hosting/stores'],
+  scenarios: [servingReplicas],
+  up: (place) => StoreCluster.up(place, SECOND),
+  traces: (cluster) => cluster.traces(),
+  down: (cluster) => cluster.roles.down(),
+};
