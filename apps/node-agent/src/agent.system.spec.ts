@@ -189,7 +189,7 @@ describe('the agent', () => {
       disk: 'pass',
       ports: 'pass',
       'agent-version': 'pass',
-      'hosted-data': 'fail',
+      'hosted-data': 'warn',
       membership: 'pass',
     });
     const of = (name: string): string => JSON.stringify(checks.find(({ check }) => check === name));

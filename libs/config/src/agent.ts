@@ -28,7 +28,7 @@ export interface AgentConfig {
    * none.
    */
   readonly queueFile: string | null;
-  /** Paths of existing hosting accounts on this host. They must be empty when the host joins. */
+  /** Paths of existing hosting accounts on this host. The join test checks them for conflicts. */
   readonly hostedData: readonly string[];
   /** Directory in which admins put files to import into sites. */
   readonly importsDir: string;

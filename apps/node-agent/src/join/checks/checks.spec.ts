@@ -1,8 +1,5 @@
 import { createServer, type Server } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { JoinTestRequest } from '#libs/contracts';
@@ -11,14 +8,7 @@ import { createCa, createSelfSigned, fingerprintOf, issueServerCertificate, mana
 import type { Membership } from '../../identity/identity.js';
 import { runChecks, type JoinCheck } from './check.js';
 import { kernelModulesCheck } from './kernel-modules.check.js';
-import {
-  agentVersionCheck,
-  compareVersions,
-  diskCheck,
-  hostedDataCheck,
-  membershipCheck,
-  portsCheck,
-} from './machine.checks.js';
+import { agentVersionCheck, compareVersions, diskCheck, membershipCheck, portsCheck } from './machine.checks.js';
 import { directRoutingCheck, masqueradingCheck, tunnelingCheck } from './method.checks.js';
 import { arpSysctlsCheck, virtualIpConflictCheck } from './network.checks.js';
 import { reachManagerCheck } from './reach-manager.check.js';
@@ -117,12 +107,7 @@ describe('the host', () => {
     expect(await findingOf(portsCheck(7480), { roles: ['sms'] })).toMatch(/^pass/);
   });
 
-  it('must hold no hosting accounts and belong to no cluster', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'directorate-checks-'));
-    expect(await findingOf(hostedDataCheck([folder]))).toMatch(/^pass/);
-    await mkdir(join(folder, 'customer'));
-    expect(await findingOf(hostedDataCheck([folder]))).toMatch(/^fail: 1 found/);
-    await rm(folder, { recursive: true });
+  it('must belong to no other cluster', async () => {
     const member = { clusterId: CLUSTER, clusterName: 'prod', machineName: 'n1' } as Membership;
     expect(await findingOf(membershipCheck(() => null))).toMatch(/^pass/);
     expect(await findingOf(membershipCheck(() => member))).toMatch(/^warn: it is n1 of cluster prod/);

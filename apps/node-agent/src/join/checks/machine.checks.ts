@@ -1,5 +1,6 @@
-import { access, readdir, statfs } from 'node:fs/promises';
+import { access, readdir, stat, statfs } from 'node:fs/promises';
 import type { JoinTestRequest } from '#libs/contracts';
+import { SITE_UIDS } from '#libs/domain';
 import type { Membership } from '../../identity/identity.js';
 import { isPortFree } from '../../shared/is-port-free.js';
 import { fail, pass, warn, type JoinCheck, type CheckFinding } from './check.js';
@@ -68,19 +69,29 @@ export function compareVersions(one: string, other: string): number {
   return at === undefined ? 0 : (left[at] ?? 0) - (right[at] ?? 0);
 }
 
-export function hostedDataCheck(configured: readonly string[]): JoinCheck {
+export function hostedDataCheck(configured: readonly string[], webPorts: readonly number[] = [80, 443]): JoinCheck {
   return {
     check: 'hosted-data',
-    title: 'The node holds no hosting accounts',
-    async run(): Promise<CheckFinding> {
+    title: 'No existing hosting account conflicts with the cluster',
+    async run({ roles }): Promise<CheckFinding> {
       const places = configured.length > 0 ? configured.map((path) => `${path}/*`) : USUAL_HOSTED_DATA;
       const found = (await Promise.all(places.map(expand))).flat();
       if (found.length === 0) return pass(`nothing in ${places.join(', ')}`);
-      const shown = found.slice(0, 5).join(', ');
-      return fail(
-        `${found.length} found: ${shown}`,
-        'Move the accounts to the cluster first; a node must be empty when it joins.',
-      );
+      const measured = `${found.length} found: ${found.slice(0, 5).join(', ')}`;
+      for (const path of found) {
+        const { uid } = await stat(path);
+        if (uid >= SITE_UIDS.first && uid <= SITE_UIDS.last)
+          return fail(
+            `${path} belongs to the user ID ${uid}, which a site of the cluster may get`,
+            `Give the account a user ID outside ${SITE_UIDS.first} to ${SITE_UIDS.last}.`,
+          );
+      }
+      if (roles.includes('app-server') && (await Promise.all(webPorts.map((port) => isPortFree(port)))).includes(false))
+        return fail(
+          `${measured}; another web server is running`,
+          'Join without the role app-server. Add that role after you have imported the accounts and stopped their web server.',
+        );
+      return warn(measured, 'These accounts stay as they are. Import them to serve them from the cluster.');
     },
   };
 }
