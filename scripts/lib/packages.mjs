@@ -57,6 +57,8 @@ const SERVICES = [
   'snmptrapd.service',
   'snmptrapd.socket',
   'snmpd.service',
+  'ipmievd.service',
+  'openipmi.service',
   'etcd.service',
   'mariadb.service',
 ];
@@ -89,6 +91,10 @@ export const E2E = [
   FENCE,
   { package: 'tshark', anyOf: ['/usr/bin/tshark'] },
   { package: 'snmptrapd', anyOf: ['/usr/sbin/snmptrapd'] },
+  { package: 'snmp', anyOf: ['/usr/bin/snmpget'] },
+  { package: 'snmpd', anyOf: ['/usr/sbin/snmpd'] },
+  { package: 'ipmitool', anyOf: ['/usr/bin/ipmitool'] },
+  { package: 'openipmi', anyOf: ['/usr/bin/ipmi_sim'] },
 ];
 
 /** What the specs of sites need: the servers of a node. */

@@ -6756,6 +6756,8 @@ export interface components {
             sessionLifetimeSeconds?: number | null;
             /** @description `display_errors`. */
             displayErrors?: boolean | null;
+            /** @description False removes `open_basedir`, which makes large applications faster. The default is true. */
+            openBasedir?: boolean | null;
         };
         SiteLimitsSpec: {
             /**
@@ -9338,7 +9340,7 @@ export interface components {
         };
         FenceDeviceView: {
             /** @enum {string} */
-            kind: "redfish" | "pve" | "vmware_rest";
+            kind: "redfish" | "pve" | "vmware_rest" | "ipmi" | "apc";
             port: number | null;
             target: string | null;
             /** @description Why the other voter could not use the device; null if the device passed its last test. */
@@ -9477,10 +9479,10 @@ export interface components {
         };
         SetFenceDevice: {
             /**
-             * @description The kind of device: a server's management controller (BMC), Proxmox VE, or vCenter.
+             * @description The kind of device: a server's management controller (`redfish`, `ipmi`), Proxmox VE, vCenter, or a switched APC power strip.
              * @enum {string}
              */
-            kind: "redfish" | "pve" | "vmware_rest";
+            kind: "redfish" | "pve" | "vmware_rest" | "ipmi" | "apc";
             /** @example 192.0.2.101 */
             host: string;
             /** @description Defaults to the standard port for the kind of device. */
@@ -9490,10 +9492,11 @@ export interface components {
              * @default true
              */
             verifiesCertificate?: boolean;
-            userName: string;
-            /** @description The password is never shown again. */
+            /** @description Required, except for `apc`. */
+            userName?: string;
+            /** @description The password is never shown again. For `apc`, it is the SNMP community. */
             password: string;
-            /** @description The ID or name of the virtual machine. For `redfish`, the path of the system, if the device manages several. */
+            /** @description The ID or name of the virtual machine. For `redfish`, the path of the system, if the device manages several. For `apc`, the outlets, such as `3` or `3+4`. */
             target?: string;
         };
         VoteAlone: {
@@ -10714,7 +10717,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -10897,6 +10900,25 @@ export interface components {
             /** Format: int64 */
             sentPerSecond: number;
         };
+        BondView: {
+            /** @example active-backup */
+            mode: string;
+            /**
+             * @example [
+             *       "eno1",
+             *       "eno2"
+             *     ]
+             */
+            members: string[];
+        };
+        NetworkPortView: {
+            /** @description Null unless the interface is a bond. */
+            bond: components["schemas"]["BondView"] | null;
+            name: string;
+            /** @description For a member of a bond, its own address. Empty if the interface has none. */
+            mac: string;
+            hasLink: boolean;
+        };
         NodeResourcesView: {
             processors: number;
             /**
@@ -10917,6 +10939,8 @@ export interface components {
             diskFreeBytes: number;
             /** @description Every network interface that has an address. Empty until the node has measured its traffic. */
             links: components["schemas"]["LinkTrafficView"][];
+            /** @description Network cards, bonds, and other interfaces with an address. Empty for an agent of release 0.2. */
+            ports: components["schemas"]["NetworkPortView"][];
         };
         NodeFailureView: {
             subject: string;

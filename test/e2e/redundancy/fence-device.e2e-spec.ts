@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { FenceDevice } from '#libs/contracts';
 import { SpawnRunner } from '#libs/host';
 import type { Fence } from '#libs/redundancy';
@@ -7,6 +7,7 @@ import { FenceWatch } from '../../../apps/node-agent/src/redundancy/partnership/
 import { FakeClock } from '../../../apps/node-agent/src/testing/fake-clock.js';
 import { BOARD_USER, startRedfishBoard } from '../../scenarios/support/redfish-board.js';
 import { PROXMOX_ID, startProxmox, startVcenter, VCENTER_NAME, type VirtualMachine } from './hypervisors.js';
+import { SECRET, startIpmiBoard, startPowerStrip } from './power-devices.js';
 
 let isOn = true;
 /** The time that the board takes for each request, on the clock of the watch. */
@@ -110,5 +111,56 @@ describe('virtual machines', () => {
     const fence = await testedFence(PROXMOX, 'suspended');
     expect(await fence?.isOff(60_000)).toBe(false);
     await expect(fence?.switchOff(60_000)).rejects.toThrow('is suspended');
+  });
+});
+
+/** Waits until the simulator answers. */
+async function provenFence(device: Partial<FenceDevice>): Promise<Fence | null> {
+  const watch = watchOf({ userName: 'fence', password: SECRET, ...device });
+  await vi.waitFor(() => watch.test(), 30_000);
+  return watch.fence();
+}
+
+describe('an IPMI board', () => {
+  it('powers its server off, without the password on a command line', async () => {
+    const run = vi.spyOn(SpawnRunner.prototype, 'run');
+    const { port, read } = await startIpmiBoard();
+    const fence = await provenFence({ kind: 'ipmi', port });
+    expect(read('power')).toBe('1');
+    await fence?.switchOff(60_000);
+    expect(read('power')).toBe('0');
+    const commandLines = run.mock.calls.flatMap(([{ args }]) => args).join(' ');
+    expect(commandLines).toContain('ipmitool');
+    expect(commandLines).not.toContain(SECRET);
+  });
+
+  it('fails the test with a wrong password', async () => {
+    const { port } = await startIpmiBoard();
+    await provenFence({ kind: 'ipmi', port });
+    await expect(watchOf({ kind: 'ipmi', port, userName: 'fence', password: 'wrong' }).test()).rejects.toThrow(
+      'ipmitool failed',
+    );
+  });
+});
+
+describe('a power strip', () => {
+  it('switches all outlets of the node off, and no other', async () => {
+    const { port, read, write } = await startPowerStrip();
+    write('outlet-1', '2');
+    await (await provenFence({ kind: 'apc', port, target: '1+3' }))?.switchOff(60_000);
+    expect([1, 2, 3].map((outlet) => read(`outlet-${outlet}`))).toEqual(['2', '1', '2']);
+  });
+
+  it('is not believed if an outlet stays on, is missing, or has an unknown state', async () => {
+    const { port, write } = await startPowerStrip();
+    const fence = await provenFence({ kind: 'apc', port, target: '1' });
+    write('stuck', '');
+    await expect(fence?.switchOff(8000)).rejects.toThrow('does not report that the power is off');
+    write('outlet-2', '4');
+    for (const [target, words] of [
+      ['2', 'state of each outlet'],
+      ['9', 'snmpget failed'],
+    ] as const)
+      await expect(watchOf({ kind: 'apc', port, target, password: SECRET }).test()).rejects.toThrow(words);
   });
 });

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { line, port } from '../values.js';
 
-/** The `fence_…` programs from the package fence-agents that never put the password on a command line. */
-export const FENCE_KINDS = ['redfish', 'pve', 'vmware_rest'] as const;
+/** Agents know `ipmi` and `apc` from message version 3 on. */
+export const FENCE_KINDS = ['redfish', 'pve', 'vmware_rest', 'ipmi', 'apc'] as const;
 
 /** A device that can power a node off. */
 export const fenceDevice = z.object({

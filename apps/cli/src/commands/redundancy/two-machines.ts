@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
+import { FENCE_KINDS } from '#libs/contracts';
 import { asChange, type ChangeOptions, changeQuery, idempotent, reportChange } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
@@ -9,7 +10,7 @@ import type { Session } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 
 interface FenceOptions extends ChangeOptions, Pick<Schemas['SetFenceDevice'], 'kind' | 'host' | 'port' | 'target'> {
-  readonly userName: string;
+  readonly userName?: string;
   readonly insecure?: boolean;
 }
 
@@ -27,26 +28,29 @@ async function paramsOf(session: Session, node: string, options: ChangeOptions) 
 export function addTwoMachines(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   asChange(noun.command('set-fence <node>'))
     .description('set the device that powers a node off; the password is prompted for or read from standard input')
-    .addOption(
-      new Option('--kind <kind>', 'the type of device').choices(['redfish', 'pve', 'vmware_rest']).default('redfish'),
-    )
+    .addOption(new Option('--kind <kind>', 'the type of device').choices(FENCE_KINDS).default('redfish'))
     .requiredOption('--host <host>', 'address or host name of the device')
     .option('--port <port>', 'port of the device, if not the default', wholeNumber)
-    .requiredOption('--user-name <name>', 'a user on the device that may control power')
-    .option('--target <machine>', 'id or name of the virtual machine, or path of the Redfish system')
+    .option('--user-name <name>', 'a user on the device that may control power; required except for apc')
+    .option(
+      '--target <machine>',
+      'id or name of the virtual machine, path of the Redfish system, or outlets such as 3+4',
+    )
     .option('--insecure', 'do not verify the certificate of the device')
     .action(async (node: string, options: FenceOptions, command: Command) => {
       const session = sessionOf(command);
       const { kind, host, port, userName, target, insecure } = options;
+      if (userName === undefined && kind !== 'apc')
+        command.error("error: required option '--user-name <name>' not specified");
       const params = await paramsOf(session, node, options);
       const body = {
         kind,
         host,
-        userName,
+        ...(userName === undefined ? {} : { userName }),
         verifiesCertificate: insecure !== true,
         ...(port === undefined ? {} : { port }),
         ...(target === undefined ? {} : { target }),
-        password: await prompt.secret('Password for the device: '),
+        password: await prompt.secret(kind === 'apc' ? 'SNMP community: ' : 'Password for the device: '),
       };
       await reportChange(session, unwrap(await session.api.PUT(PATH, { params, body })).body, options);
     });

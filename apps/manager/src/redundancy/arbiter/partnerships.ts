@@ -18,10 +18,14 @@ export const arePartners = (voters: readonly Agent[]): boolean =>
   voters.length < VOTERS_NEEDED &&
   voters.every(({ sections }) => sections?.includes('partnership') === true);
 
+/** An older agent would refuse its whole configuration if it had a newer kind of device. */
+export const knowsDevice = (messages: number, { kind }: FenceDevice): boolean =>
+  messages >= 3 || (kind !== 'ipmi' && kind !== 'apc');
+
 /** Each voter receives only the other voter's fence device. */
 export async function partnershipsOf(
   tx: EntityManager,
-  voters: readonly (Agent & { readonly id: string })[],
+  voters: readonly (Agent & { readonly id: string; readonly messages: number })[],
 ): Promise<Map<string, PartnershipSection>> {
   if (!arePartners(voters)) return new Map();
   const [row] = await preparedRows<{ devices: FenceDevices }>(
@@ -29,9 +33,11 @@ export async function partnershipsOf(
     'SELECT fence_devices AS devices FROM redundancy_settings',
   );
   return new Map(
-    voters.map(({ id }) => {
+    voters.map(({ id, messages }) => {
       const partnerId = voters.find((one) => one.id !== id)?.id ?? '';
-      return [id, { fence: row?.devices[partnerId] ?? null, canBeFenced: row?.devices[id] !== undefined }];
+      const device = row?.devices[partnerId];
+      const fence = device !== undefined && knowsDevice(messages, device) ? device : null;
+      return [id, { fence, canBeFenced: row?.devices[id] !== undefined }];
     }),
   );
 }

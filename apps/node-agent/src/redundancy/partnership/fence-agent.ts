@@ -1,33 +1,22 @@
 import { existsSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import type { FenceDevice } from '#libs/contracts';
-import type { CommandRunner } from '#libs/host';
-import type { Fence } from '#libs/redundancy';
 import { oneLine } from '../../shared/one-line.js';
+import { ANY_EXIT_CODE, PowerSwitch, type Power } from './power-switch.js';
 import { isSuspended } from './suspension.js';
 
-const HURRIED_MS = 5000;
 /** The exit status of the `status` action for a node that is off. */
 const OFF = 2;
 
 /**
  * Controls a fence device through its program from the fence-agents package. All options are passed on standard input.
  */
-export class FenceAgent implements Fence {
-  constructor(
-    readonly device: FenceDevice,
-    private readonly commands: CommandRunner,
-  ) {}
-
+export class FenceAgent extends PowerSwitch {
   /** Always asks for a suspension too, so that a test of the device covers that request. */
-  async power(limitMs: number): Promise<'on' | 'off'> {
+  async power(limitMs: number): Promise<Power> {
     const signal = AbortSignal.timeout(Math.ceil(limitMs));
     const isReportedOff = (await this.run('status', limitMs)) === OFF;
     return !(await isSuspended(this.device, signal)) && isReportedOff ? 'off' : 'on';
-  }
-
-  async isOff(limitMs = HURRIED_MS): Promise<boolean> {
-    return (await this.power(limitMs).catch(() => null)) === 'off';
   }
 
   async switchOff(limitMs: number): Promise<void> {
@@ -47,7 +36,7 @@ export class FenceAgent implements Fence {
       args: [],
       stdin: inputOf(this.device, action),
       timeoutMs,
-      expectedExitCodes: Array.from({ length: 256 }, (_, code) => code),
+      expectedExitCodes: ANY_EXIT_CODE,
     });
     // A usage error also exits with 2, so the output is checked as well.
     if (exitCode === 0 || (exitCode === OFF && stdout.includes('Status: OFF'))) return exitCode;

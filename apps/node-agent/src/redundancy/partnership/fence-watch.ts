@@ -6,7 +6,11 @@ import type { Fence } from '#libs/redundancy';
 import type { Clock } from '../../shared/clock.js';
 import { oneLine } from '../../shared/one-line.js';
 import { FenceAgent } from './fence-agent.js';
+import { IpmiBoard } from './ipmi-board.js';
+import { PowerStrip } from './power-strip.js';
+import type { PowerSwitch } from './power-switch.js';
 
+const SWITCHES = { redfish: FenceAgent, pve: FenceAgent, vmware_rest: FenceAgent, ipmi: IpmiBoard, apc: PowerStrip };
 const NONE = 'The node has no fence device.';
 const UNTESTED = 'The fence device has not been tested while both voters were running.';
 const LIMIT_MS = 20_000;
@@ -23,7 +27,7 @@ export class FenceWatch {
   trouble: string | null = NONE;
   /** How long the last test took, if a fence would probably take too long. */
   slowSeconds: number | undefined;
-  private agent: FenceAgent | null = null;
+  private agent: PowerSwitch | null = null;
   private isProven = false;
   private dueMs = 0;
 
@@ -35,7 +39,7 @@ export class FenceWatch {
 
   configure(device: FenceDevice | null): void {
     if (isDeepStrictEqual(device, this.agent?.device ?? null)) return;
-    this.agent = device === null ? null : new FenceAgent(device, this.commands);
+    this.agent = device === null ? null : new SWITCHES[device.kind](device, this.commands);
     [this.trouble, this.isProven, this.dueMs] = [device === null ? NONE : UNTESTED, false, 0];
     this.slowSeconds = undefined;
   }

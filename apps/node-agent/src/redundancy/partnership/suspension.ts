@@ -26,6 +26,8 @@ type Call = (method: string, path: string, headers: Record<string, string>, body
 export async function isSuspended(device: FenceDevice, signal: AbortSignal, powersOff = false): Promise<boolean> {
   switch (device.kind) {
     case 'redfish':
+    case 'ipmi':
+    case 'apc':
       return false;
     case 'pve':
       return isHibernatedInProxmox(device, connect(device, 8006, signal));

@@ -13,6 +13,7 @@ import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 type Device = Schemas['FenceDeviceView'];
 const t = texts.twoMachines;
 const KINDS = Object.entries(t.kinds) as [Device['kind'], string][];
+const PACKAGES: Partial<Record<Device['kind'], string>> = { ipmi: 'ipmitool', apc: 'snmp' };
 const EMPTY = { kind: 'redfish', host: '', port: null, userName: '', target: null, verifiesCertificate: true } as const;
 
 export interface FenceProps {
@@ -45,10 +46,10 @@ export function FenceDialog({ node, device, revision, onClose }: FenceProps & { 
     kind,
     verifiesCertificate,
     host: typed.host.trim(),
-    userName: typed.userName.trim(),
+    ...(kind === 'apc' ? {} : { userName: typed.userName.trim() }),
     password: typed.password,
     ...(typed.port === '' ? {} : { port: Number(typed.port) }),
-    ...(typed.target.trim() === '' ? {} : { target: typed.target.trim() }),
+    ...(kind === 'ipmi' || typed.target.trim() === '' ? {} : { target: typed.target.trim() }),
   };
   const save = (attempt: Attempt) => {
     const params = { path: { id: node.nodeId }, header: ifMatch(seenIn(attempt)), query: { dryRun: attempt.dryRun } };
@@ -61,7 +62,7 @@ export function FenceDialog({ node, device, revision, onClose }: FenceProps & { 
       insist={{ ...dialog.insist, text: texts.changes.mine }}
       size="small"
       title={t.fenceOf(node.name)}
-      about={t.setWhy}
+      about={`${t.setWhy} ${t.needs(PACKAGES[kind] ?? 'fence-agents')}`}
       submit={texts.redundancy.save}
       isFit={![body.host, body.userName, body.password].includes('')}
       send={save}
@@ -72,15 +73,23 @@ export function FenceDialog({ node, device, revision, onClose }: FenceProps & { 
       <Choice label={t.kind} value={kind} options={KINDS} onChange={setKind} />
       <TextField {...field('host')} isRequired autoFocus />
       <TextField {...field('port')} help={t.portHelp} type="number" min={1} max={65_535} />
-      <TextField {...field('userName')} isRequired />
-      <TextField {...field('password')} type="password" autoComplete="new-password" isRequired />
-      <TextField {...field('target')} help={t.targetHelp[kind]} isRequired={kind !== 'redfish'} />
-      <Checkbox
-        id="fence-verifies"
-        label={t.verifies}
-        isChecked={verifiesCertificate}
-        onChange={(_event, isOn) => setVerifies(isOn)}
+      {kind !== 'apc' && <TextField {...field('userName')} isRequired />}
+      <TextField
+        {...field('password')}
+        label={kind === 'apc' ? t.community : t.password}
+        type="password"
+        autoComplete="new-password"
+        isRequired
       />
+      {kind !== 'ipmi' && <TextField {...field('target')} help={t.targetHelp[kind]} isRequired={kind !== 'redfish'} />}
+      {kind !== 'ipmi' && kind !== 'apc' && (
+        <Checkbox
+          id="fence-verifies"
+          label={t.verifies}
+          isChecked={verifiesCertificate}
+          onChange={(_event, isOn) => setVerifies(isOn)}
+        />
+      )}
     </FormDialog>
   );
 }

@@ -9,7 +9,7 @@ const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}|([0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa
 
 /** A device that can power a node off. */
 export class SetFenceDevice {
-  /** The kind of device: a server's management controller (BMC), Proxmox VE, or vCenter. */
+  /** The kind of device: a server's management controller (`redfish`, `ipmi`), Proxmox VE, vCenter, or a switched APC power strip. */
   @ApiProperty({ enum: FENCE_KINDS })
   @IsIn(FENCE_KINDS)
   kind!: FenceDevice['kind'];
@@ -23,17 +23,19 @@ export class SetFenceDevice {
   @Between(1, 65_535, { required: false })
   port?: number;
 
+  /** Required, except for `apc`. */
+  @ValidateIf(({ kind, userName }: SetFenceDevice) => kind !== 'apc' || userName !== undefined)
   @IsLine(200)
   @IsNotEmpty()
-  userName!: string;
+  userName?: string;
 
-  /** The password is never shown again. */
+  /** The password is never shown again. For `apc`, it is the SNMP community. */
   @IsLine(200)
   @IsNotEmpty()
   password!: string;
 
-  /** The ID or name of the virtual machine. For `redfish`, the path of the system, if the device manages several. */
-  @ValidateIf(({ kind, target }: SetFenceDevice) => kind !== 'redfish' || target !== undefined)
+  /** The ID or name of the virtual machine. For `redfish`, the path of the system, if the device manages several. For `apc`, the outlets, such as `3` or `3+4`. */
+  @ValidateIf(({ kind, target }: SetFenceDevice) => !['redfish', 'ipmi'].includes(kind) || target !== undefined)
   @IsLine(200)
   @Matches(/^[^,]+$/, { message: 'must name one machine' })
   target?: string;

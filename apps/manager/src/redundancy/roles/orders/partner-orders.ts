@@ -16,6 +16,7 @@ import { fenceViews, partnerOf } from '../status/partnership-views.js';
 import { RoleStatus } from '../status/role-status.js';
 import { nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { hasQuorum } from '../status/voter-views.js';
+import { findDeviceFault, sharesTarget } from './fence-faults.js';
 import { RedundancySettings } from './redundancy-settings.js';
 
 type Result = Promise<ChangeResult<RedundancyView>>;
@@ -53,12 +54,11 @@ export class PartnerOrders {
   ): Result {
     const snapshot = await this.status.snapshot();
     if (!snapshot.machines.has(nodeId)) throw new DomainError('not-found', `The cluster has no member ${nodeId}.`);
-    const { kind, host, port = null, userName, target = null, verifiesCertificate = true } = input;
-    if (kind === 'redfish' && target?.startsWith('/') === false) {
-      throw invalidInput([{ pointer: '/target', message: 'must be a path such as /redfish/v1/Systems/1' }]);
-    }
+    const { kind, host, port = null, userName = '', target = null, verifiesCertificate = true } = input;
+    const fault = findDeviceFault(input);
+    if (fault !== null) throw invalidInput([fault]);
     const twin = fenceViews(snapshot).find(
-      (one) => one.nodeId !== nodeId && one.host === host && one.port === port && one.target === target,
+      (one) => one.nodeId !== nodeId && one.host === host && one.port === port && sharesTarget(one, target),
     );
     if (twin !== undefined)
       throw invalidInput([{ pointer: '/host', message: `is already the fence device of ${twin.name}` }]);

@@ -1,5 +1,6 @@
 import type { LoneGround } from '#libs/contracts';
-import { arePartners } from '../../arbiter/partnerships.js';
+import { messagesVersionOf } from '#libs/contracts';
+import { arePartners, knowsDevice } from '../../arbiter/partnerships.js';
 import type { FenceDeviceView } from '../api/partnership.dto.js';
 import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 
@@ -76,7 +77,10 @@ export function fenceViews(snapshot: RolesSnapshot): FenceDeviceView[] {
 function fenceTrouble(snapshot: RolesSnapshot, nodeId: string): string | null {
   const partnerId = partnerOf(snapshot, nodeId);
   if (partnerId === undefined) return 'The device is used only while its node is one of exactly two voters.';
-  const said = reportIn(snapshot, partnerId)?.arbiter?.partnership;
+  const [report, device] = [reportIn(snapshot, partnerId), snapshot.settings.fenceDevices[nodeId]];
+  if (report && device && !knowsDevice(messagesVersionOf(report.agentVersion), device))
+    return `The agent on ${nodeIn(snapshot, partnerId).name} is too old for this kind of device.`;
+  const said = report?.arbiter?.partnership;
   return said === undefined
     ? `${nodeIn(snapshot, partnerId).name} has not reported whether the device works.`
     : said.fenceTrouble;
