@@ -1,8 +1,10 @@
+import { readFile } from 'node:fs/promises';
 import type { Schemas } from '#libs/api-client';
 import { cutWriters } from '../../../test/scenarios/hosting/database-failover.js';
 import { APP_SERVERS, HostingCluster } from '../../../test/scenarios/hosting/hosting-cluster.js';
 import { SiteClient } from '../../../test/scenarios/hosting/site-client.js';
 import { CLIENT } from '../../../test/scenarios/support/machines.js';
+import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
 import { eventually, PATIENCE_MS } from '../../../test/scenarios/support/scenario.js';
 import { againstBar, type Bench, type BenchPlace, type Comparison, ROUNDS } from '../bench.js';
 import { HAND_MADE, startHandMadeWordpress } from './hand-made-wordpress.js';
@@ -16,7 +18,7 @@ const HOG_LIMITS = { cpuPercent: 50, memoryMegabytes: 128, processes: 32, phpWor
 const HOG = `<?php
 exec('for i in $(seq 40); do sleep 1 & done 2>&1');
 ini_set('memory_limit', '-1');
-for ($all = []; ; ) $all[] = random_bytes(1 << 20);`;
+for ($all = []; count($all) < ${2 * HOG_LIMITS.memoryMegabytes}; ) $all[] = random_bytes(1 << 20);`;
 
 const repeat = (url: string): string[] => Array.from({ length: BLOGS }, () => url);
 const FIRST_BLOG = repeat('http://blog-0.example/');
@@ -92,18 +94,39 @@ async function measurePages(cluster: HostingCluster): Promise<Comparison[]> {
   const timer = new PageTimer(cluster, node);
   await cluster.addWordpress('blog-0.example', '--automatic-https', 'disabled');
   await startHandMadeWordpress(cluster, node);
-  const loaded = await alternate(
-    () => timer.measure(FIRST_BLOG, { atOnce: 4 }),
-    () => timer.measure(repeat(`http://${HAND_MADE.host}/`), { atOnce: 4 }),
-  );
+  await cluster.addWordpress('open.example', '--automatic-https', 'disabled', '--no-php-open-basedir');
+  const compare = async (name: string, urls: readonly string[]): Promise<Comparison> => ({
+    name,
+    ...(await alternate(
+      () => timer.measure(urls, { atOnce: 4 }),
+      () => timer.measure(repeat(`http://${HAND_MADE.host}/`), { atOnce: 4 }),
+    )),
+    peerName: 'nginx, PHP-FPM and MariaDB by hand',
+    maxRatio: 1 / 0.9,
+  });
   return [
     installation,
-    { name: 'wordpress-pages', ...loaded, peerName: 'nginx, PHP-FPM and MariaDB by hand', maxRatio: 1 / 0.9 },
+    await compare('wordpress-pages', FIRST_BLOG),
+    await compare('wordpress-no-basedir', repeat('http://open.example/')),
   ];
 }
 
+/** A machine of the lab has its own /sys, without the cgroups that enforce the limits of sites. */
+async function mountCgroups({ nodes }: HostingCluster, node: ScenarioMember): Promise<void> {
+  for (const line of (await readFile('/proc/mounts', 'utf8')).split('\n')) {
+    const [source = '', target = '', type = '', options = ''] = line.split(' ');
+    if (target.startsWith('/sys/fs/cgroup'))
+      await nodes.run(node, 'mount', '--mkdir', '-t', type, '-o', options, source, target);
+  }
+  await nodes.agent(node).kill();
+  await nodes.agent(node).start();
+}
+
 async function measureNeighbours(cluster: HostingCluster): Promise<Comparison[]> {
-  const timer = new PageTimer(cluster, await cluster.untilDatabaseIsProtected());
+  const node = await cluster.untilDatabaseIsProtected();
+  await mountCgroups(cluster, node);
+  await cluster.untilDatabaseIsProtected();
+  const timer = new PageTimer(cluster, node);
   const [first = '', ...others] = Array.from({ length: BLOGS }, (_, number) => `blog-${number}.example`);
   await cluster.addWordpress(first, '--automatic-https', 'disabled');
   const besideHog = await measureBesideHog(cluster, timer);

@@ -38,6 +38,7 @@ export const phpSettings = z
     opcacheMegabytes: within(PHP_SETTING_RANGES.opcacheMegabytes),
     sessionLifetimeSeconds: within(PHP_SETTING_RANGES.sessionLifetimeSeconds),
     displayErrors: z.boolean(),
+    openBasedir: z.boolean(),
   })
   .partial();
 

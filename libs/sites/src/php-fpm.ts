@@ -27,6 +27,11 @@ export function renderPhpFpm(pool: PhpPool, places: WebPlaces): string {
   const { user, workers, settings } = pool;
   const home = `${word(places.www)}/${word(user)}`;
   const uploadMegabytes = settings.uploadLimitMegabytes ?? DEFAULT_UPLOAD_MEGABYTES;
+  // Without open_basedir, PHP caches resolved paths. A short lifetime lets it notice a deployment that changes a link.
+  const paths =
+    settings.openBasedir === false
+      ? 'php_admin_value[realpath_cache_ttl] = 2'
+      : `php_admin_value[open_basedir] = ${home}/:/usr/share/php/`;
   const mail = pool.usesMailRelay === true ? `php_admin_value[sendmail_path] = "${sendmailCommandOf(places)}"\n` : '';
   return `; Written by directorate-agent; what is changed here is overwritten.
 [global]
@@ -51,7 +56,7 @@ env[PATH] = /usr/local/bin:/usr/bin:/bin
 env[TMPDIR] = ${home}/tmp
 ; The same path leads to other files when a site has moved to another store.
 php_admin_value[opcache.revalidate_path] = 1
-php_admin_value[open_basedir] = ${home}/:/usr/share/php/
+${paths}
 php_admin_value[sys_temp_dir] = ${home}/tmp
 php_admin_value[upload_tmp_dir] = ${home}/tmp
 php_admin_value[session.save_path] = ${home}/tmp

@@ -18,6 +18,7 @@ export interface PhpOptions {
   readonly phpOpcache?: Setting<number>;
   readonly phpSessions?: Setting<number>;
   readonly phpErrors?: boolean;
+  readonly phpOpenBasedir?: boolean;
   readonly maxMemory?: number;
   readonly maxCpu?: number;
   readonly maxProcesses?: number;
@@ -46,6 +47,8 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--php-sessions <duration>', 'lifetime of unused sessions, such as 4h, or "default"', orDefault(duration))
     .option('--php-errors', 'show PHP errors to visitors')
     .option('--no-php-errors', 'hide PHP errors from visitors')
+    .option('--php-open-basedir', "limit PHP's file functions to the site's directory (the default)")
+    .option('--no-php-open-basedir', 'rely on file permissions alone, which is faster')
     .option('--max-memory <size>', 'memory of PHP and cron jobs on each node, such as 1G', megabytes)
     .option('--max-cpu <percent>', 'CPU time on each node; 100 is one core, 0 is no limit', wholeNumber)
     .option('--max-processes <count>', 'processes on each node', wholeNumber)
@@ -75,6 +78,7 @@ export function phpSpecOf(
       opcacheMegabytes: options.phpOpcache,
       sessionLifetimeSeconds: options.phpSessions,
       displayErrors: options.phpErrors,
+      openBasedir: options.phpOpenBasedir,
     }),
     ...groupOf('limits', {
       memoryMegabytes: options.maxMemory,

@@ -75,6 +75,12 @@ export class SitePhpSettings {
   @Nullable()
   @IsBoolean()
   displayErrors?: boolean | null;
+
+  /** False removes `open_basedir`, which makes large applications faster. The default is true. */
+  @ApiPropertyOptional({ type: 'boolean', nullable: true })
+  @Nullable()
+  @IsBoolean()
+  openBasedir?: boolean | null;
 }
 
 /** What a site may use on each node. An omitted limit stays as it is. */

@@ -106,6 +106,12 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     expect([await finish(), await body(blog)]).toEqual(['finished', masterOfBlog]);
   });
 
+  it('has open_basedir unless the site switches it off', async () => {
+    await rig.serve({ ...shop, phpSettings: { openBasedir: false } }, blog);
+    await expect.poll(() => body(shop, '/ini.php?name=open_basedir'), SOON).toBe('');
+    expect(await body(blog, '/ini.php?name=open_basedir')).toContain('/usr/share/php/');
+  });
+
   it('serves only the document root', async () => {
     await rig.serve(shop, { ...blog, documentRoot: 'public' });
     await expect.poll(() => body(blog, '/storage/app.log'), SOON).toBe(`${rig.places.www}/default/html/public`);

@@ -70,11 +70,13 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   const [documentRoot, setDocumentRoot] = useState(site.spec.documentRoot);
   const [version, setVersion] = useState(present.version ?? '');
   const [displayErrors, setDisplayErrors] = useState(present.displayErrors ?? false);
+  const [openBasedir, setOpenBasedir] = useState(present.openBasedir ?? true);
   const { changed, fieldOf } = useNumbers(SETTING_NAMES, present);
   const phpSettings = {
     ...changed,
     ...(version === (present.version ?? '') ? {} : { version: version || null }),
     ...(displayErrors === (present.displayErrors ?? false) ? {} : { displayErrors }),
+    ...(openBasedir === (present.openBasedir ?? true) ? {} : { openBasedir }),
   };
   const versions = [...new Set(['', ...site.status.php.versions, version])];
   const spec = { documentRoot: documentRoot.trim(), phpSettings };
@@ -103,6 +105,13 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
         label={t.displayErrors}
         isChecked={displayErrors}
         onChange={(_event, checked) => setDisplayErrors(checked)}
+      />
+      <Checkbox
+        id="site-php-basedir"
+        label={t.openBasedir}
+        description={t.openBasedirHelp}
+        isChecked={openBasedir}
+        onChange={(_event, checked) => setOpenBasedir(checked)}
       />
     </SpecDialog>
   );

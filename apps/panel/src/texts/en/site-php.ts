@@ -11,6 +11,8 @@ export const sitePhp = {
     newest: 'Newest installed',
     emptyIsDefault: 'An empty field uses the default.',
     displayErrors: 'Show PHP errors to visitors',
+    openBasedir: 'Limit file functions to the site’s directory (open_basedir)',
+    openBasedirHelp: 'WordPress is much faster without this limit. Other sites stay out of reach either way.',
     shown: 'Yes',
     settings: {
       memoryLimitMegabytes: 'Memory per request (MB)',
