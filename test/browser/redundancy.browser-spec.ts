@@ -114,6 +114,10 @@ describe('redundancy in the panel', () => {
     await page.getByText('If node-1 dies, all roles stop until you confirm').waitFor();
     await page.getByText('If node-2 stops responding, node-1 continues automatically').waitFor();
     await press('Set: Fence device of node-1');
+    await dialog().getByLabel('Type').selectOption('apc');
+    await dialog().getByLabel('SNMP community').waitFor();
+    await expectFit(page, 'redundancy-power-strip');
+    await dialog().getByLabel('Type').selectOption('redfish');
     await dialog().getByLabel('Address or host name').fill('192.0.2.101');
     await dialog().getByLabel('User name').fill('fence');
     await dialog().getByLabel('Password').fill('board secret');
@@ -323,4 +327,26 @@ describe('redundancy in the panel', () => {
     await submit('Remove');
     await page.getByText('The manager is not paired').waitFor();
   });
+});
+
+it('shows a bond that has lost a link on the page of its node, and as an alarm', async () => {
+  const port = { mac: '02:00:00:00:00:01', hasLink: true, bond: null };
+  const ports = [
+    { ...port, name: 'bond0', bond: { mode: 'active-backup', members: ['eno1', 'eno2'] } },
+    { ...port, name: 'eno1' },
+    { ...port, name: 'eno2', mac: '02:00:00:00:00:02', hasLink: false },
+  ];
+  witness.resources = {
+    processors: 2,
+    memoryBytes: 2e9,
+    memoryFreeBytes: 1e9,
+    diskBytes: 9e9,
+    diskFreeBytes: 8e9,
+    ports,
+  };
+  await page.goto('/panel/alarms');
+  await page.getByText('bond0 has no link on eno2').first().waitFor();
+  await page.goto(`/panel/nodes/${witness.machine.id}`);
+  await page.getByText('eno2 02:00:00:00:00:02 no link').waitFor();
+  await expectFit(page, 'node-ports');
 });

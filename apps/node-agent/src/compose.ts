@@ -11,6 +11,7 @@ import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
 import { findMissingPackages } from './machine/missing-packages.js';
 import { AddressWatch } from './network/address-watch.js';
+import { NetworkPorts } from './network/network-ports.js';
 import { Segment } from './network/segment.js';
 import { Agent } from './agent.js';
 import { CommandExecutor } from './commands/command-executor.js';
@@ -372,15 +373,9 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     queue: () => queue.status(),
     clock,
   });
-  const links = new TrafficMeter(
-    clock,
-    () =>
-      new Set(
-        ownAddresses()
-          .map((one) => one.device)
-          .filter((one) => one !== 'lo'),
-      ),
-  );
+  const listAddressed = (): Set<string> =>
+    new Set(ownAddresses().flatMap(({ device: name }) => (name === 'lo' ? [] : name)));
+  const [links, ports] = [new TrafficMeter(clock, listAddressed), new NetworkPorts(listAddressed)];
   const findMissing = (): Promise<string[]> => findMissingPackages(documents.current()?.sections, host.sites);
   const reporter: Reporter = new Reporter({
     machine,
@@ -402,7 +397,11 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     hostMonitors,
     programUpdates,
     load: systemLoad(config.queueFile, clock),
-    resources: async () => ({ ...(await readResources(config.stateDir)), links: [...(await links.read())] }),
+    resources: async () => ({
+      ...(await readResources(config.stateDir)),
+      links: [...(await links.read())],
+      ports: await ports.read(),
+    }),
     tunnels: new PresentModules(host.modules, clock, TUNNEL_MODULES),
     ipvs: new PresentModules(host.modules, clock, ['ip_vs']),
     findMissingPackages: findMissing,

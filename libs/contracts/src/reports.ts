@@ -149,6 +149,15 @@ const linkTraffic = z.object({
 });
 export type LinkTraffic = z.infer<typeof linkTraffic>;
 
+export const NETWORK_PORTS_MAX = 32;
+export const networkPort = z.object({
+  name: device,
+  mac: z.string().max(100),
+  hasLink: z.boolean(),
+  bond: z.object({ mode: line(30), members: z.array(z.string().max(15)).max(NETWORK_PORTS_MAX) }).nullable(),
+});
+export type NetworkPortReport = z.infer<typeof networkPort>;
+
 export const machineResources = z.object({
   processors: z.int().min(1),
   memoryBytes: z.number().min(0),
@@ -159,6 +168,7 @@ export const machineResources = z.object({
   diskFreeBytes: z.number().min(0),
   /** The traffic of each network interface that has an address. Older agents omit it. */
   links: z.array(linkTraffic).max(20).optional(),
+  ports: z.array(networkPort).max(NETWORK_PORTS_MAX).optional(),
 });
 export type MachineResources = z.infer<typeof machineResources>;
 

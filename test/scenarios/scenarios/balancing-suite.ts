@@ -3,6 +3,7 @@ import { BALANCING, CONTROL_PLANE, HEALTH_CHECKS, HOSTING, SMS, STORAGE } from '
 import type { Suite } from '../support/scenario.js';
 import { addressConflict } from './address-conflict.js';
 import { adopt } from './adopt.js';
+import { bonding } from './bonding.js';
 import { checks } from './checks.js';
 import { drain } from './drain.js';
 import { drift } from './drift.js';
@@ -59,6 +60,7 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...join, covers: CONTROL_PLANE },
     drift,
     addressConflict,
+    { ...bonding, covers: ['apps/node-agent/src/network', 'apps/manager/src/fleet/observations'] },
     { ...nodeDown, covers: [...BALANCING, ...HEALTH_CHECKS] },
     { ...visitors, covers: [...BALANCING, ...CONTROL_PLANE] },
     { ...upgrade, covers: [...CONTROL_PLANE, 'apps/node-agent/src/director', 'test/releases'] },

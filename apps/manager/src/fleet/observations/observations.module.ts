@@ -18,7 +18,7 @@ import { ReportIntake } from './reports/report-intake.js';
 import { ReportNews } from './report-news.js';
 import { ReportPreview } from './reports/report-preview.js';
 import { ReportReader } from './reports/report-reader.js';
-import { RestartWatch } from './watch/restart-watch.js';
+import { ReportedAlarmsWatch } from './watch/reported-alarms-watch.js';
 import { SilentMachines } from './watch/silent-machines.js';
 import { SinceTracker } from './watch/since-tracker.js';
 import { StateJudge } from './watch/state-judge.js';
@@ -51,7 +51,7 @@ import { StatusWatch } from './watch/status-watch.js';
     StateJudge,
     StatusWatch,
     SilentMachines,
-    RestartWatch,
+    ReportedAlarmsWatch,
   ],
   exports: [
     ReportIntake,

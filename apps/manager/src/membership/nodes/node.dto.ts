@@ -8,6 +8,7 @@ import { IsName, IsTags, Optional } from '../../platform/http/bodies/text.js';
 import { HoldingView } from '../outages/holding.dto.js';
 import { IsRoles } from '../joining/joining.dto.js';
 import { MACHINE_STATES, type MachineState } from '../../fleet/machines/machine.js';
+import { NetworkPortView } from './network-port.dto.js';
 
 export class NodeSpecChange {
   @ApiPropertyOptional({ enum: MACHINE_ROLES, enumName: 'MachineRole', isArray: true })
@@ -126,6 +127,10 @@ export class NodeResourcesView {
   /** Every network interface that has an address. Empty until the node has measured its traffic. */
   @ApiProperty({ type: [LinkTrafficView] })
   links!: readonly LinkTrafficView[];
+
+  /** Network cards, bonds, and other interfaces with an address. Empty for an agent of release 0.2. */
+  @ApiProperty({ type: [NetworkPortView] })
+  ports!: readonly NetworkPortView[];
 }
 
 export class NodeStatusView {

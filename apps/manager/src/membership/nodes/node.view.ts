@@ -65,4 +65,9 @@ function startOf({ report, observedAt }: Observation): Date {
 const resourcesOf = ({ resources, load }: MachineReport): NodeResourcesView | null =>
   resources === undefined
     ? null
-    : { ...resources, links: resources.links ?? [], loadPerProcessor: load?.loadPerCpu ?? null };
+    : {
+        ...resources,
+        links: resources.links ?? [],
+        ports: resources.ports ?? [],
+        loadPerProcessor: load?.loadPerCpu ?? null,
+      };

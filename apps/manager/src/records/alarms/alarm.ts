@@ -12,6 +12,7 @@ export const ALARM_CODES = [
   'invalid-reports',
   'maintenance-overdue',
   'node-state',
+  'bond-degraded',
   'queue-silent',
   'restart-needed',
   'role-damped',

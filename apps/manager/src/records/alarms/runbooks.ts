@@ -104,6 +104,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Continue with "directorate rolling resume", or give the run up with "directorate rolling cancel".',
     ],
   },
+  'bond-degraded': {
+    meaning: 'A network bond of the node has lost the link of a member, or has only one member.',
+    effect: 'The next failure of a cable or a switch may cut the node off.',
+    steps: [
+      'Run "cat /proc/net/bonding/*" on the node to see the state of each member.',
+      'Check the cable and the switch port. If a member is missing, "dmesg" shows what happened to its network card.',
+    ],
+  },
   'node-state': {
     meaning: 'A node has stopped reporting to the manager, or has not applied its configuration.',
     effect:

@@ -59,6 +59,16 @@ function Facts({ node: { spec, tags, status } }: { node: Node }): ReactElement {
           </Fact>
           <FreeSpace term={t.memory} free={resources.memoryFreeBytes} all={resources.memoryBytes} />
           <FreeSpace term={t.disk} free={resources.diskFreeBytes} all={resources.diskBytes} />
+          {resources.ports.length > 0 && (
+            <Fact term={t.ports}>
+              {resources.ports.map(({ name, mac, hasLink, bond }) => (
+                <div key={name}>
+                  {name} <span className="soft">{mac}</span> {!hasLink && <strong>{t.noLink}</strong>}
+                  {bond !== null && <div className="soft">{t.bond(bond.mode, bond.members.join(', '))}</div>}
+                </div>
+              ))}
+            </Fact>
+          )}
           {resources.links.length > 0 && (
             <Fact term={t.traffic}>
               {resources.links

@@ -22,7 +22,7 @@ export const machines = {
     find: 'Find by name, address, role or tag',
     empty: 'No nodes yet',
     emptyWhy:
-      'Nodes run the servers behind your virtual services. Run “directorate-agent setup” on a host, copy the key that it prints and paste it here. Do this before the host has any hosting accounts.',
+      'Nodes run the servers behind your virtual services. Run “directorate-agent setup” on a host, copy the key that it prints and paste it here.',
     selectAll: 'Select all nodes',
     select: (name: string) => `Select ${name}`,
     withSelected: (count: number) => (count === 0 ? 'Select nodes first' : `With ${counted(count, 'selected node')}`),
@@ -50,6 +50,9 @@ export const machines = {
     disk: 'Disk',
     free: (free: string, all: string) => `${free} of ${all} free`,
     traffic: 'Network',
+    ports: 'Ports',
+    noLink: 'no link',
+    bond: (mode: string, members: string) => `Bond (${mode}) of ${members || 'no ports'}`,
     link: (device: string, received: string, sent: string) => `${device} ${received}/s in, ${sent}/s out`,
     started: 'Started',
     serves: 'Serves',

@@ -1,20 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { RestartNeeded } from '#libs/contracts';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
-import type { Machine } from '../../machines/machine.js';
 import { MachineRepository } from '../../machines/machine.repository.js';
 import { ObservationStore } from '../observation-store.js';
 import { ReportNews } from '../report-news.js';
+import { REPORTED_PROBLEMS } from './reported-problems.js';
 
-const CODE = 'restart-needed';
 const EVERY_MS = 60_000;
 
-/** Raises an alarm for each node that runs updated programs which its agent cannot restart without an interruption. */
+/** Raises and clears the alarms for the problems in the nodes' reports. */
 @Injectable()
-export class RestartWatch extends BackgroundLoop {
+export class ReportedAlarmsWatch extends BackgroundLoop {
   private readonly lastReported = new Map<string, string>();
 
   constructor(
@@ -25,8 +23,9 @@ export class RestartWatch extends BackgroundLoop {
     news: ReportNews,
   ) {
     super(EVERY_MS, EVERY_MS);
-    news.listen((machineId, { restartsNeeded }) => {
-      const text = restartsNeeded === undefined ? undefined : JSON.stringify(restartsNeeded);
+    news.listen((machineId, report) => {
+      const problems = REPORTED_PROBLEMS.flatMap(({ describe }) => describe(report, '') ?? []);
+      const text = problems.length === 0 ? undefined : JSON.stringify(problems);
       if (this.lastReported.get(machineId) === text) return;
       if (text === undefined) this.lastReported.delete(machineId);
       else this.lastReported.set(machineId, text);
@@ -35,27 +34,27 @@ export class RestartWatch extends BackgroundLoop {
   }
 
   protected async work(): Promise<void> {
-    const raised = await this.alarms.raised(CODE);
-    const wanted = (await this.machines.list()).flatMap((machine) => {
-      const needed = this.store.getLatest(machine.id)?.report.restartsNeeded ?? [];
-      return needed.length === 0 ? [] : [restartAlarm(machine, needed)];
-    });
+    const machines = await this.machines.list();
+    for (const { code, describe } of REPORTED_PROBLEMS) {
+      const wanted = machines.flatMap(({ id, name }): NewAlarm[] => {
+        const problem = describe(this.store.getLatest(id)?.report ?? {}, name);
+        return problem === null ? [] : [{ code, severity: 'warning', subject: { type: 'node', id, name }, ...problem }];
+      });
+      await this.updateAlarms(code, wanted);
+    }
+  }
+
+  private async updateAlarms(code: NewAlarm['code'], wanted: readonly NewAlarm[]): Promise<void> {
+    const raised = await this.alarms.raised(code);
     for (const id of raised.keys()) {
       if (!wanted.some(({ subject }) => subject.id === id))
-        await this.transactor.run((tx) => this.alarms.clear(tx, CODE, id));
+        await this.transactor.run((tx) => this.alarms.clear(tx, code, id));
     }
     for (const alarm of wanted) {
       const known = raised.get(alarm.subject.id);
       if (known === undefined) await this.transactor.run((tx) => this.alarms.raise(tx, alarm));
-      else if (known.hint !== alarm.hint) await this.transactor.run((tx) => this.alarms.restate(tx, alarm));
+      else if (known.hint !== alarm.hint || known.message !== alarm.message)
+        await this.transactor.run((tx) => this.alarms.restate(tx, alarm));
     }
   }
 }
-
-const restartAlarm = ({ id, name }: Machine, needed: readonly RestartNeeded[]): NewAlarm => ({
-  code: CODE,
-  severity: 'warning',
-  subject: { type: 'node', id, name },
-  message: `Restart needed on ${name} after an update: ${needed.map(({ program }) => program).join(', ')}.`,
-  hint: needed.map(({ program, remedy }) => `${program}: ${remedy.replaceAll(/\bNODE\b/g, () => name)}`).join(' '),
-});
