@@ -14,12 +14,12 @@ import { LinkSet } from './links/link-set.js';
 import { openTransport } from './links/open-transport.js';
 import { MailListener } from './mail/mail-listener.js';
 import { Notices } from './notices/notices.js';
-import { BindPromises } from './peers/bind-promises.js';
+import { BindPromises } from './links/bind-promises.js';
 import { Inbox } from './received/inbox.js';
 import { Received } from './received/received.js';
 import { SmppListener } from './smpp/smpp-listener.js';
 import { MessageStore } from './spool/message-store.js';
-import { OutageMode } from './spool/outage-mode.js';
+import { OutageMode } from './outage-mode.js';
 import { Spool } from './spool/spool.js';
 import { GATEWAY_VERSION } from './version.js';
 

@@ -15,7 +15,7 @@ import { FIELDS_MAX } from '../../../apps/manager/src/platform/http/problems/siz
 import { strangersLimit } from '../../../apps/manager/src/platform/http/rate-limit.js';
 import { DEFAULT_MAX_ITEMS, DEFAULT_MAX_LENGTH } from '../../../apps/manager/src/platform/schemas/size-rules.js';
 import { BODY_LIMIT_BYTES as GATEWAY_BODY_LIMIT_BYTES } from '../../../apps/sms-gateway/src/http/http-app.js';
-import { MESSAGES_MAX } from '../../../apps/sms-gateway/src/http/message-bodies.js';
+import { MESSAGES_MAX } from '../../../apps/sms-gateway/src/intake/limits.js';
 import { listStatedSizes, readApiDocument } from '../harness/stated-sizes.js';
 
 const page = readFileSync(new URL('../../../docs/limits.md', import.meta.url), 'utf8');

@@ -21,6 +21,7 @@ export async function hearGateway(
   database: TestDatabase,
   { machineId, epoch }: { readonly machineId: string; readonly epoch: number },
   links: readonly ObservedSmsLink[],
+  more: Partial<ObservedSmsGateway> = {},
 ): Promise<void> {
   const status: ObservedSmsGateway = {
     at: new Date().toISOString(),
@@ -32,6 +33,7 @@ export async function hearGateway(
     queued: 0,
     oldestQueuedSeconds: 0,
     links: [...links],
+    ...more,
   };
   await database.rows(
     `INSERT INTO sms.gateway (machine_id, epoch, is_open, status) VALUES ($1, $2, true, $3)

@@ -377,3 +377,21 @@ describe('a rebalance', () => {
     ]);
   });
 });
+
+describe('what would happen after a failure', () => {
+  it('names no standby that may not hold the link, and raises an alarm for a full spool', async () => {
+    const id = await idOf('links', 'pinned', { transport: SMPP, nodeIds: [FIRST] });
+    await hearGateway(cluster.database, { machineId: FIRST, epoch: 90 }, [connectedLink(id)]);
+    await hearGateway(cluster.database, { machineId: SECOND, epoch: 91 }, [connectedLink(id, { state: 'standby' })], {
+      spool: { messages: 0, fault: 'the spool is full' },
+    });
+    await cluster.database.rows(`UPDATE sms.gateway SET heard_at = now() + interval '1 hour'`);
+    const status = (await bodyOf('/sms/status')) as { links: { id: string }[] };
+    expect(status.links.find((link) => link.id === id)).toMatchObject({ nodes: [{ node: { name: 'sms-1' } }] });
+    const checkAlarms = async (): Promise<string> => {
+      await cluster.manager.app.get(SmsWatch, { strict: false }).work();
+      return JSON.stringify(await bodyOf('/alarms'));
+    };
+    await expect.poll(checkAlarms).toMatch(/sms-2 cannot fully work without the manager[^"]*the spool is full/);
+  });
+});

@@ -3,7 +3,7 @@ import type { SmsAccount } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Credentials } from '../accounts/credentials.js';
 import type { Configuration } from '../configuration/configuration.js';
-import { MESSAGES_MAX } from '../http/message-bodies.js';
+import { MESSAGES_MAX } from '../intake/limits.js';
 import type { Intake, Submission } from '../intake/intake.js';
 import { assertAllowedUrl } from '../notices/report-url.js';
 import { invalid, type Parameters } from './parameters.js';

@@ -2,7 +2,7 @@ import type { MessageOptions } from '#libs/contracts';
 import type { DomainError } from '#libs/errors';
 import { BINARY_CODING, FLASH_CODING } from '#libs/smpp';
 import { escapeXml } from '#libs/sms';
-import { MESSAGES_MAX } from '../http/message-bodies.js';
+import { MESSAGES_MAX } from '../intake/limits.js';
 import { readEncodedContent } from '../intake/encoded-content.js';
 import { oneLine } from '../shared/one-line.js';
 import {

@@ -7,7 +7,7 @@ import { Batches } from '../shared/batches.js';
 import { oneLine } from '../shared/one-line.js';
 import type { Spool } from '../spool/spool.js';
 import type { Claims } from './claims.js';
-import type { Exception, NewMessage } from './new-message.js';
+import type { Exception, NewMessage } from '../journal/new-message.js';
 import type { WriteBack } from './write-back.js';
 
 export interface AdmissionOptions {

@@ -6,7 +6,7 @@ import { JournalUnavailable } from '../journal/journal-client.js';
 import type { LinkSet } from '../links/link-set.js';
 import { Admission, type AdmissionOptions } from './admission.js';
 import { Claims } from './claims.js';
-import type { Exception, NewMessage } from './new-message.js';
+import type { Exception, NewMessage } from '../journal/new-message.js';
 import { WriteBack } from './write-back.js';
 
 export interface DispatcherOptions {

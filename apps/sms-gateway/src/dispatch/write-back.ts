@@ -2,7 +2,7 @@ import type { AcceptedMessage, ClaimedMessage, MessageStep } from '#libs/contrac
 import { JournalUnavailable, type JournalClient } from '../journal/journal-client.js';
 import type { GatewayLink } from '../links/gateway-link.js';
 import type { SendOutcome } from '../links/transport.js';
-import { waitMs } from '../shared/backoff.js';
+import { retryDelayMs, waitMs } from '../shared/backoff.js';
 import { Batches } from '../shared/batches.js';
 import { oneLine } from '../shared/one-line.js';
 
@@ -26,8 +26,6 @@ const WRITING = { most: 1000, atATime: 1 };
  * instead of two.
  */
 const BEHIND = 300;
-const [FIRST_RETRY_MS, LONGEST_RETRY_MS] = [1000, 300_000];
-const THROTTLED_MS = 1000;
 
 /** Sends the messages that this gateway holds, and writes their results and other state changes back to the journal. */
 export class WriteBack {
@@ -116,9 +114,6 @@ export class WriteBack {
     }
   }
 }
-
-export const retryDelayMs = (isThrottled: boolean, attempts: number): number =>
-  isThrottled ? THROTTLED_MS : Math.round(waitMs(attempts - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS));
 
 const withPartIds = (step: MessageStep, { partIds }: SendOutcome): MessageStep =>
   partIds === undefined ? step : { ...step, partIds: [...partIds] };

@@ -4,8 +4,7 @@ import { DomainError } from '#libs/errors';
 import { schemaFaults } from '#libs/nest-kit';
 import { FLASH_CODING } from '#libs/smpp';
 import { KEY_MS, type Submission } from '../intake/intake.js';
-
-export const MESSAGES_MAX = 1000;
+import { MESSAGES_MAX } from '../intake/limits.js';
 
 const message = z.strictObject({
   to: z.string().max(60),

@@ -12,7 +12,7 @@ import type { Allowances } from '../accounts/allowances.js';
 import type { LoadedConfiguration } from '../configuration/configuration.js';
 import { NoRoute } from '../dispatch/admission.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
-import type { NewMessage } from '../dispatch/new-message.js';
+import type { NewMessage } from '../journal/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
 import { findUnsendable } from '../links/user-data.js';
 import { newId } from '../shared/new-id.js';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JournalAnswer, ObservedSmsLink, SmsLink, SmsSection } from '#libs/contracts';
 import { standingsOf } from '#libs/sms';
-import type { BindPromises } from '../peers/bind-promises.js';
+import type { BindPromises } from './bind-promises.js';
 import { GatewayLink } from './gateway-link.js';
 import { isSharedKind } from './open-transport.js';
 import { BindPenalty } from './bind-penalty.js';

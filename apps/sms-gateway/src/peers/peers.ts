@@ -3,7 +3,7 @@ import type { PeerStatus, SmsGatewayFile, SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { PeerConnection } from '#libs/sms-peer';
 import type { Outlet, SendOutcome } from '../links/transport.js';
-import type { BindPromises } from './bind-promises.js';
+import type { BindPromises } from '../links/bind-promises.js';
 
 export interface PeersOptions {
   readonly file: () => SmsGatewayFile;

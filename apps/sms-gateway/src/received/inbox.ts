@@ -5,7 +5,7 @@ import type { Complaints } from '#libs/nest-kit';
 import { matchKeyword, resolveAddress, wholeCharacters } from '#libs/sms';
 import type { LoadedConfiguration } from '../configuration/configuration.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
-import { buildOwnMessage } from '../dispatch/new-message.js';
+import { buildOwnMessage } from '../journal/new-message.js';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { IncomingMessage } from '../links/transport.js';
 import { oneLine } from '../shared/one-line.js';

@@ -5,7 +5,7 @@ import { splitIntoParts } from '../links/long-texts.js';
 import { buildUserData, isLatin1, toShortMessage } from '../links/user-data.js';
 import { groupOf } from '../shared/new-id.js';
 import { parseReceiptReason } from '../shared/receipt-reason.js';
-import { receiptTime } from './smpp-time.js';
+import { receiptTime } from '../shared/smpp-time.js';
 
 type Content = SmsNotice['content'];
 type Delivery = readonly [Partial<Body<'deliver_sm'>>, Optional];

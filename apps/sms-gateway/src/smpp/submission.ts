@@ -4,7 +4,7 @@ import { readContent, STATUS, type Address, type Payload, type PduOf } from '#li
 import { readEncodedContent } from '../intake/encoded-content.js';
 import type { Submission } from '../intake/intake.js';
 import { readPassedOptions, wantsReceipts } from './passed-options.js';
-import { msUntil } from './smpp-time.js';
+import { msUntil } from '../shared/smpp-time.js';
 import { FieldRefusal } from './status-of.js';
 
 const INTERNATIONAL = 1;

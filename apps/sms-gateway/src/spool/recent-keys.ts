@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { Exception, NewMessage } from '../dispatch/new-message.js';
+import type { Exception, NewMessage } from '../journal/new-message.js';
 
 interface Known {
   readonly id: string;

@@ -1,6 +1,6 @@
 import type { MessageWithHistory, SpooledMessage } from '#libs/contracts';
-import type { NewMessage } from '../dispatch/new-message.js';
-import { retryDelayMs } from '../dispatch/write-back.js';
+import type { NewMessage } from '../journal/new-message.js';
+import { retryDelayMs } from '../shared/backoff.js';
 import type { SendOutcome } from '../links/transport.js';
 import { oneLine } from '../shared/one-line.js';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { MessageReceipt, ReceivedMessage, ReceivedPart, SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { Exception, NewMessage } from '../dispatch/new-message.js';
+import type { Exception, NewMessage } from '../journal/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
 import { newId } from '../shared/new-id.js';
 import { oneLine } from '../shared/one-line.js';

@@ -6,7 +6,7 @@ import type { OutgoingMessage, SendOutcome, Transport } from '../../links/transp
 import { Spool } from '../../spool/spool.js';
 import { Admission } from '../admission.js';
 import { Claims } from '../claims.js';
-import type { NewMessage } from '../new-message.js';
+import type { NewMessage } from '../../journal/new-message.js';
 import { WriteBack } from '../write-back.js';
 
 export const EPOCH = 7;

@@ -1,7 +1,7 @@
 import type { SmsTransport } from '#libs/contracts';
 import { type Address, type Body, HAS_HEADER, NO_OPTIONAL, type Optional, REPLY_PATH } from '#libs/smpp';
 import { isShortCode, readPhoneNumber } from '#libs/sms';
-import { absoluteTime } from '../../smpp/smpp-time.js';
+import { absoluteTime } from '../../shared/smpp-time.js';
 import type { OutgoingMessage } from '../transport.js';
 import { buildUserData, fitsOneSms, toShortMessage } from '../user-data.js';
 

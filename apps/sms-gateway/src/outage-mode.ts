@@ -1,19 +1,19 @@
 import type { JournalAnswer, ObservedSmsGateway, PeerRequest, PeerStatus } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { Allowances } from '../accounts/allowances.js';
-import type { LoadedConfiguration } from '../configuration/configuration.js';
-import type { Dispatcher } from '../dispatch/dispatcher.js';
-import { buildOwnMessage } from '../dispatch/new-message.js';
-import { type JournalClient, JournalUnavailable } from '../journal/journal-client.js';
-import type { LinkSet } from '../links/link-set.js';
-import type { Outlet } from '../links/transport.js';
-import type { BindPromises } from '../peers/bind-promises.js';
-import { PeerListener } from '../peers/peer-listener.js';
-import { Peers } from '../peers/peers.js';
-import type { Inbox } from '../received/inbox.js';
-import { mergeSpool } from './merge.js';
-import { SpoolSender } from './spool-sender.js';
-import type { Spool } from './spool.js';
+import type { Allowances } from './accounts/allowances.js';
+import type { LoadedConfiguration } from './configuration/configuration.js';
+import type { Dispatcher } from './dispatch/dispatcher.js';
+import { buildOwnMessage } from './journal/new-message.js';
+import { type JournalClient, JournalUnavailable } from './journal/journal-client.js';
+import type { LinkSet } from './links/link-set.js';
+import type { Outlet } from './links/transport.js';
+import type { BindPromises } from './links/bind-promises.js';
+import { PeerListener } from './peers/peer-listener.js';
+import { Peers } from './peers/peers.js';
+import type { Inbox } from './received/inbox.js';
+import { mergeSpool } from './spool/merge.js';
+import { SpoolSender } from './spool/spool-sender.js';
+import type { Spool } from './spool/spool.js';
 
 export interface OutageModeOptions {
   readonly now: () => LoadedConfiguration;

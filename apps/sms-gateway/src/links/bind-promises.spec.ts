@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SmsLink } from '#libs/contracts';
 import { FakeProvider } from '../dispatch/testing/dispatch-fixture.js';
-import { LinkSet } from '../links/link-set.js';
+import { LinkSet } from './link-set.js';
 import { BindPromises } from './bind-promises.js';
 
 const IDS = ['a', 'b', 'c'];
