@@ -134,6 +134,8 @@ describe('a long text from a phone', { timeout: 90_000 }, () => {
     await sendPart([2, 2, 3], 'this ');
     // The gateway may not have reconnected yet. In that case, the parts are in its spool.
     await expect.poll(async () => [await texts(), await optOuts()], SLOW).toEqual([['Stop this please'], [PHONE]]);
+    await cluster.pool.query('UPDATE sms.gateway SET status = NULL');
+    await expect.poll(() => column('SELECT machine_id FROM sms.gateway WHERE status IS NULL'), SLOW).toEqual([]);
   });
 
   it('keeps a character that is split between parts, and parts in different alphabets', async () => {

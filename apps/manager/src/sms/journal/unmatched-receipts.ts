@@ -41,17 +41,20 @@ export async function applyEarlyReceipts(
 }
 
 /** A gateway that has not reported since the receipt was merged is waited for up to an hour. */
-const TAKE_SPOOLED = `UPDATE sms.unmatched_receipt SET receipt = receipt - 'isSpooled' WHERE (link_id, provider_id) IN (
-    SELECT link_id, provider_id FROM sms.unmatched_receipt AS kept
-    WHERE receipt ? 'isSpooled' AND kept.at < greatest(now() - interval '1 hour', (
-      SELECT min(CASE WHEN (status -> 'spool' ->> 'messages')::int > 0 THEN '-infinity' ELSE heard_at END) FROM sms.gateway) - interval '5 seconds')
-    LIMIT 1000 FOR UPDATE SKIP LOCKED)
-  RETURNING receipt`;
+const FIND_SPOOLED = `SELECT receipt - 'isSpooled' AS receipt FROM sms.unmatched_receipt
+  WHERE receipt ? 'isSpooled' AND at < greatest(now() - interval '1 hour', (
+    SELECT min(CASE WHEN (status -> 'spool' ->> 'messages')::int > 0 THEN '-infinity' ELSE heard_at END)
+    FROM sms.gateway) - interval '5 seconds')
+  LIMIT 1000`;
+const MARK_RETRIED = `UPDATE sms.unmatched_receipt SET receipt = retried FROM jsonb_array_elements($1) AS retried
+  WHERE link_id = retried ->> 'linkId' AND provider_id = retried -> 'forms' ->> 0`;
 
 /** Receipts from an outage first need an exact match. Once all spools are merged, the usual rules apply to the rest. */
 export async function retrySpooledReceipts(pool: pg.Pool, writer: Writer): Promise<void> {
-  const { rows } = await pool.query<{ receipt: MessageReceipt }>({ name: 'sms-spooled-receipts', text: TAKE_SPOOLED });
+  const { rows } = await pool.query<{ receipt: MessageReceipt }>({ name: 'sms-spooled-receipts', text: FIND_SPOOLED });
+  if (rows.length === 0) return;
   await retryReceipts(pool, writer, rows);
+  await pool.query(MARK_RETRIED, [JSON.stringify(rows.map(({ receipt }) => receipt))]);
 }
 
 async function retryReceipts(
