@@ -384,7 +384,9 @@ describe('writer roles', () => {
   it('gives an outlet of a power strip to only one node', async () => {
     const strip = '--kind apc --host 192.0.2.110 --target';
     await redundancy(`set-fence node-1 ${strip} 1+2`);
-    expect(await redundancy(`set-fence node-2 ${strip} 2+3`, false)).toContain('already the fence device of node-1');
+    expect(await redundancy(`set-fence node-2 ${strip} 2+3 --port 161`, false)).toContain(
+      'already the fence device of node-1',
+    );
     expect(await redundancy(`set-fence node-2 ${strip} all`, false)).toContain('number of an outlet');
     await redundancy(`set-fence node-2 ${strip} 3+4`);
   });

@@ -16,8 +16,15 @@ export function findDeviceFault({ kind, target, password }: SetFenceDevice): Fie
   return null;
 }
 
-/** Whether switching `target` off would also affect this device's node. */
-export const sharesTarget = (device: Pick<FenceDevice, 'kind' | 'target'>, target: string | null): boolean =>
-  device.kind === 'apc'
-    ? (device.target ?? '').split('+').some((outlet) => target?.split('+').includes(outlet))
-    : device.target === target;
+type Place = Pick<FenceDevice, 'kind' | 'host' | 'port' | 'target'>;
+
+const DEFAULT_PORTS = { redfish: 443, pve: 8006, vmware_rest: 443, ipmi: 623, apc: 161 };
+
+const listTargets = ({ kind, host, port, target }: Place): string[] =>
+  (kind === 'apc' ? (target ?? '').split('+') : [target]).map((one) =>
+    JSON.stringify([host.toLowerCase(), port ?? DEFAULT_PORTS[kind], one]),
+  );
+
+/** Whether fencing one node would also cut the power of the other. */
+export const sharesTarget = (one: Place, other: Place): boolean =>
+  listTargets(one).some((target) => listTargets(other).includes(target));

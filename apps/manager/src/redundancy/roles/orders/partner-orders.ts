@@ -58,7 +58,7 @@ export class PartnerOrders {
     const fault = findDeviceFault(input);
     if (fault !== null) throw invalidInput([fault]);
     const twin = fenceViews(snapshot).find(
-      (one) => one.nodeId !== nodeId && one.host === host && one.port === port && sharesTarget(one, target),
+      (one) => one.nodeId !== nodeId && sharesTarget(one, { kind, host, port, target }),
     );
     if (twin !== undefined)
       throw invalidInput([{ pointer: '/host', message: `is already the fence device of ${twin.name}` }]);
