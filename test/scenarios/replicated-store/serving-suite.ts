@@ -41,6 +41,10 @@ const servingReplicas: Scenario<StoreCluster> = {
     await cluster.unreplicate(SECOND, [SECOND]);
     measure(`replica taken away: ${await cutOff.goesOn()}; ${await cutOff.verify()}`);
     await cluster.untilPageIsServed('shop', uid, SECOND);
+
+    const agent = roles.agent(SECOND);
+    await roles.machine(SECOND).exec(agent.argv('prepare-shutdown'), { env: agent.environment });
+    await cluster.untilSaid(SECOND, 'cat /proc/mounts', /^(?!.*\/srv\/stores\/main)/s);
   },
 };
 

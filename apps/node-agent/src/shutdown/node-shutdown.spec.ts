@@ -20,7 +20,7 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
     sms: { drain: step('drain gateway'), stopGateway: step('stop gateway') },
     failover: { withdraw: step('withdraw') },
     redundancy: { handOverRoles: step('hand over'), stop: step('release'), passLead: step('pass lead') },
-    storage: { disconnectReplica: step('disconnect') },
+    storage: { disconnectReplica: step('disconnect'), unmountOwnExport: step('unmount') },
     reconciler: { stop: step('stop reconciler') },
     programUpdates: { stop: step('stop updates') },
   };
@@ -43,7 +43,15 @@ describe(NodeShutdown.name, () => {
       'Could not hand over the virtual IPs: no other director',
     ]);
     await again;
-    expect(calls).toEqual(['stop reconciler', 'stop nginx', 'stop gateway', 'release', 'disconnect', 'pass lead']);
+    expect(calls).toEqual([
+      'stop reconciler',
+      'stop nginx',
+      'stop gateway',
+      'unmount',
+      'release',
+      'disconnect',
+      'pass lead',
+    ]);
   });
 
   it('ends before systemd gives up', async () => {

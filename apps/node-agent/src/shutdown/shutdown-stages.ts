@@ -12,7 +12,7 @@ export interface ShutdownParts {
   readonly sms: Pick<SmsPart, 'drain' | 'stopGateway'>;
   readonly failover: Pick<FailoverWatch, 'withdraw'>;
   readonly redundancy: Pick<Redundancy, 'handOverRoles' | 'stop' | 'passLead'>;
-  readonly storage: Pick<Storage, 'disconnectReplica'>;
+  readonly storage: Pick<Storage, 'disconnectReplica' | 'unmountOwnExport'>;
   readonly reconciler: Pick<Reconciler, 'stop'>;
   readonly programUpdates: Pick<ProgramUpdates, 'stop'>;
 }
@@ -23,6 +23,8 @@ export interface ShutdownParts {
  */
 export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
   const { sites, sms, failover, redundancy, storage, reconciler, programUpdates } = parts;
+  let stoppingSites: Promise<void> | undefined;
+  const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
   return [
     // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
     {
@@ -40,10 +42,13 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
     {
       limitSeconds: 70,
       steps: [
-        { name: 'stop nginx and PHP-FPM', run: () => sites.stopServers() },
+        { name: 'stop nginx and PHP-FPM', run: stopSites },
         { name: 'stop the SMS gateway', run: () => sms.stopGateway() },
         // One of only two voters passes the casting vote on here, while its etcd is still running.
-        { name: 'release the remaining writer roles', run: () => redundancy.stop() },
+        {
+          name: 'release the remaining writer roles',
+          run: () => storage.unmountOwnExport(stopSites).finally(() => redundancy.stop()),
+        },
       ],
     },
     {

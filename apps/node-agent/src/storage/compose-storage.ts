@@ -15,6 +15,7 @@ import { CopiesPart } from './copies/copies.part.js';
 import { connectToReceiver } from './copies/copy-connection.js';
 import { MountWatch } from './mount-watch.js';
 import { MountsPart } from './mounts.part.js';
+import { unmountOwnExport } from './own-export.js';
 import { PatientPart } from './patient-part.js';
 import { ReplicatedStoresPart } from './replica/replicated-stores.part.js';
 import { StoreDriver } from './replica/store-driver.js';
@@ -54,6 +55,7 @@ export interface Storage {
   start(): void;
   stop(): Promise<void>;
   disconnectReplica(): Promise<void>;
+  unmountOwnExport(stopSites: () => Promise<void>): Promise<void>;
   /** Returns the storage fields of the node's report, leaving out empty ones. */
   report(): Pick<MachineReport, 'stores' | 'storeReplica' | 'copies' | 'mounts'>;
   /** Receives sites that are moved here from the stores of other nodes. */
@@ -120,6 +122,7 @@ export function composeStorage(context: StorageContext): Storage {
       await Promise.all([watch.stop(), copies.stop(), backups?.stop()]);
     },
     disconnectReplica: () => driver.disconnect(),
+    unmountOwnExport: (stopSites) => unmountOwnExport(host, context.document()?.sections ?? {}, stopSites),
     status: () => [
       ...stores.named().map((store): StoreStatus => ({ ...store, use: 'kept' })),
       ...seen.all().map(({ name, state, detail, since }): StoreStatus => ({

@@ -67,6 +67,12 @@ export class ReplicaPreflight {
     const address = canonicalAddress(wanted.address);
     const { prefixLength } = nextTo(address, first, '/address');
     const near = nextTo(address, second, '/address');
+    // The address would become the source of the second node's own mount, which the store does not accept.
+    if (near.prefixLength !== prefixLength && second.roles.includes('app-server'))
+      throw fault(
+        '/address',
+        `is in a /${prefixLength} network on ${first.name}, but in a /${near.prefixLength} network on ${second.name}`,
+      );
     const use = (await this.useOf(tx, address, context)) ?? describeReservedAddress({ address, prefixLength }, [near]);
     if (use !== null) throw fault('/address', use);
     const linkAddress = canonicalAddress(wanted.linkAddress ?? near.address);

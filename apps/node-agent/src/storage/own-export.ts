@@ -1,0 +1,28 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { DocumentSections } from '#libs/contracts';
+import type { Host } from '#libs/host';
+import { mountAt, usedAt } from '#libs/storage';
+
+const SITES_MS = 20_000;
+const FLUSH_MS = 10_000;
+
+/**
+ * Stops the sites and unmounts the stores that this node both hosts and mounts by NFS. This must precede the end of its
+ * NFS server. Otherwise buffered writes are lost, and the shutdown waits for a server that never returns.
+ */
+export async function unmountOwnExport(
+  host: Pick<Host, 'mounts' | 'commands'>,
+  { mounts = [], stores = [] }: DocumentSections,
+  stopSites: () => Promise<void>,
+): Promise<void> {
+  for (const { id, name, source } of mounts) {
+    if (source.kind !== 'nfs' || !stores.some((store) => store.id === id)) continue;
+    const target = usedAt(name);
+    if (mountAt(await host.mounts.list(), target) === undefined) continue;
+    await Promise.race([stopSites().catch(() => undefined), sleep(SITES_MS, undefined, { ref: false })]);
+    // A process that waits for NFS may survive its timeout.
+    const flush = host.commands.run({ program: 'sync', args: ['-f', target], timeoutMs: FLUSH_MS });
+    await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
+    await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
+  }
+}
