@@ -42,8 +42,10 @@ const servingReplicas: Scenario<StoreCluster> = {
     measure(`replica taken away: ${await cutOff.goesOn()}; ${await cutOff.verify()}`);
     await cluster.untilPageIsServed('shop', uid, SECOND);
 
-    const agent = roles.agent(SECOND);
-    await roles.machine(SECOND).exec(agent.argv('prepare-shutdown'), { env: agent.environment });
+    // The command prepare-shutdown acts only while systemd is stopping, so ask the agent directly.
+    const socket = roles.agent(SECOND).environment['DIRECTORATE_AGENT_SOCKET'] ?? '';
+    const result = await roles.run(SECOND, 'curl', '-sS', '-XPOST', '--unix-socket', socket, 'http://agent/shutdown');
+    measure(`shutdown: ${result}`);
     await cluster.untilSaid(SECOND, 'cat /proc/mounts', /^(?!.*\/srv\/stores\/main)/s);
   },
 };
