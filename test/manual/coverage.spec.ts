@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { EXCEPTIONS, findException } from './exceptions.js';
+import { findStep } from './fixture.js';
+import { findCommands, listCommands, listGuides } from './pages.js';
+import { TOURS } from './tours.js';
+
+const fixtures = TOURS.flatMap(({ pages }) => pages);
+const commands = listGuides().flatMap((page) => listCommands(page).map((command) => ({ page, command })));
+
+/** A command can run if its page has a fixture. Other programs than the CLI, and placeholders, also need a step. */
+function canRun(page: string, command: string): boolean {
+  const needsStep = !command.startsWith('directorate ') || /[ -]ID\b|…/.test(command);
+  return fixtures.some((one) => one.page === page && (!needsStep || findStep(one, command) !== undefined));
+}
+
+describe('commands of the guides', () => {
+  it('are read from code blocks, but not from documents or diagrams', () => {
+    const blocks = ['```\na \\\n  b   # why\n# note\n\nc\n```', '```yaml\nkind: site\n```', '```\nx --> y\n```'];
+    expect(findCommands(blocks.join('\n\n'))).toEqual(['a b', 'c']);
+    expect(commands.length).toBeGreaterThan(300);
+  });
+
+  it('are each run by the tier "manual", or listed in test/manual/exceptions.ts', () => {
+    const left = commands.filter(({ page, command }) => findException(page, command) === undefined);
+    expect(left.filter(({ page, command }) => !canRun(page, command))).toEqual([]);
+  });
+
+  it('match each exception as often as it says', () => {
+    const found = commands.map(({ page, command }) => findException(page, command));
+    const counted = EXCEPTIONS.map((one) => ({ ...one, count: found.filter((other) => other === one).length }));
+    expect(counted).toEqual(EXCEPTIONS);
+  });
+
+  it('include one for each step of a fixture', () => {
+    const unusedSteps = fixtures.flatMap(({ page, steps = {} }) =>
+      Object.keys(steps).filter((beginning) => !listCommands(page).some((command) => command.startsWith(beginning))),
+    );
+    expect(unusedSteps).toEqual([]);
+  });
+});
