@@ -161,22 +161,6 @@ export const STORAGE = [
   { package: 'rsync', anyOf: ['/usr/bin/rsync'] },
 ];
 
-/** The programs that the benchmarks compare against, and the lab packages that they need. */
-export const BENCH = [
-  KEEPALIVED,
-  { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] },
-  ...BROWSER,
-  ...STORAGE,
-  ...SITES,
-  ...UPLOADS,
-  ...DATABASES,
-  PEBBLE,
-  KANNEL,
-  ETCD,
-  { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
-  { package: 'curl', anyOf: ['/usr/bin/curl'] },
-];
-
 /**
  * Packages for the scenarios: servers for checks, storage and sites, the director to adopt, and the client's browser.
  */
@@ -200,6 +184,31 @@ export const INSTALL = [
   { package: 'e2fsprogs', anyOf: ['/usr/sbin/mkfs.ext4', '/sbin/mkfs.ext4'] },
   { package: 'openssh-client', anyOf: ['/usr/bin/ssh'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
+];
+
+/** The servers of the whole-cluster test run User-Mode Linux, for which some kernel modules have to be compiled. */
+export const WHOLE_CLUSTER = [
+  ...INSTALL,
+  PEBBLE,
+  ...['gcc', 'make', 'flex', 'bison', 'bc'].map((name) => ({ package: name, anyOf: [`/usr/bin/${name}`] })),
+  { package: 'libc6-dev', anyOf: ['/usr/include/stdio.h'] },
+  { package: 'xz-utils', anyOf: ['/usr/bin/xz'] },
+  { package: 'kmod', anyOf: ['/usr/sbin/depmod', '/sbin/depmod'] },
+];
+
+/** The programs that the benchmarks compare against, and the lab packages that they need. */
+export const BENCH = [
+  KEEPALIVED,
+  ...WHOLE_CLUSTER,
+  { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] },
+  ...BROWSER,
+  ...STORAGE,
+  ...SITES,
+  ...UPLOADS,
+  ...DATABASES,
+  KANNEL,
+  ETCD,
+  { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
 ];
 
 const APT_ENV = { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' };

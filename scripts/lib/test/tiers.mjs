@@ -1,6 +1,19 @@
 import { join } from 'node:path';
 import { fetchContents } from '../package/contents.mjs';
-import { DATABASES, DRBD, E2E, ETCD, INSTALL, KEEPALIVED, LAB, MODEMS, PEBBLE, SITES, UPLOADS } from '../packages.mjs';
+import {
+  DATABASES,
+  DRBD,
+  E2E,
+  ETCD,
+  INSTALL,
+  KEEPALIVED,
+  LAB,
+  MODEMS,
+  PEBBLE,
+  SITES,
+  UPLOADS,
+  WHOLE_CLUSTER,
+} from '../packages.mjs';
 import { bin, STATE } from '../project.mjs';
 import { countScenarios, countSpecs } from './counts.mjs';
 import { inOwnNetwork } from './own-network.mjs';
@@ -117,6 +130,15 @@ export const TIERS = [
   installation('install-pairs', 'a director pair and a manager pair under systemd', 'director-pair', 'manager-pair'),
   installation('install-shutdown', 'updates of programs and a clean shutdown under systemd', 'shutdown'),
   installation('install-hosting', 'PHP, databases, SFTP and cron jobs under systemd', 'hosting'),
+  {
+    name: 'whole-cluster',
+    what: 'two servers that do everything, through power cuts, reboots and upgrades',
+    stage: 'lab',
+    packages: WHOLE_CLUSTER,
+    command: node('dist/test/whole-cluster/run.js'),
+    ...scenarios,
+    timeoutMinutes: 120,
+  },
 ].map((tier) => ({ timeoutMinutes: 20, ...tier }));
 
 /** A failure in one of these stages ends the run at once. */
