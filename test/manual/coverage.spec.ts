@@ -1,16 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { EXCEPTIONS, findException } from './exceptions.js';
-import { findStep } from './fixture.js';
-import { findCommands, listCommands, listGuides } from './pages.js';
+import { findStep, selectCommands } from './fixture.js';
+import { type Command, findCommands, listCommands, listGuides } from './pages.js';
 import { TOURS } from './tours.js';
 
 const fixtures = TOURS.flatMap(({ pages }) => pages);
-const commands = listGuides().flatMap((page) => listCommands(page).map((command) => ({ page, command })));
+const commands = listGuides().flatMap(listCommands);
 
-/** A command can run if its page has a fixture. Other programs than the CLI, and placeholders, also need a step. */
-function canRun(page: string, command: string): boolean {
+/** A command can run if its section has a fixture. Other programs than the CLI, and placeholders, also need a step. */
+function canRun({ page, section, command }: Command): boolean {
   const needsStep = !command.startsWith('directorate ') || /[ -]ID\b|…/.test(command);
-  return fixtures.some((one) => one.page === page && (!needsStep || findStep(one, command) !== undefined));
+  return fixtures
+    .filter((one) => one.page === page && (one.sections?.includes(section) ?? true))
+    .some((one) => !needsStep || findStep(one, command) !== undefined);
 }
 
 describe('commands of the guides', () => {
@@ -21,19 +23,21 @@ describe('commands of the guides', () => {
   });
 
   it('are each run by the tier "manual", or listed in test/manual/exceptions.ts', () => {
-    const left = commands.filter(({ page, command }) => findException(page, command) === undefined);
-    expect(left.filter(({ page, command }) => !canRun(page, command))).toEqual([]);
+    const left = commands.filter((one) => findException(one) === undefined);
+    expect(left.filter((one) => !canRun(one))).toEqual([]);
   });
 
   it('match each exception as often as it says', () => {
-    const found = commands.map(({ page, command }) => findException(page, command));
+    const found = commands.map(findException);
     const counted = EXCEPTIONS.map((one) => ({ ...one, count: found.filter((other) => other === one).length }));
     expect(counted).toEqual(EXCEPTIONS);
   });
 
   it('include one for each step of a fixture', () => {
-    const unusedSteps = fixtures.flatMap(({ page, steps = {} }) =>
-      Object.keys(steps).filter((beginning) => !listCommands(page).some((command) => command.startsWith(beginning))),
+    const unusedSteps = fixtures.flatMap((fixture) =>
+      Object.keys(fixture.steps ?? {}).filter(
+        (beginning) => !selectCommands(fixture).some(({ command }) => command.startsWith(beginning)),
+      ),
     );
     expect(unusedSteps).toEqual([]);
   });

@@ -1,6 +1,10 @@
+import type { Command } from './pages.js';
+
 interface Exception {
   /** Matches `PAGE: COMMAND`. */
   readonly pattern: RegExp;
+  /** Limits the exception to the commands under this heading. */
+  readonly section?: string;
   /** How many commands this is the first exception for. It keeps a new command from being left out unnoticed. */
   readonly count: number;
   readonly reason: string;
@@ -29,21 +33,27 @@ export const EXCEPTIONS: readonly Exception[] = [
     reason: 'They need a kernel with DRBD, or hosts that can reboot.',
   },
   {
-    pattern: /^(sites|applications|databases|storage|site-backups|nodes)\.md: /,
-    count: 59,
-    reason: 'No fixture yet. The tier `install-hosting` runs some of them.',
+    pattern: /^deployment\.md: directorate stores (replicate|list)/,
+    count: 4,
+    reason: 'They create a replica and wait for it, which needs a kernel with DRBD.',
   },
   {
-    pattern: /^(deployment|redundancy|redundancy-groups|manager-pair|sms-pairs|two-machines)\.md: /,
-    count: 87,
-    reason: 'No fixture yet. Most of them need voters.',
+    pattern: /^storage\.md: directorate stores examine /,
+    count: 1,
+    reason: 'It tests an external NFS server, which needs a kernel with nfsd.',
   },
   {
-    pattern: /^(sms|sms-links|sms-campaigns|sms-migration|sms-outages|alarms|events-and-webhooks)\.md: /,
-    count: 68,
-    reason: 'No fixture yet. They need SMS gateways, or receivers for notifications.',
+    pattern: /^nodes\.md: directorate nodes install-packages /,
+    count: 1,
+    reason: 'It needs an agent that was installed from its package, systemd and a package mirror.',
+  },
+  {
+    pattern: /^deployment\.md: /,
+    section: 'No single store',
+    count: 4,
+    reason: 'No fixture yet. They add the nodes and the store of the layout.',
   },
 ];
 
-export const findException = (page: string, command: string): Exception | undefined =>
-  EXCEPTIONS.find(({ pattern }) => pattern.test(`${page}: ${command}`));
+export const findException = ({ page, section, command }: Command): Exception | undefined =>
+  EXCEPTIONS.find((one) => one.pattern.test(`${page}: ${command}`) && (one.section ?? section) === section);

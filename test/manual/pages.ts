@@ -18,4 +18,18 @@ export function findCommands(markdown: string): string[] {
     .filter((line) => line !== '');
 }
 
-export const listCommands = (page: string): string[] => findCommands(readPage(page));
+export interface Command {
+  readonly page: string;
+  /** The nearest heading above the command. It is empty under the title of the page. */
+  readonly section: string;
+  readonly command: string;
+}
+
+export function listCommands(page: string): Command[] {
+  return readPage(page)
+    .split(/^(?=##+ )/m)
+    .flatMap((text) => {
+      const [, section = ''] = /^##+ (.*)/.exec(text) ?? [];
+      return findCommands(text).map((command) => ({ page, section, command }));
+    });
+}

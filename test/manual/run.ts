@@ -4,9 +4,10 @@
  *
  * usage: run.js [TOUR…]
  */
-import { mkdirSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { LocalPrograms, Runner, tiedToOwner } from '../../lab/src/index.js';
+import { fetchWordpressArchive } from '../../lab/src/programs/wordpress-archive.js';
 import { STATE } from './hosts.js';
 import { TOURS } from './tours.js';
 
@@ -14,6 +15,7 @@ const UNSHARE = ['unshare', '--net', '--mount', '--pid', '--fork', '--kill-child
 const SETUP = `for path in /run /srv; do mount -t tmpfs -o mode=755 own $path; done
 mkdir ${STATE} /srv/imports /srv/exported-stores
 mount --bind "$0" ${STATE}
+mount --bind "$0/imports" /srv/imports
 exec "$@"`;
 
 const totals = { passed: 0, failed: 0 };
@@ -25,13 +27,16 @@ function countLine(line: string): void {
 }
 
 for (const name of process.argv.length > 2 ? process.argv.slice(2) : TOURS.map((tour) => tour.name)) {
-  if (!TOURS.some((tour) => tour.name === name)) {
-    countLine(`✗ There is no tour ${name}. The tours are: ${TOURS.map((tour) => tour.name).join(', ')}.`);
+  const tour = TOURS.find((one) => one.name === name);
+  if (tour === undefined) {
+    countLine(`✗ There is no tour ${name}. The tours are: ${TOURS.map((one) => one.name).join(', ')}.`);
     continue;
   }
   const directory = resolve('.state/manual', name);
   rmSync(directory, { recursive: true, force: true });
-  mkdirSync(directory, { recursive: true, mode: 0o755 });
+  mkdirSync(join(directory, 'imports'), { recursive: true, mode: 0o755 });
+  if (tour.needsWordpress === true)
+    copyFileSync(await fetchWordpressArchive(resolve('.state')), join(directory, 'imports/wordpress.tar.gz'));
   const argv = [...UNSHARE, 'sh', '-ec', SETUP, directory, process.execPath, 'dist/test/manual/follow.js', name];
   const { code } = await (
     await new Runner(new LocalPrograms()).spawn(tiedToOwner(argv), { cwd: process.cwd(), onLine: countLine })

@@ -1,6 +1,5 @@
-import { PASSWORD, type Tour } from '../fixture.js';
+import { firstOf, PASSWORD, type Tour } from '../fixture.js';
 
-const newest = (list: string): string => `directorate ${list} -o name | sed -n 1p`;
 const REVISION = `directorate revisions list | awk 'NR == 2 { print $1 }'`;
 const FORMER_REVISION = `echo $(( $(${REVISION}) - 1 ))`;
 const startWebServer = (host: string): string =>
@@ -23,7 +22,7 @@ export const BALANCING: Tour = {
         'directorate revisions compare': { fill: { '41 42': `echo $(${FORMER_REVISION}) $(${REVISION})` } },
         'directorate revisions undo': { fill: { 42: REVISION } },
         'directorate revisions restore': { fill: { 41: FORMER_REVISION } },
-        'directorate change-sets a': { fill: { ID: newest('change-sets list') } },
+        'directorate change-sets a': { fill: { ID: firstOf('change-sets list') } },
       },
     },
     {
@@ -44,8 +43,8 @@ export const BALANCING: Tour = {
         printf 'virtual=192.0.2.90:80\\n\\treal=192.0.2.9:80 gate\\n\\tprotocol=tcp\\n' >/etc/ha.d/ldirectord.cf
         printf -- '-A -t 192.0.2.90:80 -s rr\\n-a -t 192.0.2.90:80 -r 192.0.2.9:80 -g -w 1\\n' >saved.txt`,
       steps: {
-        'directorate import show': { fill: { ID: newest('import list') } },
-        'directorate import adopt': { fill: { ID: newest('import list') } },
+        'directorate import show': { fill: { ID: firstOf('import list') } },
+        'directorate import adopt': { fill: { ID: firstOf('import list') } },
       },
     },
   ],
