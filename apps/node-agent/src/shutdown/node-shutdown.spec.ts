@@ -44,7 +44,7 @@ describe(NodeShutdown.name, () => {
     const shutdown = new NodeShutdown(shutdownStages(parts), clock, silent);
     const [result, again] = [shutdown.prepare(), shutdown.prepare()];
     await yieldToTasks();
-    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway', 'withdraw']);
+    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway']);
     clock.pass(45_000);
     expect((await result).failures).toEqual([
       'Could not drain the sites: no end in 45 s',
@@ -52,6 +52,7 @@ describe(NodeShutdown.name, () => {
     ]);
     await again;
     expect(calls).toEqual([
+      'withdraw',
       'hand over others',
       'await stores',
       'hand over all',

@@ -27,16 +27,17 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
   const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
   const handOverServices = (): Promise<void> => redundancy.handOverRoles(({ kind }) => kind !== 'manager');
   return [
-    // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
     {
       limitSeconds: 45,
       steps: [
         { name: 'stop restarting updated programs', run: () => programUpdates.stop() },
         { name: 'drain the sites', run: () => sites.drain() },
         { name: 'drain the SMS gateway', run: () => sms.drain() },
-        { name: 'hand over the virtual IPs', run: () => failover.withdraw() },
       ],
     },
+    // The next director may not know the newest connections yet. After the drain, it picks the same server for them.
+    // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
+    { limitSeconds: 30, steps: [{ name: 'hand over the virtual IPs', run: () => failover.withdraw() }] },
     // Requests wait while a store or database moves, so that happens after this node's own visitors have left.
     {
       limitSeconds: 70,
