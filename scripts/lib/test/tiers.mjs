@@ -126,6 +126,7 @@ export const TIERS = [
     command: node('dist/test/manual/run.js'),
     ...scenarios,
     progress: /^(✗ .*)$/,
+    timeoutMinutes: 120,
   },
   installation('install', 'fresh Debian hosts, from apt install to apt purge'),
   installation('install-pairs', 'a director pair and a manager pair under systemd', 'director-pair', 'manager-pair'),
