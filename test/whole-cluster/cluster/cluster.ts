@@ -15,7 +15,7 @@ import { ROLE_ADDRESSES, SERVERS, WITNESS } from './layout.js';
 export const CLUSTER_DIRECTORY = join(INSTALL_STATE, 'whole-cluster');
 export const TOKEN_FILE = join(CLUSTER_DIRECTORY, 'token');
 export const CA_FILE = join(CLUSTER_DIRECTORY, 'ca.pem');
-/** How long the cluster may take to recover. It only has to tell a slow host from a cluster that needs a person. */
+/** How long the cluster may take to recover. It is long enough for a slow host, so a cluster that misses it needs a person. */
 export const RECOVERY_MS = 600_000;
 const API_TIMEOUT_MS = 45_000;
 
