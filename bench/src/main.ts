@@ -27,7 +27,6 @@ import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 import { takeover } from './takeover/takeover.js';
-import { wholeCluster } from './whole-cluster/whole-cluster.js';
 import { hostingBenches } from './wordpress/wordpress.js';
 
 const BENCHES: readonly Bench[] = [
@@ -38,7 +37,6 @@ const BENCHES: readonly Bench[] = [
   coreTimes,
   roles,
   managerTakeover,
-  wholeCluster,
   idleAgent,
   apiReads,
   panelLoad,
