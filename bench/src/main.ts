@@ -27,6 +27,7 @@ import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 import { takeover } from './takeover/takeover.js';
+import { wholeCluster } from './whole-cluster/whole-cluster.js';
 import { hostingBenches } from './wordpress/wordpress.js';
 
 const BENCHES: readonly Bench[] = [
@@ -37,6 +38,7 @@ const BENCHES: readonly Bench[] = [
   coreTimes,
   roles,
   managerTakeover,
+  wholeCluster,
   idleAgent,
   apiReads,
   panelLoad,

@@ -742,6 +742,7 @@ describe('a site', () => {
     expect(await links.allInnerTexts()).toEqual(['Sites', 'API tokens', 'Sessions']);
     await own.getByRole('button', { name: 'Test on every node' }).click();
     await own.getByRole('list', { name: 'Test on every node' }).waitFor();
+    await own.getByRole('button', { name: 'Back up now' }).waitFor();
     await expectFit(own, 'customer-site');
     await own.getByRole('button', { name: 'Change web server…' }).click();
     await own.getByLabel('Use Apache behind nginx').check();

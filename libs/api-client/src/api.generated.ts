@@ -10813,14 +10813,14 @@ export interface components {
             reason: string;
             /**
              * @description The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
-             *     `storage`, `sites`, `sms` and `redundancy` if the cluster uses that part.
+             *     `storage`, `sites`, `databases`, `uploads`, `sms` and `redundancy` if the cluster uses that part.
              */
             parts: components["schemas"]["PartView"][];
             /** @description Everything that is not `up`, worst first. At most 100 problems are listed. */
             problems: components["schemas"]["HealthProblemView"][];
             /**
-             * @description The number of raised alarms with `isOutage`: stores, sites, SMS services and writer roles that are not serving
-             *     clients.
+             * @description The number of raised alarms with `isOutage`: stores, sites, database services, SMS services and writer roles that
+             *     are not serving clients.
              */
             outages: number;
             /** @description The number of raised alarms that have not been acknowledged. */

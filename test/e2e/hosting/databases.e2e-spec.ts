@@ -229,6 +229,26 @@ describe('a database', () => {
     await whileReporting({}, readAlarms).toBe('');
   });
 
+  it("counts in the cluster's health", async () => {
+    const readPart = async () => {
+      const { parts } = (await admin.get('/health')).body as Schemas['HealthView'];
+      return parts.find(({ name }) => name === 'databases');
+    };
+    const reason = 'The database service main is down: node-1: MariaDB has crashed.';
+    await whileReporting({ state: 'failed', detail: 'MariaDB has crashed.' }, readPart).toMatchObject({
+      state: 'down',
+      reason,
+    });
+    await whileReporting({}, readPart).toMatchObject({ state: 'up' });
+  });
+
+  it('is not called missing while its node leaves the sizes out of its reports', async () => {
+    const readReason = async () => (await listDatabases('shop'))[0]?.status.reason;
+    // As after a restart of the manager, no earlier report has the sizes.
+    await whileReporting({ id: siteIds.blog }, readReason).toContain('It is starting.');
+    await whileReporting({ isUsageOmitted: true }, readReason).toBe('Its node has not reported on it yet.');
+  });
+
   it('is dumped and imported on the node that serves it', async () => {
     await one.report();
     expect(await cli('sites databases dump shop shop_wp --wait')).toContain('/srv/imports/shop_wp.sql.gz');

@@ -24,6 +24,7 @@ import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
 import { GapMeter } from './roles/gap-meter.js';
+import type { RoleFilter } from './roles/hand-over-roles.js';
 import { RestartNoteFile } from './roles/restart-note-file.js';
 import { SegmentChecks } from './roles/segment-checks.js';
 import { WriterRolesPart } from './roles/writer-roles.part.js';
@@ -58,7 +59,7 @@ export interface Redundancy {
   stop(): Promise<void>;
   /** Stops, but leaves the roles that are active here to the next agent process. */
   stopForRestart(): Promise<void>;
-  handOverRoles(): Promise<void>;
+  handOverRoles(isChosen: RoleFilter): Promise<void>;
   passLead(): Promise<void>;
   programs(): Promise<RunningProgram[]>;
   testFence(): Promise<void>;
@@ -170,7 +171,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       await partnership.reconcile(null);
       log.info('the writer roles keep running, and wait for the next agent');
     },
-    handOverRoles: () => roles.handOver(clock).then(() => void readHolderIds()),
+    handOverRoles: (isChosen) => roles.handOver(isChosen, clock).then(() => void readHolderIds()),
     passLead: () => arbiter.part.passLead(readHolderIds()),
     programs: async () => [...(await arbiter.part.programs(readHolderIds())), ...(await managerPair.programs())],
     readEtcdVersion,

@@ -58,6 +58,7 @@ export type AlarmCode = (typeof ALARM_CODES)[number];
 export const OUTAGE_PARTS: Partial<Record<AlarmCode, string>> = {
   'store-state': 'storage',
   'site-state': 'sites',
+  'database-service': 'databases',
   'sms-gateways': 'sms',
   'role-unserved': 'redundancy',
 };
