@@ -47,6 +47,7 @@ const SERVICES = [
   'freeradius.service',
   'kamailio.service',
   'kannel.service',
+  'knot.service',
   'nginx.service',
   'proftpd.service',
   'ssh.service',
@@ -120,6 +121,13 @@ export const UPLOADS = [
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
 
+/** The name server, and BIND's tools as its clients. */
+export const DNS = [
+  { package: 'knot', anyOf: ['/usr/sbin/knotd'] },
+  { package: 'bind9-dnsutils', anyOf: ['/usr/bin/delv'] },
+  { package: 'bind9-utils', anyOf: ['/usr/bin/named-compilezone', '/usr/sbin/named-compilezone'] },
+];
+
 /** What the specs of database services need. */
 export const DATABASES = [
   { package: 'mariadb-server', anyOf: ['/usr/bin/mariadbd-safe'] },
@@ -174,6 +182,7 @@ export const LAB = [
   ...SITES,
   ...UPLOADS,
   ...DATABASES,
+  ...DNS,
   PEBBLE,
   KEEPALIVED,
   ETCD,
@@ -183,7 +192,18 @@ export const LAB = [
 ];
 
 /** What the commands of the guides need, on the nodes and on the servers that the guides name. */
-export const MANUAL = [...SITES, ...UPLOADS, ...DATABASES, ETCD, KEEPALIVED, FENCE, SSH_SERVER, MAIL_SERVER, RSYNC];
+export const MANUAL = [
+  ...SITES,
+  ...UPLOADS,
+  ...DATABASES,
+  ...DNS,
+  ETCD,
+  KEEPALIVED,
+  FENCE,
+  SSH_SERVER,
+  MAIL_SERVER,
+  RSYNC,
+];
 
 /** Tools that create fresh hosts for the installation test. */
 export const INSTALL = [
@@ -213,8 +233,10 @@ export const BENCH = [
   ...SITES,
   ...UPLOADS,
   ...DATABASES,
+  ...DNS,
   KANNEL,
   ETCD,
+  { package: 'dnsperf', anyOf: ['/usr/bin/dnsperf'] },
   { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
 ];
 

@@ -46,3 +46,4 @@ export * from './alarm-ways.js';
 export * from './manager-watchdog.js';
 export * from './uploads.js';
 export * from './wordpress.js';
+export * from './dns.js';

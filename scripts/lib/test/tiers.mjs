@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { fetchContents } from '../package/contents.mjs';
 import {
   DATABASES,
+  DNS,
   DRBD,
   E2E,
   ETCD,
@@ -80,7 +81,7 @@ export const TIERS = [
     what: 'specs that need root or real programs',
     stage: 'system',
     lane: 'specs',
-    packages: [...SITES, ...UPLOADS, ...DATABASES, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE],
+    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE],
     ...vitest('system'),
   },
   {
@@ -96,7 +97,7 @@ export const TIERS = [
     name: 'e2e',
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
     stage: 'e2e',
-    packages: [...E2E, ETCD],
+    packages: [...E2E, ...DNS, ETCD],
     timeoutMinutes: 60,
     ...e2e,
     command: inOwnNetwork(e2e.command),
