@@ -31,6 +31,7 @@ import type { SiteLogs } from './sites/logs/site-logs.js';
 import type { SitesPart } from './sites/sites.part.js';
 import type { HostMonitorsPart } from './sms/host-monitors.part.js';
 import type { SmsPart } from './sms/sms.part.js';
+import type { DnsPart } from './dns/dns.part.js';
 import type { UploadsPart } from './uploads/uploads.part.js';
 import type { Storage } from './storage/compose-storage.js';
 import type { StatisticsCollector } from './statistics/statistics-collector.js';
@@ -53,6 +54,7 @@ export interface AgentParts {
   readonly hostMonitors: HostMonitorsPart;
   readonly sms: SmsPart;
   readonly uploads: UploadsPart;
+  readonly dns: DnsPart;
   readonly storage: Storage;
   readonly databases: Databases;
   readonly addressWatch: AddressWatch;
@@ -181,6 +183,7 @@ export class Agent {
       parts.cron.load(),
       parts.sms.load(),
       parts.uploads.load(),
+      parts.dns.load(),
       parts.storage.load(),
       parts.databases.load(),
       parts.serviceRecords.load(),

@@ -15,6 +15,7 @@ import { observedSite } from './sites.js';
 import { HOST_MONITORS_MAX, observedHostMonitor } from './sms/host-monitors.js';
 import { statisticsReport } from './statistics.js';
 import { observedCopy, observedMount, observedReplica, observedStore } from './storage.js';
+import { observedNameServer } from './dns.js';
 import { observedUploadServer } from './uploads.js';
 import {
   device,
@@ -246,6 +247,8 @@ export const machineReport = z.object({
   php: observedPhp.optional(),
   /** Sent only while the document has the section `uploads`. */
   uploadServers: z.array(observedUploadServer).max(8).optional(),
+  /** Sent only while the document has the section `dns`. */
+  nameServer: observedNameServer.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
   /** `arbiter` and the next two fields are each sent only while the document has the section of the same name. */

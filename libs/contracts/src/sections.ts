@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { backupSchedule } from './backups.js';
 import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
+import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
@@ -42,6 +43,8 @@ export const documentSections = z.object({
   outsideCopies: z.array(outsideCopy).max(64).optional(),
   /** The keys of this node's SFTP and FTPS servers. Their accounts are in the entries of the sites. */
   uploads: uploadsSection.optional(),
+  /** The zones that this node's name server serves. */
+  dns: dnsSection.optional(),
   /** The ACME challenges that this node answers for the panel and the SMS gateways. */
   challenges: challengesSection.optional(),
   /** The configuration of this node's SMS gateway. */
@@ -78,6 +81,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',
   uploads: 'SFTP',
+  dns: 'DNS',
   challenges: 'certificates for service domains',
   sms: 'SMS gateway',
   hostMonitors: 'host monitors',

@@ -18,6 +18,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     databaseSockets = [],
     sites,
     uploads,
+    dns,
   } = sections;
   return {
     ...when(stores.length > 0, KEEPING_PROGRAMS),
@@ -34,6 +35,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     ),
     ...when(databaseSockets.length > 0, { socat: 'socat' }),
     ...when(uploads !== undefined, { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' }),
+    ...when(dns !== undefined, { knotd: 'knot' }),
     ...(sites === undefined ? {} : listNeedsOfSites(sites, newestPhp)),
   };
 }

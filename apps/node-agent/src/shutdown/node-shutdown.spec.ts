@@ -18,6 +18,7 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
   return {
     sites: { drain: step('drain sites'), stopServers: step('stop nginx') },
     sms: { drain: step('drain gateway'), stopGateway: step('stop gateway') },
+    dns: { drain: step('drain name server') },
     failover: { withdraw: step('withdraw') },
     redundancy: {
       handOverRoles: (isChosen) => step(isChosen({ kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
@@ -44,7 +45,7 @@ describe(NodeShutdown.name, () => {
     const shutdown = new NodeShutdown(shutdownStages(parts), clock, silent);
     const [result, again] = [shutdown.prepare(), shutdown.prepare()];
     await yieldToTasks();
-    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway']);
+    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway', 'drain name server']);
     clock.pass(45_000);
     expect((await result).failures).toEqual([
       'Could not drain the sites: no end in 45 s',

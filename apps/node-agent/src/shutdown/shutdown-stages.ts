@@ -1,3 +1,4 @@
+import type { DnsPart } from '../dns/dns.part.js';
 import type { FailoverWatch } from '../failover/failover-watch.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { ProgramUpdates } from '../programs/program-updates.js';
@@ -10,6 +11,7 @@ import type { ShutdownStage } from './node-shutdown.js';
 export interface ShutdownParts {
   readonly sites: Pick<SitesPart, 'drain' | 'stopServers'>;
   readonly sms: Pick<SmsPart, 'drain' | 'stopGateway'>;
+  readonly dns: Pick<DnsPart, 'drain'>;
   readonly failover: Pick<FailoverWatch, 'withdraw'>;
   readonly redundancy: Pick<Redundancy, 'handOverRoles' | 'stop' | 'passLead'>;
   readonly storage: Pick<Storage, 'disconnectReplica' | 'unmountOwnExport' | 'waitForFailovers'>;
@@ -22,7 +24,7 @@ export interface ShutdownParts {
  * to less than `TimeoutStopSec` of directorate-shutdown.service.
  */
 export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
-  const { sites, sms, failover, redundancy, storage, reconciler, programUpdates } = parts;
+  const { sites, sms, dns, failover, redundancy, storage, reconciler, programUpdates } = parts;
   let stoppingSites: Promise<void> | undefined;
   const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
   const handOverServices = (): Promise<void> => redundancy.handOverRoles(({ kind }) => kind !== 'manager');
@@ -33,6 +35,7 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
         { name: 'stop restarting updated programs', run: () => programUpdates.stop() },
         { name: 'drain the sites', run: () => sites.drain() },
         { name: 'drain the SMS gateway', run: () => sms.drain() },
+        { name: 'drain the name server', run: () => dns.drain() },
       ],
     },
     // The next director may not know the newest connections yet. After the drain, it picks the same server for them.
