@@ -42,6 +42,8 @@ const NOUNS: Readonly<Record<string, string>> = {
   manager: 'cluster',
   stores: 'storage',
   'backup-schedules': 'storage',
+  'dns-services': 'sites',
+  'dns-zones': 'sites',
   'mail-relays': 'sites',
   'database-services': 'storage',
   databases: 'sites',

@@ -65,7 +65,7 @@ export class Pebble {
     private readonly child: ChildProcess,
   ) {}
 
-  static async start(dns: TestDns, httpPort: number, settings: object = {}): Promise<Pebble> {
+  static async start(dns: Pick<TestDns, 'address'>, httpPort: number, settings: object = {}): Promise<Pebble> {
     const directory = await mkdtemp(join(tmpdir(), 'dtest-pebble-'));
     const [port, now] = [await freePort(), new Date()];
     const ca = await createCa({ clusterId: 'pebble', now, years: 1 });

@@ -51,6 +51,7 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
     new Option(`${flag} ${value}`, help).makeOptionMandatory(verb === 'add' && fallback === undefined);
   switch (field.type) {
     case 'text':
+      if (field.isList === true) return [option('<list>').argParser(commaList)];
       return [field.isPem === true ? option('<file>').argParser(readPem) : option('<text>')];
     case 'integer':
       return [unit === '' ? option('<number>').argParser(wholeNumber) : option('<duration>').argParser(duration)];

@@ -21,6 +21,7 @@ import type { HealthView } from './health.dto.js';
 import {
   ignoreAppServersInMaintenance,
   judgeDatabaseService,
+  judgeDns,
   judgeUploads,
   readHostingConditions,
 } from './hosting-conditions.js';
@@ -114,6 +115,7 @@ export class HealthService {
     return {
       ...(hasHosting ? await this.readHosting(machines) : {}),
       databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases() : [],
+      dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
       sms: machines.some(isGateway) ? judgeSms(await this.sms.read()) : [],
       redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
     };

@@ -3,6 +3,8 @@ import { shownDomain } from '#libs/sites';
 import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { APPLY_PATIENCE_MS } from '../../fleet/observations/patience.js';
+import { combineConditions } from '../../hosting/combine-conditions.js';
+import { judgeNameServer } from '../../hosting/dns/name-servers.js';
 import type { ReportingNode } from '../../hosting/reports.js';
 import type { SiteEntity } from '../../hosting/sites/site.entity.js';
 import { ServedSites, type SiteCondition } from '../../hosting/sites/site-status.js';
@@ -96,4 +98,14 @@ export function judgeUploads(nodes: readonly ReportingNode[]): Condition[] {
   const servers = nodes.filter(({ roles, report }) => roles.includes('app-server') && report !== null);
   const protocols = new Set(servers.flatMap(({ report }) => report?.uploadServers ?? []).map((one) => one.protocol));
   return [...protocols].map((protocol) => judgeUploadServers(servers, [protocol]));
+}
+
+/** Judges the name servers, if any node runs one. A silent node is left out, because it is a problem of its own. */
+export function judgeDns(nodes: readonly ReportingNode[]): Condition[] {
+  const servers = nodes.filter(({ report }) => report?.nameServer !== undefined);
+  if (servers.length === 0) return [];
+  const condition = combineConditions(servers.map(judgeNameServer), 'Every name server answers.');
+  const failing = servers.find(({ report }) => report?.nameServer?.failedZones.length !== 0);
+  if (condition.state !== 'up' || failing === undefined) return [condition];
+  return [{ state: 'degraded', reason: `The name server on ${failing.name} cannot load all zones.` }];
 }

@@ -27,6 +27,7 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'upload-server',
+  'name-server',
   'database-service',
   'database-backup',
   'database-quota',

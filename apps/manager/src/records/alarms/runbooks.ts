@@ -265,6 +265,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       "Otherwise read the logs in the directory uploads of the agent's state directory. The agent keeps trying to start the server.",
     ],
   },
+  'name-server': {
+    meaning: 'A node with the role dns cannot run Knot DNS, or cannot load the current records of a zone.',
+    effect:
+      'If Knot does not answer, questions go to the other nodes. If it only cannot load a zone, it gives outdated or no answers for that zone.',
+    steps: [
+      'If Knot is missing, run "apt install knot && systemctl disable --now knot" on the node.',
+      'If another program uses port 53, stop that program. The alarm names it.',
+      "Otherwise check the free space in /var/lib/directorate-dns, and read dns/log/knot.log in the agent's state directory.",
+    ],
+  },
   'database-service': {
     meaning: 'No node serves a database service, or its writer is running out of free space.',
     effect: 'Without a writer, the sites on this service cannot use their databases. On a full disk, all writes stop.',
