@@ -19,7 +19,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     pattern: /: (apt install|systemctl|directorate-setup) /,
-    count: 38,
+    count: 40,
     reason: 'They need systemd. The installation test runs those of the first installation and of the hosting guides.',
   },
   {
@@ -36,6 +36,11 @@ export const EXCEPTIONS: readonly Exception[] = [
     pattern: /^deployment\.md: directorate stores (replicate|list)/,
     count: 4,
     reason: 'They create a replica and wait for it, which needs a kernel with DRBD.',
+  },
+  {
+    pattern: /^dns\.md: directorate sites dns check /,
+    count: 1,
+    reason: 'It asks the public DNS. The e2e spec of DNS runs it against a name server of its own.',
   },
   {
     pattern: /^storage\.md: directorate stores examine /,

@@ -43,6 +43,28 @@ export const SITES: Tour = {
   ],
 };
 
+export const DNS: Tour = {
+  name: 'dns',
+  network: '192.0.2',
+  hosts: { 'node-1': ['director', 'storage', 'app-server'], 'node-2': ['app-server'] },
+  pages: [
+    {
+      page: 'dns.md',
+      before: `directorate addresses add 192.0.2.80 --wait
+        directorate stores add main --node node-1 --size 100G --wait
+        directorate sites add shop.example --wait`,
+      steps: {
+        'directorate sites dns records': { shows: /^www +A .* 192\.0\.2\.80$/m },
+        'directorate sites dns update shop shop.example --zone-file': {
+          before: `echo '@ 1h IN MX 10 mail.example.net.' >shop.example.db`,
+        },
+        'directorate sites dns show': { isRepeated: true, shows: /Every name server has the zone/ },
+        'directorate sites dns-services update': { stdin: 'b25seSBmb3IgdGhlIHRvdXIgb2YgdGhlIGd1aWRlcw==\n' },
+      },
+    },
+  ],
+};
+
 export const STORAGE: Tour = {
   name: 'storage',
   network: '10.77.0',
