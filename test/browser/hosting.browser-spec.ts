@@ -507,6 +507,8 @@ describe('a site', () => {
     await expectFit(page, 'site-dns');
     await button('Delete @ MX').click();
     await dialog.getByRole('button', { name: 'Delete' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await records.getByText('pages.example.net.').waitFor();
     await records.getByText('10 mail.example.net.', { exact: true }).waitFor({ state: 'detached' });
     expect(await records.getByText('pages.example.net.').count()).toBe(1);
   });
