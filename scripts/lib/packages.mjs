@@ -78,7 +78,7 @@ const FENCE = { package: 'fence-agents', anyOf: ['/usr/sbin/fence_redfish'] };
 
 const SSH_SERVER = { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] };
 const MAIL_SERVER = { package: 'python3-aiosmtpd', anyOf: ['/usr/bin/aiosmtpd'] };
-const RSYNC = { package: 'rsync', anyOf: ['/usr/bin/rsync'] };
+export const RSYNC = { package: 'rsync', anyOf: ['/usr/bin/rsync'] };
 
 /** A CA for tests, and the web server that answers its challenges. */
 export const PEBBLE = { package: 'pebble', anyOf: ['/usr/bin/pebble'] };

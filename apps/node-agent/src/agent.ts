@@ -136,6 +136,8 @@ export class Agent {
   async stop({ isRestart = false } = {}): Promise<void> {
     const { parts } = this;
     this.stopping.abort();
+    if (!isRestart) await parts.redundancy.handOverData();
+    parts.redundancy.standbyData.stopSending();
     await Promise.all([parts.joinServer.stop(), parts.page?.stop(), parts.control.stop(), parts.reporter.stop()]);
     const { statistics, cron, director, storage, addressWatch, failover } = parts;
     await Promise.all([statistics, cron, director, storage, addressWatch, failover.watch].map((part) => part.stop()));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
-import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT } from '#libs/contracts';
+import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT, STANDBY_DATA_PATH } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { BackgroundProcesses, createProbeTools, type Host, ProcessTree, SpawnRunner } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
@@ -286,8 +286,9 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     onChange: reportServiceChange,
   });
   const serviceRecords = new ServiceRecords(directory, machine.bootId);
+  const catalogue = new ServiceCatalogue(config.servicesDir, directory.path);
   const services = new ServiceSupervisor({
-    catalogue: new ServiceCatalogue(config.servicesDir),
+    catalogue,
     records: serviceRecords,
     processes: new BackgroundProcesses(),
     findTree: (process) => ProcessTree.find(process),
@@ -313,6 +314,8 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
     random,
+    catalogue,
+    document: () => documents.current(),
     storeDriver: storage.driver,
     databaseDriver: databases.part.driver,
     member: () => identity.member(),
@@ -520,7 +523,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     machine,
     clock,
     log,
-    arrivals: storage.arrivals,
+    arrivals: {
+      accept: (request, connection, head) =>
+        request.url?.startsWith(STANDBY_DATA_PATH) === true
+          ? redundancy.standbyData.serveRequest(request, connection)
+          : storage.arrivals.accept(request, connection, head),
+    },
     watchdogStatus: () => managerWatchdog.status(),
     siteLogs,
     requestCertificate: () => renewal.request(),

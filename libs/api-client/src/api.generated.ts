@@ -1986,6 +1986,50 @@ export interface paths {
         patch: operations["redundancyGroups.patch"];
         trace?: never;
     };
+    "/api/v1/redundancy-groups/{id}/sync": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Copies the directories of an identity to its standbys now.
+         *
+         *     A copy that takes more than 15 seconds continues in the background, and has `isCopying` set in the response. If a
+         *     node's copy fails, the response has status 409 and gives the reason.
+         */
+        post: operations["groupData.sync"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/redundancy-groups/{id}/accept-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Lets a node take an identity over with the data that it has.
+         *
+         *     What the last holder wrote after that data is lost. This applies to a node whose data is outdated or conflicting, or
+         *     whose last copy failed. It ends when the node gets a new copy, another node takes over, or the node's agent restarts.
+         */
+        post: operations["groupData.acceptData"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sms-pairs": {
         parameters: {
             query?: never;
@@ -8469,6 +8513,7 @@ export interface components {
              *     ]
              */
             addresses: string[];
+            syncMinutes?: number;
             priority: number;
             /** @description Absent if the identity has no health checks. Secrets are shown as null. */
             health?: components["schemas"]["IdentityHealth"];
@@ -8476,6 +8521,8 @@ export interface components {
             /** @description The identity's regular (primary) node. */
             nodeId: string;
             services: string[];
+            /** @description Absent if no data is copied. */
+            directories?: string[];
         };
         RedundancyGroupSpecView: {
             identities: components["schemas"]["IdentityView"][];
@@ -8488,7 +8535,25 @@ export interface components {
             isPreloaded: boolean;
             spreadsOverSurvivors: boolean;
         };
+        IdentityCopyView: {
+            /**
+             * @description `source`: the services last ran on this node. `current`: a complete copy from the source. `outdated`: data from before
+             *     the source took over. `conflicting`: data from a later epoch than the source's. `missing`: no complete copy.
+             *     `unknown`: the node is not reporting, or has not reached the voters.
+             * @enum {string}
+             */
+            state: "source" | "current" | "outdated" | "conflicting" | "missing" | "unknown";
+            /** @description The time since the last complete copy began. */
+            ageSeconds: number | null;
+            /** @description Why the last copy failed. */
+            failure: string | null;
+            nodeId: string;
+            name: string;
+            isCopying: boolean;
+        };
         IdentityStatusView: {
+            /** @description The data on each node. Absent if the identity names no directories. */
+            copies?: components["schemas"]["IdentityCopyView"][];
             name: string;
             /** @description The identity's writer role, which shows the node that holds it now. */
             roleId: string;
@@ -8561,6 +8626,15 @@ export interface components {
              */
             services?: string[];
             /**
+             * @description The directories that are copied from the holder to the other nodes. Each name refers to an entry in the nodes' catalogues.
+             * @example [
+             *       "mail-spool"
+             *     ]
+             */
+            directories?: string[];
+            /** @description The time between two scheduled copies of the directories. The default is 15. */
+            syncMinutes?: number;
+            /**
              * @description The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first.
              * @default 100
              */
@@ -8630,6 +8704,22 @@ export interface components {
             tags?: string[];
             name?: string;
             spec?: components["schemas"]["RedundancyGroupSpecPatch"];
+        };
+        SyncIdentityData: {
+            /**
+             * @description The name of the identity.
+             * @example mail
+             */
+            identity: string;
+        };
+        AcceptIdentityData: {
+            /**
+             * @description The name of the identity.
+             * @example mail
+             */
+            identity: string;
+            /** @description The node that may take over with the data that it has. */
+            nodeId: string;
         };
         HeartbeatView: {
             /** @enum {string} */
@@ -10901,7 +10991,7 @@ export interface components {
             spec: components["schemas"]["SmsSettingsSpec"];
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -10971,7 +11061,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -38513,6 +38603,298 @@ export interface operations {
             };
             /** @description `precondition-required`: This request needs an If-Match header. */
             428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "groupData.sync": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SyncIdentityData"];
+            };
+        };
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IdentityStatusView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "groupData.acceptData": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AcceptIdentityData"];
+            };
+        };
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IdentityStatusView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };

@@ -10,6 +10,7 @@ export * from './failover.js';
 export * from './redundancy/arbiter.js';
 export * from './redundancy/manager-pair.js';
 export * from './redundancy/partnership.js';
+export * from './redundancy/standby-data.js';
 export * from './redundancy/writer-roles.js';
 export * from './storage.js';
 export * from './htaccess.js';

@@ -7,6 +7,7 @@ import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
 import { etcdVersion, observedArbiter } from './redundancy/arbiter.js';
 import { observedManagerPair } from './redundancy/manager-pair.js';
+import { observedStandbyData } from './redundancy/standby-data.js';
 import { observedWriterRole } from './redundancy/writer-roles.js';
 import { nodeLoad } from './node-load.js';
 import { listHash } from './shared-lists.js';
@@ -255,6 +256,8 @@ export const machineReport = z.object({
   arbiter: observedArbiter.optional(),
   managerPair: observedManagerPair.optional(),
   writerRoles: z.array(observedWriterRole).max(256).optional(),
+  /** Absent on a node without catalogue directories and copies. Needs message version 2. */
+  standbyData: observedStandbyData.optional(),
   /** The heartbeats from the other gateway of the node's SMS pair, if the two monitor each other. */
   smsPartner: observedArbiter.shape.heartbeats.optional(),
   hostMonitors: z.array(observedHostMonitor).max(HOST_MONITORS_MAX).optional(),

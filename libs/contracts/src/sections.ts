@@ -8,6 +8,7 @@ import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
 import { partnershipSection } from './redundancy/partnership.js';
+import { identityData } from './redundancy/standby-data.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { HOST_MONITORS_MAX, hostMonitor } from './sms/host-monitors.js';
@@ -64,6 +65,8 @@ export const documentSections = z.object({
   managerPair: managerPairSection.optional(),
   /** The roles that only one node may hold at a time. */
   writerRoles: writerRolesSection.optional(),
+  /** The directories that move with identities. An agent that knows this section knows the commands `identity-data.*`. */
+  identityData: z.array(identityData).max(256).optional(),
   /** Whom this node's manager watchdog notifies when no manager is available. */
   lookout: managerWatchdogSection.optional(),
 });
@@ -90,6 +93,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   partnership: 'voting without a witness',
   managerPair: 'manager pair',
   writerRoles: 'writer roles',
+  identityData: 'data copies for standbys',
   lookout: 'alarms while no manager is available',
 };
 

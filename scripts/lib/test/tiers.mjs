@@ -12,6 +12,7 @@ import {
   MANUAL,
   MODEMS,
   PEBBLE,
+  RSYNC,
   SITES,
   UPLOADS,
   WHOLE_CLUSTER,
@@ -81,7 +82,7 @@ export const TIERS = [
     what: 'specs that need root or real programs',
     stage: 'system',
     lane: 'specs',
-    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE],
+    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
     ...vitest('system'),
   },
   {

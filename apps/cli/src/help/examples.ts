@@ -133,6 +133,8 @@ export const EXAMPLES: readonly string[] = [
   'redundancy-groups add office --identity mail --node mail-1 --addresses 10.0.0.50 --standbys spare-1',
   'redundancy-groups update office --fallback automatic --stable 300',
   'redundancy-groups set-identity office phone --node pbx-1 --addresses 10.0.0.51',
+  'redundancy-groups sync office mail',
+  'redundancy-groups accept-data office mail spare-1 --lose-changes',
   'redundancy-groups remove-identity office phone',
   'redundancy-groups remove office',
   'manager-pair status',

@@ -23,7 +23,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
   return {
     ...when(stores.length > 0, KEEPING_PROGRAMS),
     ...when(mounts.length > 0, USING_PROGRAMS),
-    ...when(copies.length > 0, COPYING_PROGRAMS),
+    ...when(copies.length > 0 || sections.identityData !== undefined, COPYING_PROGRAMS),
     ...when(databaseServers.length > 0, { 'mariadb-dump': 'mariadb-client' }),
     ...when(
       databaseServers.some(({ external }) => external === null),

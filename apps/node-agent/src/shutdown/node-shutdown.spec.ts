@@ -21,7 +21,8 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
     dns: { drain: step('drain name server') },
     failover: { withdraw: step('withdraw') },
     redundancy: {
-      handOverRoles: (isChosen) => step(isChosen({ kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
+      handOverRoles: (isChosen) =>
+        step(isChosen({ id: 'manager', kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
       stop: step('release'),
       passLead: step('pass lead'),
     },

@@ -45,6 +45,7 @@ export const ALARM_CODES = [
   'sms-queue',
   'sms-sender',
   'sms-spool',
+  'standby-data',
   'standby-unready',
   'store-backup',
   'store-full',

@@ -427,6 +427,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'If the country is already correct, ask the provider to send international numbers, and add the senders who opted out to a block list. The alarm clears one day after the last such message.',
     ],
   },
+  'standby-data': {
+    meaning: 'The directories of an identity could not be copied to one of its nodes.',
+    effect: 'The node keeps its last complete copy. A failover to it loses everything that was written since then.',
+    steps: [
+      'Fix the cause that the alarm names, such as a full or unmounted disk.',
+      'Run "directorate redundancy-groups sync GROUP IDENTITY", or wait for the next attempt.',
+      'If the node with the newest data is lost and the identity runs nowhere, run "directorate redundancy-groups accept-data GROUP IDENTITY NODE --lose-changes".',
+    ],
+  },
   'standby-unready': {
     meaning: 'A standby node for a writer role is not reporting, or would not be able to serve the role.',
     effect: 'No effect yet. If the node that holds the role fails, this standby will not take over.',

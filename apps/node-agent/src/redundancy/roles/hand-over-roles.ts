@@ -9,7 +9,7 @@ const VACANT_MS = 5000;
 const POLL_MS = 50;
 
 /** Chooses the roles that are handed over. */
-export type RoleFilter = (role: Pick<WriterRole, 'kind'>) => boolean;
+export type RoleFilter = (role: Pick<WriterRole, 'id' | 'kind'>) => boolean;
 
 /**
  * Offers some of this node's roles to their successors, and waits until they have moved. A role that is locked, or that no node
