@@ -1,7 +1,21 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { BOARD_USER } from '../../scenarios/support/redfish-board.js';
 import { TOLERATE_SLOW_NODES, type Tour } from '../fixture.js';
 import type { Hosts } from '../hosts.js';
 import { OUTSIDE, startServer } from '../outside.js';
+
+/** Gives both nodes of the identity `mail` a directory, and lists it in their catalogues. */
+async function addSpools(hosts: Hosts): Promise<void> {
+  for (const name of ['mail-1', 'spare-1']) {
+    const { dir } = hosts.cluster.agent({ name });
+    const directory = join(dir, 'spool');
+    await mkdir(directory);
+    await writeFile(join(dir, 'services/spool.json'), JSON.stringify({ name: 'mail-spool', directory }), {
+      mode: 0o644,
+    });
+  }
+}
 
 export const FAILOVER: Tour = {
   name: 'failover',
@@ -19,7 +33,14 @@ export const FAILOVER: Tour = {
       page: 'redundancy.md',
       before: 'directorate addresses add 192.0.2.80; directorate services add shop tcp/192.0.2.80:80',
     },
-    { page: 'redundancy-groups.md', before: TOLERATE_SLOW_NODES },
+    {
+      page: 'redundancy-groups.md',
+      before: TOLERATE_SLOW_NODES,
+      steps: {
+        'directorate redundancy-groups set-identity office mail --directories': { before: addSpools },
+        'directorate redundancy-groups sync': { isRepeated: true, shows: /spare-1 +current/ },
+      },
+    },
     { page: 'sms-pairs.md' },
   ],
 };

@@ -14,6 +14,7 @@ import {
 } from '../support/scenario.js';
 import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';
+import { standbyData } from './standby-data.js';
 
 const NOBODY = ['nobody', 'nobody'];
 /** With preloading, the services run on both holder and standby, so only the gate keeps two machines from answering. */
@@ -237,6 +238,7 @@ export const redundancyGroups: Suite<RoleCluster> = {
     healedPartition,
     timedDisable,
     flapping,
+    standbyData,
   ],
   up: (place) => RoleCluster.up(place, { name: 'dgrp', members: MEMBERS }),
   traces: async (cluster) => `${await cluster.traces()}\n${await cluster.stack.managerLog()}`,
