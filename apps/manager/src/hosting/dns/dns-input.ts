@@ -6,6 +6,6 @@ export function readField<Value>(pointer: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    throw error instanceof DnsFault ? invalidInput([{ pointer, message: error.message }]) : error;
+    throw error instanceof DnsFault ? invalidInput([{ pointer, message: `is not valid: ${error.message}` }]) : error;
   }
 }
