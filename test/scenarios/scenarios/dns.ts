@@ -7,7 +7,7 @@ import { eventually, expect, type Measure, PATIENCE_MS, type Scenario, waitUnles
 import { removeSiteService } from '../support/service.js';
 
 const [SITE_ADDRESS, DNS_ADDRESS] = [virtualIp('ipv4', 152), virtualIp('ipv4', 153)];
-const DOMAIN = 'named.example';
+const DOMAIN = 'signed.example';
 const SERVERS = [NODE_A, NODE_B];
 const QUESTIONS = 20;
 
@@ -73,7 +73,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     (await api.send<{ object: { id: string } }>('POST', path, body)).body.object.id;
   for (const address of [SITE_ADDRESS, DNS_ADDRESS])
     await api.run('POST', '/addresses', { body: { spec: { address } } });
-  const site = await createSite(cluster, 'named', { virtualIp: SITE_ADDRESS, php: false });
+  const site = await createSite(cluster, 'signed', { virtualIp: SITE_ADDRESS, php: false });
   for (const { name } of SERVERS) await giveOwnFolders(cluster.lab.machine(name));
   await setRoles(cluster, ['app-server', 'dns']);
   const spec = { addresses: [DNS_ADDRESS], nameServers: [`ns.${DOMAIN}`], contact: `dns@${DOMAIN}` };
