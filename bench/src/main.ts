@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { Bench } from './bench.js';
 import { checks10k } from './checks/checks-10k.js';
 import { coreTimes } from './core/core-times.js';
+import { dnsBenches } from './dns/dns.js';
 import { failoverBenches } from './failover/failover.js';
 import { growth } from './growth/growth.js';
 import { idleAgent } from './idle/idle-agent.js';
@@ -49,6 +50,7 @@ const BENCHES: readonly Bench[] = [
   siteBatch,
   ...hostingBenches,
   growth,
+  ...dnsBenches,
   smppSession,
   smsIn,
   smsMemory,
