@@ -3,6 +3,7 @@ import { OBSERVATION_TTL_SECONDS } from '#libs/contracts';
 import { ChangesService } from '../../changes/changes.service.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
@@ -43,6 +44,7 @@ export class DnsWatch extends BackgroundLoop {
       action: 'dns-service.balance',
       title: 'Send DNS questions to the nodes with the role dns',
       work: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
         const adjustments = await this.balancing.planServers(tx);
         for (const adjust of adjustments) await adjust(SYSTEM_ACTOR, TERMS);
         const after = { changedRealServers: adjustments.length };
