@@ -16,7 +16,6 @@ export const MACHINE_PARTS = [
   'databases',
   'sites',
   'sms',
-  'dns',
   'failover',
   'arbiter',
   'writer-roles',

@@ -27,8 +27,7 @@ export const E2E_COVERS = {
     'libs/storage',
     'libs/node-nfs',
     'libs/uploads',
-    'libs/dns',
-    ...agent('uploads', 'dns'),
+    ...agent('uploads'),
   ],
   'test/e2e/load-balancing': [
     ...manager('load-balancing'),

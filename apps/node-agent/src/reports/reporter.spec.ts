@@ -52,7 +52,6 @@ it('reports again within seconds after a report that took minutes', async () => 
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
-    dns: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   reporter.start();
@@ -93,7 +92,6 @@ it.each([
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
-    dns: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());

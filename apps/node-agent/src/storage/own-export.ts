@@ -22,10 +22,7 @@ export async function unmountOwnExport(
     await Promise.race([stopSites().catch(() => undefined), sleep(SITES_MS, undefined, { ref: false })]);
     // A process that waits for NFS may survive its timeout.
     const flush = host.commands.run({ program: 'sync', args: ['-f', target], timeoutMs: FLUSH_MS });
-    try {
-      await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
-    } finally {
-      await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
-    }
+    await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
+    await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
   }
 }

@@ -1,4 +1,4 @@
-import type { MountedStore, ObservedMount } from '#libs/contracts';
+import type { ObservedMount } from '#libs/contracts';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { SeenStores, type StoreStates } from './store-states.js';
@@ -8,8 +8,6 @@ export interface UsedStore extends ObservedMount {
 }
 
 const MOST_DETAIL = 300;
-/** How long requests wait for a replicated store that does not answer. It is probably moving to its other node. */
-const FAILOVER_MS = 60_000;
 
 /** The stores that this node mounts, each with the last known state of its mount. */
 export class UsedStores {
@@ -31,7 +29,7 @@ export class UsedStores {
   }
 
   see(
-    { id, name, source }: Pick<MountedStore, 'id' | 'name'> & Partial<Pick<MountedStore, 'source'>>,
+    { id, name }: { readonly id: string; readonly name: string },
     state: UsedStore['state'],
     detail: string,
     room?: UsedStore['room'],
@@ -48,10 +46,7 @@ export class UsedStores {
       ...(room === undefined ? {} : { room }),
     };
     this.seen.set(name, now);
-    const isFloating = source?.kind === 'nfs' && source.isFloating === true;
-    const isAwaited = isFloating && state === 'hung' && this.clock.now().getTime() - Date.parse(since) < FAILOVER_MS;
-    const trouble = state === 'mounted' ? null : `The store ${name} cannot be used: ${now.detail}`;
-    this.inWords.see(name, trouble, isAwaited);
+    this.inWords.see(name, state === 'mounted' ? null : `The store ${name} cannot be used: ${now.detail}`);
     if (!isSame) this.onChange(now, former);
   }
 

@@ -17,7 +17,6 @@ const ASKED: readonly CommandType[] = [
   'addresses.ask',
   'health.trial',
   'manager-pair.examine',
-  'identity-data.sync',
   'filer.examine',
   'import.examine',
   'htaccess.examine',

@@ -7,7 +7,6 @@ import {
   type MachineAddress,
   type MachineState,
   type ServiceHealth,
-  rolesForAgent,
 } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { withListReferences } from '../stored-documents/shared-list.js';
@@ -123,7 +122,7 @@ export function buildMachineState(
     name: machine.name,
     revision,
     epoch: view.epoch,
-    roles: rolesForAgent(machine.roles),
+    roles: [...machine.roles],
     addresses: addressesOf(machine, view),
     director: machine.roles.includes('director')
       ? {

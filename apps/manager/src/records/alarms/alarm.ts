@@ -27,7 +27,6 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'upload-server',
-  'name-server',
   'database-service',
   'database-backup',
   'database-quota',
@@ -45,7 +44,6 @@ export const ALARM_CODES = [
   'sms-queue',
   'sms-sender',
   'sms-spool',
-  'standby-data',
   'standby-unready',
   'store-backup',
   'store-full',
@@ -60,7 +58,6 @@ export type AlarmCode = (typeof ALARM_CODES)[number];
 export const OUTAGE_PARTS: Partial<Record<AlarmCode, string>> = {
   'store-state': 'storage',
   'site-state': 'sites',
-  'database-service': 'databases',
   'sms-gateways': 'sms',
   'role-unserved': 'redundancy',
 };

@@ -90,7 +90,6 @@ export const machines = {
       standby: 'Standby',
       storage: 'Storage',
       witness: 'Witness',
-      dns: 'DNS',
     },
   },
   removal: {
