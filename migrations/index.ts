@@ -75,6 +75,7 @@ import { CustomerRole1798500090000 } from './1798500090000-customer-role.js';
 import { SmsSpool1798600000000 } from './1798600000000-sms-spool.js';
 import { SmsOptions1798600010000 } from './1798600010000-sms-options.js';
 import { SmsCampaigns1798600020000 } from './1798600020000-sms-campaigns.js';
+import { Dns1798700000000 } from './1798700000000-dns.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -155,4 +156,5 @@ export const MIGRATIONS = [
   SmsSpool1798600000000,
   SmsOptions1798600010000,
   SmsCampaigns1798600020000,
+  Dns1798700000000,
 ];

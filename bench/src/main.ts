@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { Bench } from './bench.js';
 import { checks10k } from './checks/checks-10k.js';
 import { coreTimes } from './core/core-times.js';
+import { dnsBenches } from './dns/dns.js';
 import { failoverBenches } from './failover/failover.js';
 import { growth } from './growth/growth.js';
 import { idleAgent } from './idle/idle-agent.js';
@@ -27,6 +28,7 @@ import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 import { takeover } from './takeover/takeover.js';
+import { wholeCluster } from './whole-cluster/whole-cluster.js';
 import { hostingBenches } from './wordpress/wordpress.js';
 
 const BENCHES: readonly Bench[] = [
@@ -37,6 +39,7 @@ const BENCHES: readonly Bench[] = [
   coreTimes,
   roles,
   managerTakeover,
+  wholeCluster,
   idleAgent,
   apiReads,
   panelLoad,
@@ -47,6 +50,7 @@ const BENCHES: readonly Bench[] = [
   siteBatch,
   ...hostingBenches,
   growth,
+  ...dnsBenches,
   smppSession,
   smsIn,
   smsMemory,

@@ -26,11 +26,18 @@ export function isBuilt() {
 export async function build() {
   const hash = sourceHash();
   rmSync(STAMP, { force: true });
-  await must(bin('nest'), ['build', 'manager'], 'build');
-  await must(process.execPath, ['scripts/bundle.mjs'], 'bundle');
-  await must(process.execPath, ['scripts/panel.mjs'], 'panel');
+  // The panel is built from the sources, so it need not wait for the compiler, which uses only one CPU. Both builds are
+  // awaited even if one fails, so that nothing still writes to dist afterwards.
+  const outcomes = await Promise.allSettled([buildPrograms(), must(process.execPath, ['scripts/panel.mjs'], 'panel')]);
+  const failure = outcomes.find(({ status }) => status === 'rejected');
+  if (failure !== undefined) throw failure.reason;
   mkdirSync(join(PROJECT, 'dist'), { recursive: true });
   writeFileSync(STAMP, hash);
+}
+
+async function buildPrograms() {
+  await must(bin('nest'), ['build', 'manager'], 'build');
+  await must(process.execPath, ['scripts/bundle.mjs'], 'bundle');
 }
 
 async function must(program, args, name) {

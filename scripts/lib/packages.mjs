@@ -47,6 +47,7 @@ const SERVICES = [
   'freeradius.service',
   'kamailio.service',
   'kannel.service',
+  'knot.service',
   'nginx.service',
   'proftpd.service',
   'ssh.service',
@@ -75,6 +76,10 @@ const KANNEL = { package: 'kannel', anyOf: ['/usr/sbin/bearerbox'] };
 /** The fence agent with which one of two voters powers off the other. */
 const FENCE = { package: 'fence-agents', anyOf: ['/usr/sbin/fence_redfish'] };
 
+const SSH_SERVER = { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] };
+const MAIL_SERVER = { package: 'python3-aiosmtpd', anyOf: ['/usr/bin/aiosmtpd'] };
+export const RSYNC = { package: 'rsync', anyOf: ['/usr/bin/rsync'] };
+
 /** A CA for tests, and the web server that answers its challenges. */
 export const PEBBLE = { package: 'pebble', anyOf: ['/usr/bin/pebble'] };
 const NGINX = { package: 'nginx-light', anyOf: ['/usr/sbin/nginx'] };
@@ -85,7 +90,7 @@ export const E2E = [
   PEBBLE,
   NGINX,
   DIRECTORY,
-  { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
+  SSH_SERVER,
   KANNEL,
   { package: 'kannel-extras', anyOf: ['/usr/lib/kannel/test/drive_smpp'] },
   FENCE,
@@ -116,6 +121,13 @@ export const UPLOADS = [
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
 
+/** The name server, and BIND's tools as its clients. */
+export const DNS = [
+  { package: 'knot', anyOf: ['/usr/sbin/knotd'] },
+  { package: 'bind9-dnsutils', anyOf: ['/usr/bin/delv'] },
+  { package: 'bind9-utils', anyOf: ['/usr/bin/named-compilezone', '/usr/sbin/named-compilezone'] },
+];
+
 /** What the specs of database services need. */
 export const DATABASES = [
   { package: 'mariadb-server', anyOf: ['/usr/bin/mariadbd-safe'] },
@@ -140,7 +152,7 @@ export const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived
 /** Real servers to test health checks against. None of them conflicts with another package. */
 const CHECKED = [
   { package: 'lighttpd', anyOf: ['/usr/sbin/lighttpd'] },
-  { package: 'python3-aiosmtpd', anyOf: ['/usr/bin/aiosmtpd'] },
+  MAIL_SERVER,
   { package: 'dovecot-imapd', anyOf: ['/usr/lib/dovecot/imap'] },
   { package: 'dovecot-pop3d', anyOf: ['/usr/lib/dovecot/pop3'] },
   { package: 'python3-pyftpdlib', anyOf: ['/usr/lib/python3/dist-packages/pyftpdlib/__main__.py'] },
@@ -158,23 +170,7 @@ export const STORAGE = [
   { package: 'rpcbind', anyOf: ['/usr/sbin/rpcbind', '/sbin/rpcbind'] },
   { package: 'e2fsprogs', anyOf: ['/usr/sbin/mkfs.ext4', '/sbin/mkfs.ext4'] },
   { package: 'quota', anyOf: ['/usr/sbin/setquota'] },
-  { package: 'rsync', anyOf: ['/usr/bin/rsync'] },
-];
-
-/** The programs that the benchmarks compare against, and the lab packages that they need. */
-export const BENCH = [
-  KEEPALIVED,
-  { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] },
-  ...BROWSER,
-  ...STORAGE,
-  ...SITES,
-  ...UPLOADS,
-  ...DATABASES,
-  PEBBLE,
-  KANNEL,
-  ETCD,
-  { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
-  { package: 'curl', anyOf: ['/usr/bin/curl'] },
+  RSYNC,
 ];
 
 /**
@@ -186,6 +182,7 @@ export const LAB = [
   ...SITES,
   ...UPLOADS,
   ...DATABASES,
+  ...DNS,
   PEBBLE,
   KEEPALIVED,
   ETCD,
@@ -194,12 +191,53 @@ export const LAB = [
   ...BROWSER,
 ];
 
+/** What the commands of the guides need, on the nodes and on the servers that the guides name. */
+export const MANUAL = [
+  ...SITES,
+  ...UPLOADS,
+  ...DATABASES,
+  ...DNS,
+  ETCD,
+  KEEPALIVED,
+  FENCE,
+  SSH_SERVER,
+  MAIL_SERVER,
+  RSYNC,
+];
+
 /** Tools that create fresh hosts for the installation test. */
 export const INSTALL = [
   { package: 'debootstrap', anyOf: ['/usr/sbin/debootstrap'] },
   { package: 'e2fsprogs', anyOf: ['/usr/sbin/mkfs.ext4', '/sbin/mkfs.ext4'] },
   { package: 'openssh-client', anyOf: ['/usr/bin/ssh'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
+];
+
+/** The servers of the whole-cluster test run User-Mode Linux, for which some kernel modules have to be compiled. */
+export const WHOLE_CLUSTER = [
+  ...INSTALL,
+  PEBBLE,
+  ...['gcc', 'make', 'flex', 'bison', 'bc'].map((name) => ({ package: name, anyOf: [`/usr/bin/${name}`] })),
+  { package: 'libc6-dev', anyOf: ['/usr/include/stdio.h'] },
+  { package: 'xz-utils', anyOf: ['/usr/bin/xz'] },
+  { package: 'kmod', anyOf: ['/usr/sbin/depmod', '/sbin/depmod'] },
+];
+
+/** The programs that the benchmarks compare against, and the lab packages that they need. */
+export const BENCH = [
+  KEEPALIVED,
+  ...WHOLE_CLUSTER,
+  { package: 'ldirectord', anyOf: ['/usr/sbin/ldirectord'] },
+  ...BROWSER,
+  ...STORAGE,
+  ...SITES,
+  ...UPLOADS,
+  ...DATABASES,
+  ...DNS,
+  KANNEL,
+  ETCD,
+  { package: 'dnsperf', anyOf: ['/usr/bin/dnsperf'] },
+  { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
 ];
 
 const APT_ENV = { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' };

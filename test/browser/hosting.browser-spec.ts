@@ -472,6 +472,47 @@ describe('a site', () => {
     await page.getByText('Import cpanel-shop.tar.gz into shop.example').waitFor();
   });
 
+  it('gets a DNS zone, whose records are checked one by one', async () => {
+    const dialog = page.getByRole('dialog');
+    const save = () => dialog.getByRole('button', { name: 'Save' }).click();
+    const { items } = (await admin.get('/sites')).body as { items: { spec: { virtualIp: string } }[] };
+    await open('Sites');
+    await button('Add DNS service').click();
+    await dialog.getByLabel(/^Name\W*$/).fill('main');
+    await dialog.getByLabel('Addresses').fill(items[0]?.spec.virtualIp ?? '');
+    await dialog.getByLabel('Name servers').fill('ns1.hosting.example, ns2.hosting.example');
+    await dialog.getByLabel('Contact').fill('dns@hosting.example');
+    await expectFit(page, 'dns-service-form');
+    await save();
+    await page.getByText('ns1.hosting.example, ns2.hosting.example at').waitFor();
+    await page.getByRole('link', { name: 'shop.example' }).click();
+    await button('Add DNS zone').click();
+    await dialog.getByLabel('Sign the zone').check();
+    await dialog.getByLabel('Zone file').fill(`@ MX 10 mail.example.net.\nkey._domainkey TXT "p=${'Ab'.repeat(150)}"`);
+    await expectFit(page, 'dns-zone-form');
+    await save();
+    await button('Records of shop.example').click();
+    const records = page.getByRole('region', { name: 'Records of shop.example' });
+    await button('Add record').click();
+    await dialog.getByLabel('Name').fill('key._domainkey');
+    await dialog.getByLabel('Type').selectOption('CNAME');
+    await dialog.getByLabel('Value').fill('pages.example.net');
+    await save();
+    await dialog.getByText('a CNAME must be the only record').first().waitFor();
+    await expectFit(page, 'dns-record-form');
+    await dialog.getByLabel('Name').fill('blog');
+    await save();
+    await records.getByText('pages.example.net.').waitFor();
+    await records.getByText(/^\d+ 13 2 [\dA-F]{64}$/).waitFor();
+    await expectFit(page, 'site-dns');
+    await button('Delete @ MX').click();
+    await dialog.getByRole('button', { name: 'Delete' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await records.getByText('pages.example.net.').waitFor();
+    await records.getByText('10 mail.example.net.', { exact: true }).waitFor({ state: 'detached' });
+    expect(await records.getByText('pages.example.net.').count()).toBe(1);
+  });
+
   it('gets an upload account with a password that is shown once, and says how to connect', async () => {
     const dialog = page.getByRole('dialog');
     const card = page.getByRole('region', { name: 'Upload accounts' });
@@ -742,6 +783,7 @@ describe('a site', () => {
     expect(await links.allInnerTexts()).toEqual(['Sites', 'API tokens', 'Sessions']);
     await own.getByRole('button', { name: 'Test on every node' }).click();
     await own.getByRole('list', { name: 'Test on every node' }).waitFor();
+    await own.getByRole('button', { name: 'Back up now' }).waitFor();
     await expectFit(own, 'customer-site');
     await own.getByRole('button', { name: 'Change web server…' }).click();
     await own.getByLabel('Use Apache behind nginx').check();

@@ -301,7 +301,7 @@ describe('maintenance', () => {
       .first()
       .waitFor({ state: 'attached' });
     await dialog().getByRole('button', { name: 'Set duration' }).click();
-    await dialog().getByText('Somebody else changed it while you were editing').waitFor();
+    await dialog().getByText('Somebody else saved a change while you were editing').waitFor();
     await dialog()
       .getByText(/23 h 5\d min left/)
       .waitFor();

@@ -103,9 +103,34 @@ describe('redundancy in the panel', () => {
     expect(await dialog().getByLabel(/port/i).inputValue()).toBe('25');
     await press('More settings');
     await dialog().getByRole('checkbox', { name: 'Preloaded' }).check();
+    await dialog().getByLabel('Directories').fill('spool');
+    await dialog().getByLabel('Copy every').fill('5');
+    await takePicture(page, 'redundancy-group-directories');
     await submit('Save');
     await page.getByText('Preloaded').waitFor();
+  });
+
+  it('shows the age of a copy, copies on request, and uses older data only after a confirmation', async () => {
+    for (const node of [regular, standby])
+      await expect
+        .poll(() => node.state?.sections?.identityData, { timeout: PATIENCE_MS })
+        .toMatchObject([{ directories: ['spool'], syncMinutes: 5 }]);
+    const sent = (type: string): Promise<unknown> =>
+      manager.query(`SELECT machine_id FROM command WHERE type = '${type}'`);
+    regular.reportCopy({ state: 'source' });
+    standby.reportCopy({ ageSeconds: 754, failure: 'The disk is full. Free some space.' });
+    await page.getByRole('row', { name: /^node-1 Source/ }).waitFor();
+    await page.getByRole('row', { name: /^node-2 Complete copy 12 min The disk is full/ }).waitFor();
     await expectFit(page, 'redundancy-groups');
+    await press('Use this data: mail, node-2');
+    await dialog().getByRole('textbox').fill('node-2');
+    await submit('Use this data');
+    expect(await sent('identity-data.accept')).toEqual([{ machine_id: standby.machine.id }]);
+    standby.onCommand = () => ({ result: standby.reportCopy({ ageSeconds: 3 }) });
+    await press('Sync now: mail');
+    await page.getByRole('row', { name: /^node-2 Complete copy 3 s/ }).waitFor();
+    standby.onCommand = () => ({});
+    expect(await sent('identity-data.sync')).toEqual([{ machine_id: standby.machine.id }]);
   });
 
   it('states the limits of two nodes, and adds a fence device whose password only the other voter gets', async () => {

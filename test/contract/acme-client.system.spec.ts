@@ -112,7 +112,6 @@ describe('the check of a name before an order', () => {
     ['old-ipv6.test', 'AAAA record points to 2001:db8::1', false],
     ['stranger.test', 'status 404', true],
     ['broken.test', 'ESERVFAIL', true],
-    ['*.shop.test', 'wildcard', false],
   ])('holds back %s and says why', async (name, reason, isTransient) => {
     await dns.point('old-ipv6.test', '2001:db8::1');
     await dns.change('set-servfail', { host: 'broken.test' });

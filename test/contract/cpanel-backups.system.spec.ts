@@ -49,6 +49,7 @@ describe.each(['cpmove-moved', 'cpmove-moved.tar.gz'])('the cPanel backup %s', {
     expect(account).toMatchObject({
       databases: [database.name],
       cronJobs: [{ command: 'php /srv/www/blog/html/wp-cron.php' }],
+      zones: [{ domain: ACCOUNT.domain, text: expect.stringContaining('198.51.100.7') as string }],
       notes: [],
     });
     await node.apply(server);

@@ -1,21 +1,11 @@
 /**
- * The installation test, which installs the packages on fresh Debian machines. Everything runs in namespaces that end
- * with a single process, so no machine, mount or interface is left behind, however that process ends.
+ * The installation test, which installs the packages on fresh Debian machines.
  *
  * usage: run.js [--debian 12|13] [--packages DIR] [CHAPTER…]
  */
-import { spawn } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { tiedToOwner } from '../../lab/src/index.js';
 import { chaptersNamed } from './chapters.js';
-import { removeCgroups } from './support/cgroups.js';
-import { INSTALL_STATE, readWishes } from './support/wishes.js';
-
-const IN_USE = 75;
-const NAMESPACES = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
+import { runIsolated } from './support/isolation.js';
+import { readWishes } from './support/wishes.js';
 
 function wishesOrUsage(): boolean {
   try {
@@ -28,22 +18,6 @@ function wishesOrUsage(): boolean {
   }
 }
 
-async function runInside(): Promise<number> {
-  mkdirSync(INSTALL_STATE, { recursive: true });
-  const lock = ['flock', '--nonblock', '--no-fork', `--conflict-exit-code=${IN_USE}`, join(INSTALL_STATE, 'lock')];
-  const program = [process.execPath, '--enable-source-maps', fileURLToPath(new URL('inside.js', import.meta.url))];
-  const [first = '', ...rest] = tiedToOwner([...lock, 'unshare', ...NAMESPACES, '--', ...program]);
-  const child = spawn(first, [...rest, ...process.argv.slice(2)], { stdio: 'inherit', detached: true });
-  const ended = new Promise<number>((resolve) => child.once('close', (code) => resolve(code ?? 130)));
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill('SIGKILL'));
-  const status = await ended;
-  if (status === IN_USE) {
-    console.error(`Another run uses ${INSTALL_STATE}: wait for its end, or set DIRECTORATE_STATE.`);
-    return 1;
-  }
-  // Retry, because the kernel needs a moment to remove the killed processes.
-  for (let round = 0; round < 50 && !removeCgroups(); round += 1) await sleep(100);
-  return status;
-}
-
-process.exitCode = wishesOrUsage() ? await runInside() : 2;
+process.exitCode = wishesOrUsage()
+  ? await runIsolated(new URL('inside.js', import.meta.url), process.argv.slice(2))
+  : 2;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
+import { DomainError } from '#libs/errors';
 import { followOperation } from './follow.js';
 
 type Operation = Schemas['OperationView'];
@@ -37,12 +38,15 @@ const step = (
   finishedAt: null,
 });
 
-function play(states: readonly Operation[], seconds = 60): { notes: string[]; ended: Promise<Operation> } {
+function play(states: readonly (Operation | Error)[], seconds = 60): { notes: string[]; ended: Promise<Operation> } {
   const notes: string[] = [];
   const rest = states.slice(1);
-  const first = states[0] ?? operation('running');
+  const first = states[0] as Operation;
   const ended = followOperation(first, seconds, {
-    operation: () => Promise.resolve(rest.shift() ?? states.at(-1) ?? first),
+    operation: () => {
+      const next = rest.shift() ?? states.at(-1) ?? first;
+      return next instanceof Error ? Promise.reject(next) : Promise.resolve(next);
+    },
     sleep: () => Promise.resolve(),
     note: (text) => notes.push(text),
   });
@@ -70,6 +74,19 @@ describe(followOperation.name, () => {
       hint: 'Open port 7480.',
       exitCode: 6,
     });
+  });
+
+  it('keeps waiting while the manager fails over', async () => {
+    const away = new DomainError('unavailable', 'The manager cannot be reached.');
+    const { notes, ended } = play([operation('running'), away, away, operation('succeeded')]);
+    expect((await ended).state).toBe('succeeded');
+    expect(notes).toEqual(['… The manager does not answer. Waiting until a manager is back.']);
+    await expect(play([operation('running'), away], 1).ended).rejects.toMatchObject({ exitCode: 8 });
+  });
+
+  it('stops waiting when the request is refused', async () => {
+    const refusal = new DomainError('not-found', 'There is no such operation.');
+    await expect(play([operation('running'), refusal]).ended).rejects.toBe(refusal);
   });
 
   it('times out with a hint on how to keep following', async () => {

@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client';
-import { EXIT, OperationFailed } from './exit-codes.js';
+import { EXIT, exitCodeOf, OperationFailed } from './exit-codes.js';
 import { safeText } from './output/table.js';
 
 type Operation = Schemas['OperationView'];
@@ -16,23 +16,35 @@ export interface Follower {
   readonly isReached?: () => Promise<boolean>;
 }
 
-/** Polls an operation until it ends. Throws if it fails or is still running after `seconds`. */
+/**
+ * Polls an operation until it ends, also through a restart or failover of the manager. Throws if the operation fails or
+ * is still running after `seconds`.
+ */
 export async function followOperation(first: Operation, seconds: number, follower: Follower): Promise<Operation> {
   const printed = new Set<string>();
+  const noteOnce = (line: string): void => {
+    if (!printed.has(line)) follower.note(safeText(line));
+    printed.add(line);
+  };
+  const startMs = performance.now();
   let operation = first;
-  for (let waitedMs = 0; ; waitedMs += POLL_MS) {
-    for (const line of progressOf(operation)) {
-      if (!printed.has(line)) follower.note(safeText(line));
-      printed.add(line);
-    }
+  for (let sleptMs = 0; ; sleptMs += POLL_MS) {
+    progressOf(operation).forEach(noteOnce);
     if (ENDED.has(operation.state)) break;
-    if ((await follower.isReached?.()) === true) return operation;
-    if (waitedMs >= seconds * 1000) {
-      const hint = `directorate operations follow ${operation.id}`;
-      throw new OperationFailed(`${operation.title} is still running after ${seconds} s.`, hint, EXIT.stillRunning);
+    const isOverdue = Math.max(sleptMs, performance.now() - startMs) >= seconds * 1000;
+    try {
+      if ((await follower.isReached?.()) === true) return operation;
+      if (isOverdue) {
+        const hint = `directorate operations follow ${operation.id}`;
+        throw new OperationFailed(`${operation.title} is still running after ${seconds} s.`, hint, EXIT.stillRunning);
+      }
+      await follower.sleep(POLL_MS);
+      operation = await follower.operation(operation.id);
+    } catch (error) {
+      if (isOverdue || exitCodeOf(error) !== EXIT.unreachable) throw error;
+      noteOnce('… The manager does not answer. Waiting until a manager is back.');
+      await follower.sleep(POLL_MS);
     }
-    await follower.sleep(POLL_MS);
-    operation = await follower.operation(operation.id);
   }
   if (typeof operation.warning === 'string') follower.note(safeText(`Still pending: ${operation.warning}`));
   if (operation.state === 'succeeded') return operation;

@@ -84,6 +84,11 @@ describe(run.name, () => {
     expect(requests[0]?.headers.authorization).toBe('Bearer t');
   });
 
+  it('prints the numbers of revisions for -o name', async () => {
+    answers = [page({ number: 42 }, { number: 41 })];
+    expect((await cli('revisions', 'list', '-o', 'name')).out).toBe('42\n41\n');
+  });
+
   it('fetches every page of a list', async () => {
     answers = [{ status: 200, body: { items: [address], page: { next: 'abc', prev: null } } }, page(address)];
     const { out } = await cli('-o', 'json', 'addresses', 'list', '-q', '192');

@@ -18,6 +18,7 @@ import { FailoverModule } from './load-balancing/failover/failover.module.js';
 import { WriterRolesModule } from './redundancy/roles/writer-roles.module.js';
 import { FleetModule } from './fleet.module.js';
 import { HostingModule } from './hosting/hosting.module.js';
+import { DnsModule } from './hosting/dns/dns.module.js';
 import { UploadsModule } from './hosting/uploads/uploads.module.js';
 import { IdempotencyModule } from './platform/idempotency/idempotency.module.js';
 import { ImportsModule } from './load-balancing/imports/imports.module.js';
@@ -56,6 +57,7 @@ export class AppModule {
         LoadBalancingModule,
         HostingModule,
         UploadsModule,
+        DnsModule,
         SmsModule,
         ArbiterModule,
         ImportsModule,

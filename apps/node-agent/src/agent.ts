@@ -31,6 +31,7 @@ import type { SiteLogs } from './sites/logs/site-logs.js';
 import type { SitesPart } from './sites/sites.part.js';
 import type { HostMonitorsPart } from './sms/host-monitors.part.js';
 import type { SmsPart } from './sms/sms.part.js';
+import type { DnsPart } from './dns/dns.part.js';
 import type { UploadsPart } from './uploads/uploads.part.js';
 import type { Storage } from './storage/compose-storage.js';
 import type { StatisticsCollector } from './statistics/statistics-collector.js';
@@ -53,6 +54,7 @@ export interface AgentParts {
   readonly hostMonitors: HostMonitorsPart;
   readonly sms: SmsPart;
   readonly uploads: UploadsPart;
+  readonly dns: DnsPart;
   readonly storage: Storage;
   readonly databases: Databases;
   readonly addressWatch: AddressWatch;
@@ -134,6 +136,8 @@ export class Agent {
   async stop({ isRestart = false } = {}): Promise<void> {
     const { parts } = this;
     this.stopping.abort();
+    if (!isRestart) await parts.redundancy.handOverData();
+    parts.redundancy.standbyData.stopSending();
     await Promise.all([parts.joinServer.stop(), parts.page?.stop(), parts.control.stop(), parts.reporter.stop()]);
     const { statistics, cron, director, storage, addressWatch, failover } = parts;
     await Promise.all([statistics, cron, director, storage, addressWatch, failover.watch].map((part) => part.stop()));
@@ -181,6 +185,7 @@ export class Agent {
       parts.cron.load(),
       parts.sms.load(),
       parts.uploads.load(),
+      parts.dns.load(),
       parts.storage.load(),
       parts.databases.load(),
       parts.serviceRecords.load(),

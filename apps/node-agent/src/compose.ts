@@ -1,10 +1,11 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
-import { FTPS_PORT, type ManagerEndpoints, SFTP_PORT } from '#libs/contracts';
+import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT, STANDBY_DATA_PATH } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, createProbeTools, type Host, ProcessTree } from '#libs/host';
+import { BackgroundProcesses, createProbeTools, type Host, ProcessTree, SpawnRunner } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
@@ -70,6 +71,7 @@ import { ImportDirectory } from './sites/import/import-directory.js';
 import { SiteImports } from './sites/import/site-imports.js';
 import { SiteLogs } from './sites/logs/site-logs.js';
 import { StatisticsCollector } from './statistics/statistics-collector.js';
+import { DnsPart } from './dns/dns.part.js';
 import { UploadsPart } from './uploads/uploads.part.js';
 import { AGENT_VERSION } from './version.js';
 
@@ -256,6 +258,19 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     bootId: machine.bootId,
     onChange: reportServiceChange,
   });
+  const dns = new DnsPart({
+    state: directory.pathOf('dns'),
+    directory: '/var/lib/directorate-dns',
+    addresses: existsSync('/proc/net/if_inet6') ? ['0.0.0.0', '::'] : ['0.0.0.0'],
+    port: DNS_PORT,
+    host: host.sites,
+    runner: new SpawnRunner(),
+    processes: new BackgroundProcesses(),
+    clock,
+    random,
+    bootId: machine.bootId,
+    onChange: reportServiceChange,
+  });
   const uploads = new UploadsPart({
     state: directory.pathOf('uploads'),
     run: '/run/directorate-uploads',
@@ -271,8 +286,9 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     onChange: reportServiceChange,
   });
   const serviceRecords = new ServiceRecords(directory, machine.bootId);
+  const catalogue = new ServiceCatalogue(config.servicesDir, directory.path);
   const services = new ServiceSupervisor({
-    catalogue: new ServiceCatalogue(config.servicesDir),
+    catalogue,
     records: serviceRecords,
     processes: new BackgroundProcesses(),
     findTree: (process) => ProcessTree.find(process),
@@ -298,6 +314,8 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
     random,
+    catalogue,
+    document: () => documents.current(),
     storeDriver: storage.driver,
     databaseDriver: databases.part.driver,
     member: () => identity.member(),
@@ -327,6 +345,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       new ChallengeListener(),
       sites,
       sms,
+      dns,
       hostMonitors,
     ],
     services: (wanted) => services.reconcile(wanted),
@@ -339,14 +358,14 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     },
   });
   const programUpdates = composeProgramUpdates({
-    parts: [failover.part, redundancy, databases.part, sms, uploads],
+    parts: [failover.part, redundancy, databases.part, sms, uploads, dns],
     services,
     clock,
     log,
     onChange: () => reporter.wake(),
   });
   const shutdown = new NodeShutdown(
-    shutdownStages({ sites, sms, failover: failover.watch, redundancy, storage, reconciler, programUpdates }),
+    shutdownStages({ sites, sms, dns, failover: failover.watch, redundancy, storage, reconciler, programUpdates }),
     clock,
     log,
   );
@@ -394,6 +413,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     services,
     sites,
     uploads,
+    dns,
     hostMonitors,
     programUpdates,
     load: systemLoad(config.queueFile, clock),
@@ -503,7 +523,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     machine,
     clock,
     log,
-    arrivals: storage.arrivals,
+    arrivals: {
+      accept: (request, connection, head) =>
+        request.url?.startsWith(STANDBY_DATA_PATH) === true
+          ? redundancy.standbyData.serveRequest(request, connection)
+          : storage.arrivals.accept(request, connection, head),
+    },
     watchdogStatus: () => managerWatchdog.status(),
     siteLogs,
     requestCertificate: () => renewal.request(),
@@ -567,6 +592,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     sms,
     hostMonitors,
     uploads,
+    dns,
     storage,
     databases,
     addressWatch,

@@ -106,7 +106,7 @@ export class HostingCluster {
   }
 
   /** Waits until no command or operation is open, and the manager has read all answers and written all events. */
-  private async settle(): Promise<void> {
+  async settle(): Promise<void> {
     const untilMs = performance.now() + SETTLE_LIMIT_MS;
     for (let calm = 0; calm < CALM_POLLS;) {
       if (performance.now() > untilMs) throw new Error(`A change did not finish in ${SETTLE_LIMIT_MS / 1000} s`);

@@ -62,7 +62,7 @@ async function gaps(group: Group, rounds: number, fault: 'power' | 'power of the
       await (fault === 'port' ? cluster.cut(holder, ['lan']) : cluster.powerOff(holder));
     });
     seconds.push(gapMs / 1000);
-    await (fault === 'port' ? cluster.mend(holder) : cluster.powerOn(holder));
+    await (fault === 'port' ? cluster.reconnect(holder) : cluster.powerOn(holder));
     // Query the node's etcd directly, because its last report from before the outage may still count as fresh.
     await eventually('its etcd to be back', 90_000, () => etcd(cluster, holder, 'status', {}), 500);
   }

@@ -27,6 +27,8 @@ export interface OperationView {
 export interface ClusterApiOptions {
   /** Aborting this signal ends every wait for an operation. */
   readonly signal?: AbortSignal | undefined;
+  /** The cluster's CA certificate, for an endpoint with HTTPS. */
+  readonly caPem?: string;
   /** The timeout for one request. The default is a minute. */
   readonly answerLimitMs?: number;
   /** Makes the error for a change that was refused, or whose operation failed, unless the cause is a timeout. */
@@ -77,7 +79,12 @@ export class ClusterApi {
     const init = { method, headers: sent, signal, body: body === undefined ? null : JSON.stringify(body) };
     try {
       // Set the transport's own timeout higher than ours, because it reports a slow manager as unreachable.
-      const transport = createTransport({ endpoint, silenceMs: 2 * limitMs });
+      const { caPem } = this.options;
+      const transport = createTransport({
+        endpoint,
+        silenceMs: 2 * limitMs,
+        ...(caPem === undefined ? {} : { caPem }),
+      });
       const answer = await transport(new Request(`${endpoint.baseUrl}/api/v1${path}`, init));
       const text = await answer.text();
       const parsed: unknown = text === '' ? {} : JSON.parse(text);

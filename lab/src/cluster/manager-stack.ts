@@ -24,6 +24,8 @@ export interface ManagerStackOptions {
   readonly isDurable?: boolean;
   /** The path of the demo's guide, which the panel links to. */
   readonly guidePath?: string | undefined;
+  /** Environment variables, besides those that every manager has. */
+  readonly settings?: Readonly<Record<string, string>> | undefined;
   readonly onEvent?: (message: string) => void;
 }
 
@@ -246,6 +248,7 @@ export class ManagerStack {
       DIRECTORATE_REDIS_TLS_PORT: REDIS_TLS_PORT.toString(),
       DIRECTORATE_MANAGER_ADDRESSES: this.options.addresses.join(','),
       ...(this.options.guidePath === undefined ? {} : { DIRECTORATE_GUIDE_PATH: this.options.guidePath }),
+      ...this.options.settings,
     };
   }
 }

@@ -15,6 +15,8 @@ export const PAIR_MOUNT = '/run/directorate-demonstration';
 export interface ManagerMachine {
   readonly name: string;
   readonly addresses: readonly string[];
+  /** Environment variables, besides those that every manager has. */
+  readonly settings?: Readonly<Record<string, string>>;
 }
 
 export interface ManagersOptions {
@@ -46,11 +48,20 @@ export class Managers {
 
   static async create(options: ManagersOptions): Promise<Managers> {
     const { lab, projectDir, clusterDir, isDurable, guidePath, onEvent } = options;
-    const side = async ({ name, addresses }: ManagerMachine, dir: string): Promise<Side> => {
+    const side = async ({ name, addresses, settings }: ManagerMachine, dir: string): Promise<Side> => {
       const prefix = lab.machine(name).argvInside([]);
       return {
         name,
-        stack: await ManagerStack.create({ projectDir, dir, prefix, addresses, isDurable, guidePath, onEvent }),
+        stack: await ManagerStack.create({
+          projectDir,
+          dir,
+          prefix,
+          addresses,
+          settings,
+          isDurable,
+          guidePath,
+          onEvent,
+        }),
       };
     };
     const [first, ...others] = options.managers;

@@ -4,7 +4,14 @@ import { mustRun } from '../programs/runner.js';
 import type { LabMachine } from '../types.js';
 
 const LIMIT_MS = 240_000;
-const FOLDERS = ['/srv/www', '/run/directorate-web', '/run/directorate-db', '/run/directorate-uploads', '/run/own-etc'];
+const FOLDERS = [
+  '/srv/www',
+  '/run/directorate-web',
+  '/run/directorate-db',
+  '/run/directorate-uploads',
+  '/var/lib/directorate-dns',
+  '/run/own-etc',
+];
 const COPY_ETC = `cp -a /etc/. /run/own-etc
 mount --bind /run/own-etc /etc`;
 /**

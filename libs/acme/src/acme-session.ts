@@ -89,6 +89,10 @@ export class AcmeSession {
     this.accountUrl = answer.headers.location;
   }
 
+  thumbprint(): Promise<string> {
+    return this.key.thumbprint();
+  }
+
   get isRegistered(): boolean {
     return this.accountUrl !== null;
   }

@@ -7,7 +7,7 @@ import { messageOf } from '#libs/errors';
 import { exchange } from './exchange.js';
 
 export interface NameCheckContext {
-  readonly resolver: Pick<Resolver, 'resolve4' | 'resolve6' | 'resolveCaa'>;
+  readonly resolver: Pick<Resolver, 'resolve4' | 'resolve6' | 'resolveCaa' | 'resolveNs'>;
   /** The addresses that are known to lead to the cluster. */
   readonly ownAddresses: readonly string[];
   readonly thumbprint: string;
@@ -29,6 +29,10 @@ const MAX_ADDRESSES = 16;
 const CAA_CRITICAL = 128;
 const CAA_TAGS = ['critical', 'type', 'issue', 'issuewild', 'issuemail', 'iodef', 'contactemail', 'contactphone'];
 
+const NO_UNDERSCORES = 'CAs do not issue certificates for names with an underscore.';
+
+export const isWildcard = (name: string): boolean => name.startsWith('*.');
+
 const notReady = (reason: string, isTransient = false): NameCheck => ({ isReady: false, reason, isTransient });
 
 /**
@@ -36,8 +40,7 @@ const notReady = (reason: string, isTransient = false): NameCheck => ({ isReady:
  * number of failures.
  */
 export async function checkName(name: string, context: NameCheckContext): Promise<NameCheck> {
-  if (name.startsWith('*.')) return notReady('A wildcard cannot be validated by HTTP. Upload a certificate for it.');
-  if (name.includes('_')) return notReady('CAs do not issue certificates for names with an underscore.');
+  if (name.includes('_')) return notReady(NO_UNDERSCORES);
   const { resolver, ownAddresses } = context;
   try {
     const found = await Promise.all([lookUp('A', resolver.resolve4(name)), lookUp('AAAA', resolver.resolve6(name))]);
@@ -48,6 +51,23 @@ export async function checkName(name: string, context: NameCheckContext): Promis
     return (
       faults.find((fault) => fault !== null) ?? { isReady: true, allowedIssuers: await findIssuers(name, context) }
     );
+  } catch (error) {
+    return notReady(messageOf(error), true);
+  }
+}
+
+/** Predicts whether a CA can validate a wildcard through a zone that the cluster serves with these name servers. */
+export async function checkWildcard(
+  name: string,
+  { domain, nameServers }: { readonly domain: string; readonly nameServers: readonly string[] },
+  context: NameCheckContext,
+): Promise<NameCheck> {
+  if (name.includes('_')) return notReady(NO_UNDERSCORES);
+  try {
+    const found = await lookUp('NS', context.resolver.resolveNs(domain));
+    if (found.length === 0 || found.some((server) => !nameServers.includes(server.toLowerCase())))
+      return notReady(`${domain} is not delegated to this cluster. Enter ${nameServers.join(', ')} at its registrar.`);
+    return { isReady: true, allowedIssuers: await findIssuers(name, context) };
   } catch (error) {
     return notReady(messageOf(error), true);
   }
@@ -109,17 +129,18 @@ export async function fetchChallenge(
 /** The closest name with CAA records decides (RFC 8659 section 3). */
 async function findIssuers(name: string, { resolver }: NameCheckContext): Promise<string[] | null> {
   const labels = name.split('.');
-  for (let first = 0; first < labels.length - 1; first++) {
+  for (let first = isWildcard(name) ? 1 : 0; first < labels.length - 1; first++) {
     const records = await lookUp('CAA', resolver.resolveCaa(labels.slice(first).join('.')));
-    if (records.length > 0) return readIssuers(records);
+    if (records.length > 0) return readIssuers(records, isWildcard(name));
   }
   return null;
 }
 
-function readIssuers(records: readonly CaaRecord[]): string[] | null {
+function readIssuers(records: readonly CaaRecord[], isForWildcard: boolean): string[] | null {
   const isUnknown = (record: CaaRecord): boolean =>
     Object.keys(record).some((tag) => !CAA_TAGS.includes(tag.toLowerCase()));
   if (records.some((record) => record.critical >= CAA_CRITICAL && isUnknown(record))) return [];
-  const issuers = records.flatMap(({ issue }) => issue?.replace(/;.*/s, '').trim().toLowerCase() ?? []);
+  const tag = isForWildcard && records.some(({ issuewild }) => issuewild !== undefined) ? 'issuewild' : 'issue';
+  const issuers = records.flatMap((record) => record[tag]?.replace(/;.*/s, '').trim().toLowerCase() ?? []);
   return issuers.length === 0 ? null : issuers.filter((issuer) => issuer !== '');
 }

@@ -1,10 +1,11 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { createPrivateKey, hash, X509Certificate } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { certificatesIn, createServerRequest } from '#libs/pki';
 import { AcmeError, problem } from './acme-error.js';
 import { type AcmeSession, readAnswer } from './acme-session.js';
 import { type Answer, readRetryAt } from './exchange.js';
+import { isWildcard } from './name-check.js';
 
 export interface CertificateOrder {
   readonly names: readonly string[];
@@ -12,6 +13,15 @@ export interface CertificateOrder {
   readonly profile: string | null;
   /** The renewal ID of the certificate that this one replaces. Let's Encrypt exempts such orders from its rate limits. */
   readonly replaces: string | null;
+  /** Needed for wildcards. It must call `validate` while the name servers have the TXT records of the challenges. */
+  readonly whilePublished?: (challenges: readonly DnsChallenge[], validate: () => Promise<void>) => Promise<void>;
+}
+
+export interface DnsChallenge {
+  /** The wildcard, such as `*.shop.example`. */
+  readonly name: string;
+  /** The value of the TXT record. */
+  readonly text: string;
 }
 
 export interface IssuedCertificate {
@@ -29,24 +39,38 @@ const order = z.object({
 const authorization = z.object({
   status: z.string(),
   identifier: z.object({ value: z.string() }),
+  wildcard: z.boolean().optional(),
   challenges: z
-    .array(z.object({ type: z.string(), url: z.string(), status: z.string(), error: problem.optional() }))
+    .array(
+      z.object({
+        type: z.string(),
+        url: z.string(),
+        token: z.string().optional(),
+        status: z.string(),
+        error: problem.optional(),
+      }),
+    )
     .catch([]),
 });
 
 const POLL = { firstMs: 250, longestMs: 15_000, giveUpAfterMs: 300_000 };
 
-/** Orders a certificate by HTTP-01. The web servers for the names must already answer every challenge of the account. */
+/**
+ * Orders a certificate. Wildcards are validated by DNS-01, and other names by HTTP-01, for which their web servers must
+ * already answer every challenge of the account.
+ */
 export async function orderCertificate(session: AcmeSession, wanted: CertificateOrder): Promise<IssuedCertificate> {
   if (!session.isRegistered) await session.register();
-  const created = await createOrder(session, wanted).catch((error: unknown) => {
-    throw blameNames(error, wanted.names);
+  // Let's Encrypt refuses an order with a name that one of its wildcards covers.
+  const names = wanted.names.filter((name) => isWildcard(name) || !wanted.names.includes(name.replace(/^[^.]+/, '*')));
+  const created = await createOrder(session, { ...wanted, names }).catch((error: unknown) => {
+    throw blameNames(error, names);
   });
   const { location: orderUrl = '' } = created.headers;
   const { authorizations, finalize } = readAnswer(created, order, 'order');
-  await authorize(session, authorizations);
+  await authorize(session, authorizations, wanted);
   await pollOrder(session, orderUrl, 'ready');
-  const { keyPem, csrDer } = await createServerRequest(wanted.names);
+  const { keyPem, csrDer } = await createServerRequest(names);
   await session.post(finalize, { csr: csrDer.toString('base64url') });
   const { certificate = '' } = await pollOrder(session, orderUrl, 'valid');
   const chain = certificatesIn((await session.post(certificate, null)).text);
@@ -70,24 +94,47 @@ async function createOrder(session: AcmeSession, { names, profile, replaces }: C
 function blameNames(error: unknown, names: readonly string[]): unknown {
   if (!(error instanceof AcmeError) || error.type !== 'rejectedIdentifier' || error.refusedNames.size > 0) return error;
   const { message, type } = error;
-  const words = message.toLowerCase().split(/[^\w.-]+|\.(?!\w)/);
+  const words = message.toLowerCase().split(/[^\w.*-]+|\.(?!\w)/);
   const refusedNames = new Map(names.filter((name) => words.includes(name)).map((name) => [name, message]));
   return new AcmeError(message, { type, refusedNames });
 }
 
-async function authorize(session: AcmeSession, urls: readonly string[]): Promise<void> {
+async function authorize(
+  session: AcmeSession,
+  urls: readonly string[],
+  { whilePublished }: CertificateOrder,
+): Promise<void> {
+  const waiting: string[] = [];
+  const dnsChallenges: DnsChallenge[] = [];
   for (const url of urls) {
-    const { status, challenges } = readAnswer(await session.post(url, null), authorization, 'authorization');
-    if (status !== 'pending') continue;
-    const challenge = challenges.find(({ type }) => type === 'http-01');
-    if (challenge === undefined) throw new AcmeError('The CA does not offer the HTTP-01 challenge.');
-    if (challenge.status === 'pending') await session.post(challenge.url, {});
+    const found = readAnswer(await session.post(url, null), authorization, 'authorization');
+    if (found.status !== 'pending') continue;
+    const type = found.wildcard === true ? 'dns-01' : 'http-01';
+    const challenge = found.challenges.find((offered) => offered.type === type);
+    if (challenge === undefined) throw new AcmeError(`The CA does not offer the ${type.toUpperCase()} challenge.`);
+    if (challenge.status === 'pending') waiting.push(challenge.url);
+    if (type === 'http-01') continue;
+    const text = hash('sha256', `${challenge.token ?? ''}.${await session.thumbprint()}`, 'base64url');
+    dnsChallenges.push({ name: nameOf(found), text });
   }
+  const validate = async (): Promise<void> => {
+    for (const url of waiting) await session.post(url, {});
+    await awaitAuthorizations(session, urls);
+  };
+  await (dnsChallenges.length === 0 || whilePublished === undefined
+    ? validate()
+    : whilePublished(dnsChallenges, validate));
+}
+
+const nameOf = ({ identifier, wildcard }: z.infer<typeof authorization>): string =>
+  wildcard === true ? `*.${identifier.value}` : identifier.value;
+
+async function awaitAuthorizations(session: AcmeSession, urls: readonly string[]): Promise<void> {
   const refusedNames = new Map<string, string>();
   for (const url of urls) {
-    const { status, identifier, challenges } = await poll(session, url, authorization, ['pending']);
-    const reason = challenges.find(({ error }) => error !== undefined)?.error?.detail;
-    if (status !== 'valid') refusedNames.set(identifier.value, reason ?? `the authorization is ${status}`);
+    const found = await poll(session, url, authorization, ['pending']);
+    const reason = found.challenges.find(({ error }) => error !== undefined)?.error?.detail;
+    if (found.status !== 'valid') refusedNames.set(nameOf(found), reason ?? `the authorization is ${found.status}`);
   }
   if (refusedNames.size === 0) return;
   const message = `The CA could not validate ${[...refusedNames.keys()].join(', ')}.`;

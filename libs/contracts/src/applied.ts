@@ -16,6 +16,7 @@ export const MACHINE_PARTS = [
   'databases',
   'sites',
   'sms',
+  'dns',
   'failover',
   'arbiter',
   'writer-roles',

@@ -64,6 +64,10 @@ export const commandPayloads = {
   'manager-pair.examine': z.strictObject({}),
   /** Query the other voter's fence device for its power state. Repeatable. Needs the `partnership` section. */
   'fence.test': z.strictObject({}),
+  /** Fetch a copy of an identity's directories now. Repeatable. Needs the `identityData` section. */
+  'identity-data.sync': z.strictObject({ roleId: id }),
+  /** Allow this node to take an identity over with the data that it has. Never repeated after an interruption. */
+  'identity-data.accept': z.strictObject({ roleId: id }),
   /**
    * An admin confirms that the other voters are off. The confirmation is valid until the time in `until`. Never
    * repeated after an interruption.

@@ -6,6 +6,8 @@ import { id, line } from './values.js';
 
 /** The most databases, users, cron jobs or notes that are read from one backup. */
 export const CPANEL_OBJECTS_MAX = 100;
+/** All zone files together, which must fit into the result of a command. */
+export const CPANEL_ZONES_MAX_LENGTH = 100_000;
 const databases = z.array(sqlName).max(CPANEL_OBJECTS_MAX);
 
 export const cpanelQuestion = siteImport.pick({ site: true, domains: true, source: true });
@@ -24,6 +26,11 @@ export const cpanelAccount = z.object({
   databases,
   users: z.array(cpanelUser).max(CPANEL_OBJECTS_MAX),
   cronJobs: z.array(cpanelCronJob).max(CPANEL_OBJECTS_MAX),
+  /** The zone files of the site's domains. Earlier agents send none. */
+  zones: z
+    .array(z.object({ domain: line(253), text: z.string().max(CPANEL_ZONES_MAX_LENGTH) }))
+    .max(CPANEL_OBJECTS_MAX)
+    .optional(),
   /** What cannot be imported as it is. A note never quotes a password or a command. */
   notes: z.array(line(300)).max(CPANEL_OBJECTS_MAX),
 });

@@ -1,3 +1,5 @@
+import type { MachineRole } from '#libs/domain';
+
 /**
  * The version of the messages between manager and agent that this release reads.
  *
@@ -26,3 +28,6 @@ export function messagesVersionOf(agentVersion: string | null | undefined): numb
   );
   return release?.messages ?? 1;
 }
+
+/** Earlier agents reject the role `dns`. No agent needs to know it, because the section `dns` says what to do. */
+export const rolesForAgent = (roles: readonly MachineRole[]): MachineRole[] => roles.filter((role) => role !== 'dns');

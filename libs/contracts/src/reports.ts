@@ -7,6 +7,7 @@ import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
 import { etcdVersion, observedArbiter } from './redundancy/arbiter.js';
 import { observedManagerPair } from './redundancy/manager-pair.js';
+import { observedStandbyData } from './redundancy/standby-data.js';
 import { observedWriterRole } from './redundancy/writer-roles.js';
 import { nodeLoad } from './node-load.js';
 import { listHash } from './shared-lists.js';
@@ -15,6 +16,7 @@ import { observedSite } from './sites.js';
 import { HOST_MONITORS_MAX, observedHostMonitor } from './sms/host-monitors.js';
 import { statisticsReport } from './statistics.js';
 import { observedCopy, observedMount, observedReplica, observedStore } from './storage.js';
+import { observedNameServer } from './dns.js';
 import { observedUploadServer } from './uploads.js';
 import {
   device,
@@ -246,12 +248,16 @@ export const machineReport = z.object({
   php: observedPhp.optional(),
   /** Sent only while the document has the section `uploads`. */
   uploadServers: z.array(observedUploadServer).max(8).optional(),
+  /** Sent only while the document has the section `dns`. */
+  nameServer: observedNameServer.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
   /** `arbiter` and the next two fields are each sent only while the document has the section of the same name. */
   arbiter: observedArbiter.optional(),
   managerPair: observedManagerPair.optional(),
   writerRoles: z.array(observedWriterRole).max(256).optional(),
+  /** Absent on a node without catalogue directories and copies. Needs message version 2. */
+  standbyData: observedStandbyData.optional(),
   /** The heartbeats from the other gateway of the node's SMS pair, if the two monitor each other. */
   smsPartner: observedArbiter.shape.heartbeats.optional(),
   hostMonitors: z.array(observedHostMonitor).max(HOST_MONITORS_MAX).optional(),

@@ -2,11 +2,13 @@ import { z } from 'zod';
 import { backupSchedule } from './backups.js';
 import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
+import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
 import { partnershipSection } from './redundancy/partnership.js';
+import { identityData } from './redundancy/standby-data.js';
 import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { HOST_MONITORS_MAX, hostMonitor } from './sms/host-monitors.js';
@@ -42,6 +44,8 @@ export const documentSections = z.object({
   outsideCopies: z.array(outsideCopy).max(64).optional(),
   /** The keys of this node's SFTP and FTPS servers. Their accounts are in the entries of the sites. */
   uploads: uploadsSection.optional(),
+  /** The zones that this node's name server serves. */
+  dns: dnsSection.optional(),
   /** The ACME challenges that this node answers for the panel and the SMS gateways. */
   challenges: challengesSection.optional(),
   /** The configuration of this node's SMS gateway. */
@@ -61,6 +65,8 @@ export const documentSections = z.object({
   managerPair: managerPairSection.optional(),
   /** The roles that only one node may hold at a time. */
   writerRoles: writerRolesSection.optional(),
+  /** The directories that move with identities. An agent that knows this section knows the commands `identity-data.*`. */
+  identityData: z.array(identityData).max(256).optional(),
   /** Whom this node's manager watchdog notifies when no manager is available. */
   lookout: managerWatchdogSection.optional(),
 });
@@ -78,6 +84,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',
   uploads: 'SFTP',
+  dns: 'DNS',
   challenges: 'certificates for service domains',
   sms: 'SMS gateway',
   hostMonitors: 'host monitors',
@@ -86,6 +93,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   partnership: 'voting without a witness',
   managerPair: 'manager pair',
   writerRoles: 'writer roles',
+  identityData: 'data copies for standbys',
   lookout: 'alarms while no manager is available',
 };
 

@@ -14,6 +14,7 @@ const SHARED_LISTS: readonly (readonly string[])[] = [
   ['stores', '*', 'purged'],
   ['databaseServers', '*', 'databases'],
   ['databaseServers', '*', 'users'],
+  ['dns', 'zones'],
   // These do not grow, but they would be almost half of each command to an app server.
   ['uploads', 'hostKeys'],
 ];
@@ -24,6 +25,7 @@ export const listHash = z.string().regex(/^[\w-]{43}$/);
 const listPath = line(200);
 
 export const SERVED_SITES_PATH = 'sites/served';
+export const SERVED_ZONES_PATH = 'dns/zones';
 
 /** The hash of each shared list that is not empty, by path, such as `sites/served`. */
 export const listHashes = z.record(listPath, listHash);

@@ -35,7 +35,16 @@ export const DRAIN_MODES = ['graceful', 'firm', 'immediate'] as const;
 export type DrainMode = (typeof DRAIN_MODES)[number];
 
 /** The roles that a node can have in the cluster. */
-export const MACHINE_ROLES = ['manager', 'director', 'app-server', 'sms', 'standby', 'storage', 'witness'] as const;
+export const MACHINE_ROLES = [
+  'manager',
+  'director',
+  'app-server',
+  'sms',
+  'standby',
+  'storage',
+  'witness',
+  'dns',
+] as const;
 export type MachineRole = (typeof MACHINE_ROLES)[number];
 
 /** The state that an admin sets for a real server in one service. */

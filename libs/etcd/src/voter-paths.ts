@@ -36,6 +36,11 @@ const refusal = z.union([
 export class VoterPaths {
   readonly all: readonly VoterPath[];
   private readonly agent: Agent;
+  /**
+   * Multiplies both time limits, which follow the outage tolerance as etcd's election timeout does. On slow nodes,
+   * fixed limits would triple the requests and replace their connections, until no renewal of a lease is in time.
+   */
+  private readonly slowness: number;
   /** The path that answered most recently comes first; paths that failed come last. */
   private ranked: readonly VoterPath[];
 
@@ -49,12 +54,13 @@ export class VoterPaths {
     this.agent = new Agent({ secureContext, keepAlive: true, maxFreeSockets: 4, timeout: 30_000 });
     this.all = section.voters.flatMap(({ addresses, ...voter }) => addresses.map((address) => ({ ...voter, address })));
     this.ranked = this.all;
+    this.slowness = section.electionSeconds ?? 1;
   }
 
   /** For idempotent requests, which may be sent to several voters. The first successful response is used. */
   query<T>(run: Query<T>): Promise<T> {
     const waiting = this.inTurn();
-    const signal = AbortSignal.timeout(LIMIT_MS);
+    const signal = this.startLimit();
     const faults = new Map<string, string>();
     return new Promise((resolve, reject) => {
       let timer: NodeJS.Timeout | undefined;
@@ -70,7 +76,7 @@ export class VoterPaths {
           return;
         }
         open += 1;
-        timer = setTimeout(next, PATIENCE_MS);
+        timer = setTimeout(next, PATIENCE_MS * this.slowness);
         this.queryAt(path, run, signal).then(
           (answer) => {
             if (!isAnswered) this.ranked = [path, ...this.without(path)];
@@ -98,7 +104,7 @@ export class VoterPaths {
     return post(call, body);
   }
 
-  async queryAt<T>(path: VoterPath, run: Query<T>, signal = AbortSignal.timeout(LIMIT_MS)): Promise<T> {
+  async queryAt<T>(path: VoterPath, run: Query<T>, signal = this.startLimit()): Promise<T> {
     try {
       return await run(
         (call, body) => this.send(path, `/v3/${call}`, body, signal),
@@ -108,6 +114,10 @@ export class VoterPaths {
       this.ranked = [...this.without(path), path];
       throw error;
     }
+  }
+
+  private startLimit(): AbortSignal {
+    return AbortSignal.timeout(LIMIT_MS * this.slowness);
   }
 
   private without(path: VoterPath): VoterPath[] {

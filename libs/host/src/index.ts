@@ -56,5 +56,6 @@ export type {
   ReplicaCopy,
   ReplicaPort,
 } from './storage/storage-ports.js';
+export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';

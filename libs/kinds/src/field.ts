@@ -13,6 +13,8 @@ export interface TextField extends FieldBase {
   readonly example: string;
   /** Certificates in PEM format, which have several lines. The flag names a file. */
   readonly isPem?: boolean;
+  /** Several texts without spaces or commas, such as host names. With the default `''`, the list may be empty. */
+  readonly isList?: boolean;
   readonly default?: string;
   /** The text may contain a password. Only users who may change the object can read it, and all others get null. */
   readonly isConfidential?: boolean;
@@ -87,5 +89,5 @@ export type SpecOf<K extends { readonly fields: Fields }> = {
 export function defaultOf(field: Field): FieldValue | undefined {
   if (field.type === 'reference') return field.isList === true ? [] : field.isOptional === true ? '' : undefined;
   if (field.type === 'secret') return field.isOptional === true ? '' : undefined;
-  return field.default;
+  return field.type === 'text' && field.isList === true && field.default === '' ? [] : field.default;
 }

@@ -2,6 +2,7 @@ import { backupSchedule } from './descriptors/backup-schedule.js';
 import { certificateAuthority } from './descriptors/certificate-authority.js';
 import { cronJob } from './descriptors/cron-job.js';
 import { database, databaseService, databaseUser } from './descriptors/databases.js';
+import { dnsService, dnsZone } from './descriptors/dns.js';
 import { site, store } from './descriptors/hosting.js';
 import { address, directorSettings, policy, realServer, virtualService } from './descriptors/load-balancing.js';
 import { mailRelay } from './descriptors/mail-relay.js';
@@ -39,6 +40,8 @@ const ALL = [
   database,
   databaseUser,
   cronJob,
+  dnsService,
+  dnsZone,
   backupSchedule,
   mailRelay,
   smsSettings,

@@ -1,4 +1,4 @@
-import type { LoneGround, WriterRole } from '#libs/contracts';
+import type { LoneGround, RoleSwitch, WriterRole } from '#libs/contracts';
 
 export interface Clock {
   now(): Date;
@@ -78,6 +78,8 @@ export interface ArbiterView {
 /** The period for which this node holds a role. */
 export interface Term {
   readonly epoch: number;
+  /** Why this node won the role. */
+  readonly cause?: RoleSwitch['cause'];
   /** The record at the moment when the role was won or resumed. */
   readonly record: string | null;
   /**

@@ -58,6 +58,8 @@ KeepAlive off
 EnableMMAP off
 AllowEncodedSlashes NoDecode
 LimitRequestBody 0
+LimitRequestLine 16384
+LimitRequestFieldSize 16384
 TypesConfig /etc/mime.types
 DirectoryIndex index.html index.htm index.php
 DocumentRoot ${root}

@@ -54,7 +54,7 @@ map $scheme $directorate_apache_port {
     proxy_set_header X-Forwarded-Proto $directorate_forwarded_proto;
     proxy_read_timeout 300s;
     proxy_buffers 16 16k;
-    proxy_buffer_size 32k;
+    proxy_buffer_size 64k;
   }`;
   return {
     maps: [

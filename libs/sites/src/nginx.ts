@@ -183,8 +183,10 @@ ssl_session_timeout 1d;
 # Another node would not know the tickets of this one.
 ssl_session_tickets off;
 fastcgi_read_timeout 300s;
+# Shops and plugins set many cookies and long headers, which the defaults answer with 400 or 502.
+large_client_header_buffers 4 16k;
 fastcgi_buffers 16 16k;
-fastcgi_buffer_size 32k;
+fastcgi_buffer_size 64k;
 # PHP would mistake the Proxy header for the HTTP_PROXY variable.
 fastcgi_param HTTP_PROXY "";
 fastcgi_param HTTPS $https if_not_empty;

@@ -6,6 +6,7 @@ export {
   VANISHED,
   type Comparison,
 } from './copy-round.js';
+export { mirrorArguments, senderSettings } from './mirror.js';
 export {
   DRBD,
   type DrbdLink,

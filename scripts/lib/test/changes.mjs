@@ -27,7 +27,8 @@ export const E2E_COVERS = {
     'libs/storage',
     'libs/node-nfs',
     'libs/uploads',
-    ...agent('uploads'),
+    'libs/dns',
+    ...agent('uploads', 'dns'),
   ],
   'test/e2e/load-balancing': [
     ...manager('load-balancing'),

@@ -1,6 +1,22 @@
 import { join } from 'node:path';
 import { fetchContents } from '../package/contents.mjs';
-import { DATABASES, DRBD, E2E, ETCD, INSTALL, KEEPALIVED, LAB, MODEMS, PEBBLE, SITES, UPLOADS } from '../packages.mjs';
+import {
+  DATABASES,
+  DNS,
+  DRBD,
+  E2E,
+  ETCD,
+  INSTALL,
+  KEEPALIVED,
+  LAB,
+  MANUAL,
+  MODEMS,
+  PEBBLE,
+  RSYNC,
+  SITES,
+  UPLOADS,
+  WHOLE_CLUSTER,
+} from '../packages.mjs';
 import { bin, STATE } from '../project.mjs';
 import { countScenarios, countSpecs } from './counts.mjs';
 import { inOwnNetwork } from './own-network.mjs';
@@ -66,7 +82,7 @@ export const TIERS = [
     what: 'specs that need root or real programs',
     stage: 'system',
     lane: 'specs',
-    packages: [...SITES, ...UPLOADS, ...DATABASES, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE],
+    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
     ...vitest('system'),
   },
   {
@@ -82,7 +98,7 @@ export const TIERS = [
     name: 'e2e',
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
     stage: 'e2e',
-    packages: [...E2E, ETCD],
+    packages: [...E2E, ...DNS, ETCD],
     timeoutMinutes: 60,
     ...e2e,
     command: inOwnNetwork(e2e.command),
@@ -104,10 +120,29 @@ export const TIERS = [
     needsRoot: true,
     command: node('dist/lab/src/self-test.js', join(STATE, 'lab-self-test')),
   },
+  {
+    name: 'manual',
+    what: 'the commands of the guides, as written',
+    stage: 'lab',
+    packages: MANUAL,
+    command: node('dist/test/manual/run.js'),
+    ...scenarios,
+    progress: /^(✗ .*)$/,
+    timeoutMinutes: 120,
+  },
   installation('install', 'fresh Debian hosts, from apt install to apt purge'),
   installation('install-pairs', 'a director pair and a manager pair under systemd', 'director-pair', 'manager-pair'),
   installation('install-shutdown', 'updates of programs and a clean shutdown under systemd', 'shutdown'),
   installation('install-hosting', 'PHP, databases, SFTP and cron jobs under systemd', 'hosting'),
+  {
+    name: 'whole-cluster',
+    what: 'two servers that do everything, through power cuts, reboots and upgrades',
+    stage: 'lab',
+    packages: WHOLE_CLUSTER,
+    command: node('dist/test/whole-cluster/run.js'),
+    ...scenarios,
+    timeoutMinutes: 120,
+  },
 ].map((tier) => ({ timeoutMinutes: 20, ...tier }));
 
 /** A failure in one of these stages ends the run at once. */

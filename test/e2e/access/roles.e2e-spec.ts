@@ -10,7 +10,7 @@ import { Stores } from '../harness/stores.js';
 const ABSENT = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const OTHER = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
 /** Routes that a grant cannot allow, because they affect more than the object that they name. */
-const BY_ROLE_ONLY = /^\/api\/v1\/sites\/\{id\}\/(import|backups|wordpress)/;
+const BY_ROLE_ONLY = /^\/api\/v1\/sites\/\{id\}\/(import|wordpress)/;
 const ONE_TIME = 'good for one log-in';
 
 /**
@@ -42,6 +42,8 @@ const NOUNS: Readonly<Record<string, string>> = {
   manager: 'cluster',
   stores: 'storage',
   'backup-schedules': 'storage',
+  'dns-services': 'sites',
+  'dns-zones': 'sites',
   'mail-relays': 'sites',
   'database-services': 'storage',
   databases: 'sites',

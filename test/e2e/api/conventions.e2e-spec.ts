@@ -121,6 +121,10 @@ beforeAll(async () => {
   const site = await idOf('/sites', { spec: { domains: ['shop.example'] } });
   const uploadAccount = await idOf('/upload-accounts', { site, name: 'ada', spec: { password: 'for tests only' } });
   const cronJob = await idOf('/cron-jobs', { site, name: 'daily', spec: { schedule: '@daily', command: 'true' } });
+  const { virtualIp } = ((await admin.get(`/sites/${site}`)).body as { spec: { virtualIp: string } }).spec;
+  const nameServers = { addresses: [virtualIp], nameServers: ['ns.example.net'], contact: 'dns@example.net' };
+  const dnsService = await idOf('/dns-services', { name: 'main', spec: nameServers });
+  const dnsZone = await idOf('/dns-zones', { site, name: 'shop.example', spec: {} });
   const smsAccount = await idOf('/sms/accounts', { name: 'shop', spec: { password: 'a password of its' } });
   const smsLink = await idOf('/sms/links', { name: 'trial', spec: { transport: { kind: 'loopback' } } });
   const smsRoute = await idOf('/sms/routes', { name: 'all', spec: { links: [{ link: smsLink }] } });
@@ -230,6 +234,10 @@ beforeAll(async () => {
     'DELETE /sites/{id}': [`/sites/${site}`],
     'PATCH /upload-accounts/{id}': [`/upload-accounts/${uploadAccount}`, { tags: ['a'] }],
     'DELETE /upload-accounts/{id}': [`/upload-accounts/${uploadAccount}`],
+    'PATCH /dns-services/{id}': [`/dns-services/${dnsService}`, { tags: ['a'] }],
+    'DELETE /dns-services/{id}': [`/dns-services/${dnsService}`],
+    'PATCH /dns-zones/{id}': [`/dns-zones/${dnsZone}`, { tags: ['a'] }],
+    'DELETE /dns-zones/{id}': [`/dns-zones/${dnsZone}`],
     'PATCH /cron-jobs/{id}': [`/cron-jobs/${cronJob}`, { tags: ['a'] }],
     'DELETE /cron-jobs/{id}': [`/cron-jobs/${cronJob}`],
     'PATCH /sms/accounts/{id}': [`/sms/accounts/${smsAccount}`, { tags: ['a'] }],

@@ -35,10 +35,13 @@ class PlayedMachine {
     const addresses = JSON.stringify([{ address, prefixLength: 24 }]);
     await database.rows('UPDATE machine SET addresses = $2 WHERE id = $1', [hand.id, addresses]);
     const machine = new PlayedMachine(hand, await hand.connect());
+    // Like a real agent, it applies a command only once, although a busy manager can deliver it again.
+    const applied = new Set<string>();
     await hand.work(async ({ commandId, type, payload }) => {
       const { state } = payload as { state?: MachineState };
       const apply = async (): Promise<void> => {
-        if (type === 'machine-state.apply' && state !== undefined) {
+        if (type === 'machine-state.apply' && state !== undefined && !applied.has(commandId)) {
+          applied.add(commandId);
           machine.document = state;
           told.push(name);
         }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { freePort } from '#libs/free-port';
+import { waitForPort } from './open-port.js';
 
 const BUNDLE = fileURLToPath(new URL('../../../dist/bundle/agent.mjs', import.meta.url));
 const run = promisify(execFile);
@@ -34,6 +35,7 @@ export class AgentProcess {
     return this.output;
   }
 
+  /** Starts the agent and waits until a manager can reach it. A member first restores its configuration. */
   async run(): Promise<void> {
     const child = spawn(process.execPath, [this.bundle, 'run'], {
       env: this.environment(),
@@ -42,6 +44,7 @@ export class AgentProcess {
     this.child = child;
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.output += text));
     await this.setup();
+    await waitForPort(this.port);
   }
 
   /** A new join key, as `directorate-agent setup` prints it. */

@@ -43,16 +43,22 @@ export class ApiClient {
   }
 
   /** Sends a PUT request with the object's current ETag, unless the caller passes its own `headers`. */
-  async put(path: string, body: object, headers?: Headers): Promise<Response> {
-    return this.call('put', path, headers ?? (await this.ifMatch(path))).send(body);
+  put(path: string, body: object, headers?: Headers): Promise<Response> {
+    return this.change(path, headers, (own) => this.call('put', path, own).send(body));
   }
 
-  async patch(path: string, body: object, headers?: Headers): Promise<Response> {
-    return this.call('patch', path, headers ?? (await this.ifMatch(path))).send(body);
+  patch(path: string, body: object, headers?: Headers): Promise<Response> {
+    return this.change(path, headers, (own) => this.call('patch', path, own).send(body));
   }
 
-  async delete(path: string, headers?: Headers): Promise<Response> {
-    return this.call('delete', path, headers ?? (await this.ifMatch(path)));
+  delete(path: string, headers?: Headers): Promise<Response> {
+    return this.change(path, headers, (own) => this.call('delete', path, own));
+  }
+
+  /** An agent's report can change its node between the two requests. The ETag is then read once more. */
+  private async change(path: string, headers: Headers | undefined, send: (own: Headers) => Test): Promise<Response> {
+    const answer = await send(headers ?? (await this.ifMatch(path)));
+    return answer.status === 412 && headers === undefined ? send(await this.ifMatch(path)) : answer;
   }
 
   private async ifMatch(path: string): Promise<Headers> {

@@ -2,22 +2,16 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import { freePort } from '#libs/free-port';
 import { createCa, issueServerCertificate } from '#libs/pki';
-
-const isOpen = (port: number): Promise<boolean> =>
-  new Promise((resolve) => {
-    const socket = connect(port, '127.0.0.1', () => resolve(socket.destroy().destroyed));
-    socket.on('error', () => resolve(false));
-  });
+import { waitForPort } from './open-port.js';
 
 async function startServer(program: string, args: string[], port: number, env = {}): Promise<ChildProcess> {
   const child = spawn(program, args, { env, stdio: 'ignore' });
-  await vi.waitUntil(() => isOpen(port), { timeout: 60_000 });
+  await waitForPort(port);
   return child;
 }
 
@@ -71,7 +65,7 @@ export class Pebble {
     private readonly child: ChildProcess,
   ) {}
 
-  static async start(dns: TestDns, httpPort: number, settings: object = {}): Promise<Pebble> {
+  static async start(dns: Pick<TestDns, 'address'>, httpPort: number, settings: object = {}): Promise<Pebble> {
     const directory = await mkdtemp(join(tmpdir(), 'dtest-pebble-'));
     const [port, now] = [await freePort(), new Date()];
     const ca = await createCa({ clusterId: 'pebble', now, years: 1 });

@@ -39,6 +39,10 @@ const ACCOUNT: CpanelAccount = {
   databases: ['old_wp', 'old_crm'],
   users: [{ name: 'old', passwordHash: FORMER_HASH, databases: ['old_wp', 'old_crm'], isReadOnly: false }],
   cronJobs: [{ schedule: '@daily', command: 'php html/cron.php' }],
+  zones: [
+    { domain: 'first.example', text: '@ A 198.51.100.7\n@ MX 10 mail.example.net.' },
+    { domain: 'second.example', text: '@ A nowhere' },
+  ],
   notes: ['Line 3 of the crontab was skipped.'],
 };
 
@@ -229,6 +233,26 @@ describe('a database', () => {
     await whileReporting({}, readAlarms).toBe('');
   });
 
+  it("counts in the cluster's health", async () => {
+    const readPart = async () => {
+      const { parts } = (await admin.get('/health')).body as Schemas['HealthView'];
+      return parts.find(({ name }) => name === 'databases');
+    };
+    const reason = 'The database service main is down: node-1: MariaDB has crashed.';
+    await whileReporting({ state: 'failed', detail: 'MariaDB has crashed.' }, readPart).toMatchObject({
+      state: 'down',
+      reason,
+    });
+    await whileReporting({}, readPart).toMatchObject({ state: 'up' });
+  });
+
+  it('is not called missing while its node leaves the sizes out of its reports', async () => {
+    const readReason = async () => (await listDatabases('shop'))[0]?.status.reason;
+    // As after a restart of the manager, no earlier report has the sizes.
+    await whileReporting({ id: siteIds.blog }, readReason).toContain('It is starting.');
+    await whileReporting({ isUsageOmitted: true }, readReason).toBe('Its node has not reported on it yet.');
+  });
+
   it('is dumped and imported on the node that serves it', async () => {
     await one.report();
     expect(await cli('sites databases dump shop shop_wp --wait')).toContain('/srv/imports/shop_wp.sql.gz');
@@ -315,7 +339,13 @@ describe('a database', () => {
     const [first, second] = [await addSite('first'), await addSite('second')];
 
     expect(await cli('sites import first cpmove-old.tar.gz --databases typo', 1)).toContain('old_wp, old_crm');
+    const { virtualIp } = ((await admin.get(first)).body as Schemas['SiteView']).spec;
+    const nameServers = { addresses: [virtualIp], nameServers: ['ns.example.net'], contact: 'dns@example.net' };
+    await accepted(admin.post('/dns-services', { name: 'main', spec: nameServers }));
     const imported = await importInto(first, 'old_wp');
+    expect((await admin.get('/dns-zones?site=first')).body).toMatchObject({
+      items: [{ spec: { records: [{ value: '198.51.100.7' }, { value: '10 mail.example.net.' }] } }],
+    });
     expect(imported.body).toMatchObject({ operation: { state: 'succeeded' } });
     expect(imported.text).toContain(ACCOUNT.notes[0]);
     expect(serverOn(one)?.users.at(-1)).toMatchObject({
@@ -326,7 +356,9 @@ describe('a database', () => {
     expect((await admin.get('/cron-jobs?site=first')).body).toMatchObject({ items: [{ spec: { enabled: false } }] });
     expect((await importInto(first, 'old_wp')).text).toContain('exists already');
     expect(problemOf(await importInto(second, 'old_wp')).code).toBe('name-taken');
-    expect((await importInto(second, 'old_crm')).text).toContain('another site has this name');
+    const { text } = await importInto(second, 'old_crm');
+    expect(text).toContain('another site has this name');
+    expect(text).toContain('The zone second.example was skipped: line 1');
     expect(await manager.query(`SELECT id FROM command WHERE type = 'cpanel.import'`)).toHaveLength(3);
     for (const table of ['command', 'operation', 'event', 'site_object'])
       expect(JSON.stringify(await manager.query(`TABLE ${table}`)), table).not.toContain(FORMER_HASH);

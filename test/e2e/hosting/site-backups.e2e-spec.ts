@@ -26,6 +26,7 @@ let storage: PlayedNode;
 let database: PlayedNode;
 let path: string;
 let working = Promise.resolve();
+let usedBytes = 0;
 const endings: (() => unknown)[] = [];
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
@@ -60,7 +61,6 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
       since: DONE.at!,
       totalBytes: 2 ** 40,
       archives: [],
-      folders: [],
     };
     const server = {
       ...common,
@@ -71,7 +71,11 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
       troubles: [],
     };
     const observed = {
-      stores: kept.map(({ id }) => ({ ...store, id })),
+      stores: kept.map(({ id, folders }) => ({
+        ...store,
+        id,
+        folders: folders.map(({ name }) => ({ name, usedBytes, usedFiles: 1 })),
+      })),
       databaseServers: servers.map(({ id }) => ({ ...server, id })),
     };
     return machine.report(redis, machine.machineReport({ ...facts, ...observed })).catch(() => undefined);
@@ -167,6 +171,55 @@ describe('the backups of a site', () => {
     await expect.poll(readAlarm).toContain('has never been backed up: The backup disk is full.');
     database.backup = DONE;
     await expect.poll(readAlarm).toBe('');
+  });
+
+  it('are open to the customer who owns the site, within limits', async () => {
+    const add = async (name: string) => {
+      const created = await admin.post('/sites', {
+        name,
+        spec: { domains: [`${name}.example`], quotaBytes: 2 ** 30 },
+      });
+      return (created.body as { object: { id: string } }).object.id;
+    };
+    const id = await add('blog');
+    const own = `/sites/${id}/backups`;
+    const user = await admin.post('/users', {
+      name: 'owner',
+      password: 'good for one login',
+      spec: { role: 'customer' },
+    });
+    await admin.put(`/users/${(user.body as { id: string }).id}/grants`, {
+      items: [{ resource: 'site', id, scopes: ['sites:write'] }],
+    });
+    const customer = await manager.firstLogIn('owner', 'good for one login', 'a password of their own');
+    const restore = { backup: '2026-12-20' };
+    const finish = async (route: string, body: object) => {
+      const answer = await customer.post(route, body);
+      expect(answer.status, answer.text).toBe(202);
+      const follow = () => customer.get(`/operations/${(answer.body as { operation: { id: string } }).operation.id}`);
+      await expect.poll(async () => (await follow()).body as object).toMatchObject({ state: 'succeeded' });
+      expect(answer.text + (await follow()).text).not.toContain('shop');
+    };
+
+    for (const [route, body] of [
+      ['/examine', {}],
+      ['', {}],
+      ['/restore', restore],
+    ] as const)
+      expect((await customer.post(path + route, body)).status).toBe(403);
+    expect((await customer.post(own, { databases: ['shop_wp'] })).text).toContain('is not a database of this site');
+    expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({ backups: [{ databases: [] }, {}] });
+
+    await finish(`${own}/restore`, restore);
+    usedBytes = 2 ** 31;
+    await expect
+      .poll(async () => (await customer.get(`/sites/${id}`)).body as object)
+      .toMatchObject({ status: { usedBytes } });
+    expect(problemOf(await customer.post(`${own}/restore`, restore)).detail).toContain('over its quota');
+
+    for (let count = 0; count < 3; count++) await finish(own, {});
+    expect(problemOf(await customer.post(own, {})).detail).toContain('3 extra backups of a site in 24 hours');
+    expect((await admin.post(`${own}/restore`, restore)).status).toBe(202);
   });
 
   it('follow one schedule for the cluster', async () => {

@@ -165,6 +165,18 @@ describe('an upload account', () => {
     expect(await alarmsAfter({ uploadServers: [{ protocol: 'sftp', fault: null }] }, 'accepts logins')).toBe('[]');
   });
 
+  it("counts in the cluster's health", async () => {
+    const readPart = async (fault: string | null) => {
+      await report({ uploadServers: [{ protocol: 'sftp', fault }] });
+      const { parts } = (await admin.get('/health')).body as Schemas['HealthView'];
+      return parts.find(({ name }) => name === 'uploads');
+    };
+    await expect
+      .poll(() => readPart('It crashed.'))
+      .toMatchObject({ state: 'down', reason: 'No SFTP on node-1: It crashed.' });
+    await expect.poll(() => readPart(null)).toMatchObject({ state: 'up' });
+  });
+
   it('gets FTPS only from an operator, and keeps its hash when the same password is sent again', async () => {
     const hash = served()?.passwordHash;
     expect(problemOf(await change({ ftps: true }, customer)).code).toBe('forbidden');

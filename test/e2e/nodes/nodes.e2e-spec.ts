@@ -452,6 +452,6 @@ describe('adding a node', () => {
     expect(removed).toMatchObject({ state: 'succeeded', result: { forced: true } });
     await agent.run();
     const added = await cluster.ended(await add(await agent.setup(), { name: 'node-1', acceptWarnings: true }));
-    expect(added, agent.log).toMatchObject({ state: 'succeeded' });
+    expect(added, agent.log).toMatchObject({ state: 'succeeded', error: null });
   });
 });

@@ -127,6 +127,8 @@ describe('a redundancy group', () => {
     ['broadcast', second({ addresses: ['10.77.0.255'] })],
     ['IPv4 or IPv6', second({ addresses: ['fax.example'] })],
     ['letters, digits', second({ services: ['two words'] })],
+    ['letters, digits', second({ directories: ['/etc'] })],
+    ['1440', second({ directories: ['spool'], syncMinutes: 1441 })],
     ['cannot be program', second({ health: { checks: [{ kind: 'program', argv: ['/bin/true'] }] } })],
     ['cannot be file', second({ health: { checks: [{ kind: 'file', file: '/run/up' }] } })],
     ['no port of its own', second({ health: { checks: [{ kind: 'tcp' }] } })],
@@ -180,10 +182,35 @@ describe('a redundancy group', () => {
     expect(await cli('redundancy-groups set-identity office www --check http', 1)).toContain('--check-port');
   });
 
+  it('names directories only where every agent can copy them, and one node never needs them twice', async () => {
+    const setSections = (sections: readonly string[]): Promise<unknown> =>
+      database.rows(`UPDATE machine SET facts = facts || $2 WHERE id = $1`, [node(3), JSON.stringify({ sections })]);
+    const sectionOf = async (number: number): Promise<unknown> =>
+      (await manager.app.get(MachineStateRepository, { strict: false }).newest()).get(node(number))?.sections
+        ?.identityData;
+    const setMail = 'redundancy-groups set-identity office mail --directories spool';
+    expect(await cli('redundancy-groups sync office mail', 5)).toContain('has no directories');
+    expect(await sectionOf(3)).toBeUndefined();
+    await setSections(KNOWN_SECTIONS.filter((name) => name !== 'identityData'));
+    expect(await cli(setMail, 1)).toContain('Update directorate-agent on node-3');
+    await setSections(KNOWN_SECTIONS);
+    await cli(setMail);
+    await cli('redundancy-groups set-identity office mail --sync-minutes 5');
+    const [mail] = await roles();
+    expect(await sectionOf(3)).toEqual([{ roleId: mail?.id, directories: ['spool'], syncMinutes: 5 }]);
+    expect(await sectionOf(4)).toBeUndefined();
+    expect(await cli('redundancy-groups set-identity office www --directories spool', 1)).toContain(
+      'names a directory of mail',
+    );
+    expect(await cli('redundancy-groups sync office mail', 5)).toContain('No node reports that it has the newest');
+    expect(await cli('redundancy-groups sync office nobody', 4)).toContain('no identity nobody');
+  });
+
   it('is exported and applied with the names of its nodes', async () => {
     const file = join(stores.dir, 'groups.yaml');
     const exported = await cli('export --kinds redundancy-group');
     expect(exported).toContain('nodeId: node-1');
+    expect(exported).toContain('syncMinutes: 5');
     await writeFile(file, exported);
     await cli(`apply -f ${file} --dry-run --exit-code`);
     await writeFile(

@@ -8,6 +8,7 @@ import {
   type MachineResources,
   type MachineState,
   type ObservedArbiter,
+  type ObservedIdentityCopy,
 } from '#libs/contracts';
 import {
   type Condition,
@@ -133,6 +134,15 @@ export class KeepingNode {
       await machine.answer(node.redis, commandId, result === undefined ? node.onCommand(envelope) : { result });
     });
     return node;
+  }
+
+  /** Reports the directory `spool`, and this state for the data of the node's first identity with directories. */
+  reportCopy(seen: Partial<ObservedIdentityCopy>): ObservedIdentityCopy {
+    const roleId = this.state?.sections?.identityData?.[0]?.roleId ?? '';
+    const copy = { roleId, state: 'current', ageSeconds: null, isCopying: false, failure: null, ...seen } as const;
+    const directories = [{ name: 'spool', bytes: 0, freeBytes: 1e9, isOnAgentDisk: true }];
+    this.more = { ...this.more, standbyData: { directories, spaceBytes: 1e9, copies: [copy] } };
+    return copy;
   }
 
   async leave(): Promise<void> {

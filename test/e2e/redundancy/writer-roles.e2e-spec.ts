@@ -9,6 +9,7 @@ import { run } from '../../../apps/cli/src/run.js';
 import { faultsIn } from '../../../apps/manager/src/monitoring/metrics/testing/read-exposition.js';
 import { newId } from '../../../apps/manager/src/platform/common/new-id.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
+import { CopyWatch } from '../../../apps/manager/src/redundancy/groups/copy-watch.js';
 import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redundancy/roles/record/switches.js';
 import { RoleSwitchView } from '../../../apps/manager/src/redundancy/roles/api/writer-role.dto.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
@@ -297,6 +298,63 @@ describe('writer roles', () => {
     );
     await redundancy('handover mail --wait');
     await settledOn('node-1');
+  });
+
+  it('show the copies of their data, copy on request, and raise an alarm while a copy fails', async () => {
+    const groups = (line: string, isGood = true): Promise<string> => cli(`redundancy-groups ${line}`, isGood);
+    const untilStates = (states: string): Promise<number> =>
+      until(states, async () => {
+        const [group] = await itemsOf<Schemas['RedundancyGroupView']>('/redundancy-groups');
+        return group?.status.identities[0]?.copies?.map(({ state }) => state).join() === states;
+      });
+    const copyAlarms = async (): Promise<string[]> => {
+      const watch = manager.app.get(CopyWatch, { strict: false });
+      await watch.work();
+      await watch.work();
+      const sql = `SELECT message FROM alarm WHERE cleared_at IS NULL AND code = 'standby-data'`;
+      return (await manager.query<{ message: string }>(sql)).map(({ message }) => message);
+    };
+    const accept = 'accept-data pair mail node-2 --lose-changes';
+    await groups('set-identity pair mail --directories spool --wait');
+    await until('the section', () =>
+      [regular, standby].every(({ state }) => state?.sections?.identityData !== undefined),
+    );
+    regular.reportCopy({ state: 'source' });
+    const copy = standby.reportCopy({ ageSeconds: 754 });
+    await untilStates('source,current');
+    expect(await groups('show pair')).toMatch(/node-2 +current +754/);
+    expect(
+      (
+        await supertest(manager.server)
+          .get('/metrics')
+          .auth(admin.token ?? '', { type: 'bearer' })
+      ).text,
+    ).toContain('directorate_standby_copy_age_seconds{role="mail",node="node-2"} 754');
+    expect(await groups(accept, false)).toContain('needs no confirmation');
+    standby.onCommand = ({ type }) => (type === 'identity-data.sync' ? { result: { ...copy, ageSeconds: 2 } } : {});
+    expect(await groups('sync pair mail')).toMatch(/node-1 +source.*\nnode-2 +current +2s/);
+    expect(await copyAlarms()).toEqual([]);
+
+    const message = 'The disk is full.';
+    standby.onCommand = () => ({ outcome: 'failed', error: { code: 'command-failed', message } });
+    expect(await groups('sync pair mail', false)).toContain(`node-2: ${message}`);
+    standby.onCommand = () => ({});
+    standby.reportCopy({ state: 'outdated', failure: message });
+    await untilStates('source,outdated');
+    expect(await copyAlarms()).toEqual([`The data of mail could not be copied to node-2: ${message}`]);
+    expect(await groups('accept-data pair mail node-2', false)).toContain('add --lose-changes');
+    expect(await groups('accept-data pair mail node-3 --lose-changes', false)).toContain('cannot hold');
+    await groups(accept);
+    expect(await manager.query(`SELECT machine_id FROM command WHERE type = 'identity-data.accept'`)).toEqual([
+      { machine_id: standby.machine.id },
+    ]);
+    expect(await manager.query(`SELECT 1 FROM audit_entry WHERE action = 'redundancy.accept-data'`)).toHaveLength(1);
+    expect(await groups('set-identity pair mail --node node-3', false)).toContain('has its newest data on node-1');
+
+    await groups('set-identity pair mail --directories none --wait');
+    for (const node of [regular, standby]) node.more = {};
+    await until('the section to go', () => standby.state?.sections?.identityData === undefined);
+    expect(await copyAlarms()).toEqual([]);
   });
 
   it('raise one alarm when the regular node is lost', async () => {

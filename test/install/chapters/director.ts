@@ -1,5 +1,6 @@
 import { eventually } from '../../scenarios/support/scenario.js';
 import type { Chapter } from '../support/installation.js';
+import { QEMU } from '../support/qemu-boot.js';
 import { Visits } from '../support/visits.js';
 import { VIRTUAL_IP } from './service.js';
 
@@ -9,7 +10,7 @@ export const director: Chapter = {
   async run({ begun, manager, nodes }, measure) {
     for (const node of nodes) await node.run(`echo ${node.name} >/var/www/html/index.html`);
     const emulationBegun = performance.now();
-    await nodes[0].installKernel();
+    await nodes[0].installKernel(QEMU);
     const emulationMs = performance.now() - emulationBegun;
     await Visits.untilAnswered(VIRTUAL_IP);
     const minutes = (ms: number): string => `${(ms / 60_000).toFixed(1)} minutes`;

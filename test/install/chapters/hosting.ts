@@ -2,6 +2,7 @@ import { eventually, expect, expectEqual, waitUnless } from '../../scenarios/sup
 import { type Chapter, type Installation, runSteps } from '../support/installation.js';
 import { type Machine, visitor } from '../support/machine.js';
 import { guideCommand } from '../support/manual.js';
+import { QEMU } from '../support/qemu-boot.js';
 
 const VIRTUAL_IP = '10.77.0.84';
 const LIMIT_MS = 300_000;
@@ -52,7 +53,7 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(node, 'outgoing-mail.md', 'apt install');
   await follow(node, 'site-backups.md', 'apt install');
   await node.run('mkdir /backups && echo DIRECTORATE_AGENT_BACKUP_TO=/backups >>/etc/default/directorate-agent');
-  await node.installKernel();
+  await node.installKernel(QEMU);
   await until('the node is back', () => node.run('directorate-agent status | grep "connected to"'));
   await manager.run(`directorate nodes update ${node.name} --roles director,storage,app-server --wait`);
   await manager.run(`directorate stores add main --node ${node.name} --size 256M --wait`);

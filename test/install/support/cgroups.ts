@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, rmdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_STATE } from './wishes.js';
 
@@ -21,6 +21,11 @@ export function makeCgroups(machine: string): string[] {
     mkdirSync(folder, { recursive: true });
   }
   return folders;
+}
+
+/** Writes a control file of the machine's cgroup in the cgroup2 hierarchy. */
+export function controlCgroup(machine: string, file: 'cgroup.kill' | 'cgroup.freeze', value: '0' | '1'): void {
+  writeFileSync(join(TREES.at(-1) ?? TREE, OWN, machine, file), value);
 }
 
 /** Removes the cgroups of all machines. Returns false if a process is still running in one of them. */

@@ -28,6 +28,10 @@ const BESIDE = [
   'proftpd-mod-crypto',
   'msmtp',
   'restic',
+  'drbd-utils',
+  'keepalived',
+  'mariadb-backup',
+  'nginx-light',
 ];
 
 type Say = (line: string) => void;
@@ -38,7 +42,10 @@ export interface Grounds {
   readonly packages: readonly string[];
 }
 
-export async function prepare({ suite, packages: ready }: Wishes, say: Say): Promise<Grounds> {
+export async function prepare(
+  { suite, packages: ready }: Pick<Wishes, 'suite' | 'packages'>,
+  say: Say,
+): Promise<Grounds> {
   const root = join(INSTALL_STATE, suite);
   if (!existsSync(root)) {
     say(`Make a Debian: ${suite}`);
@@ -111,7 +118,7 @@ async function download({ root, nspawn, packages, names }: Download, say: Say): 
 }
 
 /** Repacks the packages with a higher version number, to simulate a later build. */
-export async function makeNewer(files: readonly string[]): Promise<string[]> {
+export async function makeNewer(files: readonly string[], suffix = '+1'): Promise<string[]> {
   const out = join(INSTALL_STATE, 'newer');
   await rm(out, { recursive: true, force: true });
   await mkdir(out, { recursive: true });
@@ -119,8 +126,8 @@ export async function makeNewer(files: readonly string[]): Promise<string[]> {
   for (const file of files.filter((one) => !basename(one).startsWith('directorate-runtime'))) {
     const folder = join(out, 'content');
     await mustRun(host, ['dpkg-deb', '--raw-extract', file, folder]);
-    await mustRun(host, ['sed', '-i', 's/^Version: .*/&+1/', join(folder, 'DEBIAN/control')]);
-    const newer = join(out, basename(file).replace(/_(.*)_/, '_$1+1_'));
+    await mustRun(host, ['sed', '-i', `s/^Version: .*/&${suffix}/`, join(folder, 'DEBIAN/control')]);
+    const newer = join(out, basename(file).replace(/_(.*)_/, `_$1${suffix}_`));
     await mustRun(host, ['dpkg-deb', '--root-owner-group', '-Zzstd', '-z1', '--build', folder, newer]);
     await rm(folder, { recursive: true });
     made.push(newer);

@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type ExecOptions, type LabProcess, LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
 import { eventually, expect, sleep } from '../../scenarios/support/scenario.js';
-import { makeCgroups } from './cgroups.js';
-import { OwnKernel } from './own-kernel.js';
+import { controlCgroup, makeCgroups } from './cgroups.js';
+import { type BootMethod, type Emulated, OwnKernel } from './own-kernel.js';
 
 const host = new Runner(new LocalPrograms());
-const SWITCH = 'switch';
+/** The network namespace that contains the bridge `br0`. */
+export const SWITCH = 'switch';
 /** The address of the test's visitors, on the switch itself. */
 export const SWITCH_ADDRESS = '10.77.0.100';
 const BOOT_MS = 120_000;
@@ -68,10 +69,32 @@ export class Machine {
 
   static async make(name: string, address: string, base: Base): Promise<Machine> {
     const machine = new Machine(name, address, base);
-    await machine.makeDisk();
+    await machine.mountDisk();
+    await machine.configureDisk();
     await machine.plugIn();
     await machine.boot();
     return machine;
+  }
+
+  /** Boots a machine from the disk that an earlier run left. `method` is given if the machine had a kernel installed. */
+  static async reopen(name: string, address: string, base: Base, method?: BootMethod): Promise<Machine> {
+    const machine = new Machine(name, address, base);
+    if (method === undefined) {
+      await machine.mountDisk();
+      await machine.plugIn();
+    } else await machine.useKernel(method);
+    await machine.boot();
+    return machine;
+  }
+
+  /** False for a container, which shares the clock and the free disk space with the host. */
+  get hasOwnKernel(): boolean {
+    return this.kernel !== undefined;
+  }
+
+  /** The name of the machine's port at the switch. */
+  get port(): string {
+    return this.kernel?.tap ?? this.name;
   }
 
   private get folder(): string {
@@ -82,13 +105,23 @@ export class Machine {
     return join(this.folder, 'disk');
   }
 
-  private async makeDisk(): Promise<void> {
+  private get emulated(): Emulated {
+    const { name, address, disk: root, folder } = this;
+    return { name, address, root, folder, segment: SWITCH };
+  }
+
+  private async mountDisk(): Promise<void> {
     const [written, work] = [join(this.folder, 'written'), join(this.folder, 'work')];
+    // A volatile overlay refuses the work directory of an earlier mount.
+    await rm(work, { recursive: true, force: true });
     for (const folder of [written, work, this.disk]) await mkdir(folder, { recursive: true });
     // With `volatile`, the overlay skips syncs. dpkg syncs every file, and this disk need not survive a crash of the
     // host.
     const layers = `lowerdir=${this.base.root},upperdir=${written},workdir=${work},volatile`;
     await mustRun(host, ['mount', '-t', 'overlay', '-o', layers, 'overlay', this.disk]);
+  }
+
+  private async configureDisk(): Promise<void> {
     await writeFile(join(this.disk, 'etc/hostname'), `${this.name}\n`);
     await writeFile(join(this.disk, 'etc/hosts'), `127.0.0.1 localhost\n${this.address} ${this.name}\n`);
     // Answer yes to apt's prompts, so that commands run exactly as the manuals give them.
@@ -112,19 +145,34 @@ export class Machine {
    * Turns the container into a virtual machine, as if Debian's kernel had been installed and the machine rebooted. That
    * kernel has features which the containers' kernel lacks.
    */
-  async installKernel(): Promise<void> {
+  async installKernel(method: BootMethod): Promise<void> {
     await this.run('apt install openssh-server');
     await this.run('systemctl unmask run-rpc_pipefs.mount');
     await this.cutPower();
-    const { name, address, disk: root, folder } = this;
-    this.kernel = await OwnKernel.install({ name, address, root, folder, segment: SWITCH });
-    this.inside = this.kernel.inside;
+    await OwnKernel.writeImage(this.emulated, method);
+    await mustRun(host, ['ip', '-n', SWITCH, 'link', 'delete', this.name]);
+    await this.useKernel(method);
     await this.boot();
+  }
+
+  private async useKernel(method: BootMethod): Promise<void> {
+    this.kernel = await OwnKernel.plugIn(this.emulated, method);
+    this.inside = this.kernel.inside;
+  }
+
+  /** Starts the program that is the machine, in the machine's cgroups. */
+  private async spawn(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<LabProcess> {
+    this.container = await host.spawn(['sh', '-c', ENTER_GROUPS, 'sh', ...argv], {
+      env: { ...env, GROUPS_OF_MACHINE: makeCgroups(this.name).join(' ') },
+      logFile: join(this.folder, 'console.log'),
+    });
+    return this.container;
   }
 
   async boot(): Promise<void> {
     if (this.kernel === undefined) return this.bootContainer();
-    this.container = await this.kernel.boot();
+    await this.kernel.disconnect();
+    await this.spawn(this.kernel.argv);
     await eventually(`${this.name} has booted`, EMULATED_BOOT_MS, async () => {
       const { stdout } = await this.inside.exec(['systemctl', 'is-active', 'directorate-agent']);
       return stdout.trim() === 'active';
@@ -145,14 +193,11 @@ export class Machine {
       '--capability=CAP_NET_ADMIN,CAP_NET_RAW,CAP_SYS_RESOURCE',
     ];
     const env = {
-      GROUPS_OF_MACHINE: makeCgroups(this.name).join(' '),
       SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: '1',
       // Make the network sysctls writable, because the agent changes them.
       SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network',
     };
-    const argv = ['sh', '-c', ENTER_GROUPS, 'sh', ...this.base.nspawn, ...options];
-    const container = await host.spawn(argv, { env, logFile: join(this.folder, 'console.log') });
-    this.container = container;
+    const container = await this.spawn([...this.base.nspawn, ...options], env);
     const found = await eventually(`${this.name} has an init`, BOOT_MS, () => initBelow(container.pid));
     this.leader = found.value;
     await eventually(`${this.name} has booted`, BOOT_MS, async () => {
@@ -166,7 +211,7 @@ export class Machine {
    * the bridge, because it would then still answer for the switch's address.
    */
   async unplugFor(ms: number): Promise<void> {
-    const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.name, 'state'];
+    const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.port, 'state'];
     await mustRun(host, [...setState, 'disabled']);
     await sleep(ms);
     await mustRun(host, [...setState, 'forwarding']);
@@ -181,8 +226,15 @@ export class Machine {
 
   async cutPower(): Promise<void> {
     if (this.kernel === undefined) process.kill(this.leader, 'SIGKILL');
-    else await this.container?.kill('SIGKILL');
+    else controlCgroup(this.name, 'cgroup.kill', '1');
     await this.container?.exited;
+  }
+
+  /** Stops the whole machine for a while, as a hypervisor does for a snapshot or a migration. */
+  async pauseFor(ms: number): Promise<void> {
+    controlCgroup(this.name, 'cgroup.freeze', '1');
+    await sleep(ms);
+    controlCgroup(this.name, 'cgroup.freeze', '0');
   }
 
   /** Runs a command line in root's home. Throws with its output unless it exits with 0. */

@@ -104,7 +104,7 @@ async function run(pair: DirectorPair, measure: Measure): Promise<void> {
       await wipe(pair, dead);
       await eventually('the manager to miss it', 60_000, async () => (await pair.group())?.isProtected === false, 1000);
     } finally {
-      await pair.mend(dead);
+      await pair.reconnect(dead);
       await pair.cluster.agent(dead).start();
     }
     expectEqual((await pair.untilProtected()).name, heir.name, 'who has the addresses after the return');

@@ -116,7 +116,7 @@ export class DirectorPair {
    * Brings a director's link back up. The IPv6 address is added again, because the kernel drops it when the link goes
    * down, and no boot script restores it here.
    */
-  async mend(director: ScenarioMember): Promise<void> {
+  async reconnect(director: ScenarioMember): Promise<void> {
     await this.run(director, `ip addr replace ${director.ipv6}/64 dev eth0 nodad; ip link set eth0 up`);
   }
 

@@ -41,7 +41,7 @@ async function proveDeath(pair: DirectorPair, measure: Measure): Promise<void> {
     expectInTime('the gap in the failover report', gapMs, DEATH_LIMIT_MS);
     await proveBothFamilies(pair);
   } finally {
-    await pair.mend(dead);
+    await pair.reconnect(dead);
   }
   expectEqual((await pair.untilProtected()).name, heir.name, 'who has the addresses after the return');
 }
@@ -78,7 +78,7 @@ async function proveDisabled(pair: DirectorPair, measure: Measure): Promise<void
       `disabled: ${heir.name} takes nothing; armed again, it has them after ${await pair.untilCarriedBy(heir)} ms`,
     );
   } finally {
-    await pair.mend(dead);
+    await pair.reconnect(dead);
   }
 }
 

@@ -28,6 +28,7 @@ GRANT USAGE ON *.* TO '${database}'@'localhost' IDENTIFIED BY PASSWORD '${hashDa
 GRANT ALL PRIVILEGES ON \`${database.replace('_', '\\_')}\`.* TO '${database}'@'localhost';
 `,
     [`cron/${user}`]: `MAILTO=""\n*/5 * * * * /usr/local/bin/php /home/${user}/public_html/blog/wp-cron.php\n`,
+    [`dnszones/${domain}.db`]: `$TTL 14400\n${domain}. 14400 IN A 198.51.100.7\n`,
     ...more,
   };
   for (const [name, text] of Object.entries(files)) {

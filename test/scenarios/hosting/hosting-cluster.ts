@@ -48,7 +48,10 @@ export class HostingCluster {
         members: [...APP_SERVERS.map((server) => withDirectories(server, directory)), DIRECTOR],
         shape: ({ name }) => (name === DIRECTOR.name ? { placement: DIRECTOR.placement } : {}),
       });
-      const ca = await startTestCa(nodes.machine(CLIENT), directory, SITES_ADDRESS);
+      const ca = await startTestCa(nodes.machine(CLIENT), directory, {
+        clientAddress: CLIENT.ipv4,
+        siteAddress: SITES_ADDRESS,
+      });
       const cluster = new HostingCluster(nodes, directory, ca);
       await cluster.#setUp();
       return cluster;

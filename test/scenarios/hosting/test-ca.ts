@@ -1,13 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createCa, issueServerCertificate } from '#libs/pki';
-import { type LabMachine, mustRun } from '../../../lab/src/index.js';
-import { CLIENT } from '../support/machines.js';
+import { mustRun, type ProgramRunner } from '../../../lab/src/index.js';
 import { eventually, PATIENCE_MS } from '../support/scenario.js';
-
-const ACME = `${CLIENT.ipv4}:14000`;
-const MANAGEMENT = `${CLIENT.ipv4}:15000`;
-const NAME_SERVER = `${CLIENT.ipv4}:8053`;
 
 export interface TestCa {
   /** The spec of a certificate authority. */
@@ -18,15 +13,20 @@ export interface TestCa {
   readonly changeDns: (action: string, body: object) => Promise<unknown>;
 }
 
-/** Starts Pebble on the client, with a name server that resolves every name to `address`. Both end with the lab. */
-export async function startTestCa(client: LabMachine, directory: string, address: string): Promise<TestCa> {
+/** Starts Pebble on the client, with a name server that resolves every name to `siteAddress`. Both end with the lab. */
+export async function startTestCa(
+  client: ProgramRunner,
+  directory: string,
+  { clientAddress, siteAddress }: { readonly clientAddress: string; readonly siteAddress: string },
+): Promise<TestCa> {
+  const [acme, management, nameServer] = [`${clientAddress}:14000`, `${clientAddress}:15000`, `${clientAddress}:8053`];
   const pathOf = (name: string): string => join(directory, `pebble-${name}`);
   const now = new Date();
   const ca = await createCa({ clusterId: 'pebble', now, years: 1 });
-  const own = await issueServerCertificate({ ...ca, dnsNames: ['pebble'], ipAddresses: [CLIENT.ipv4], now, days: 2 });
+  const own = await issueServerCertificate({ ...ca, dnsNames: ['pebble'], ipAddresses: [clientAddress], now, days: 2 });
   const pebble = {
-    listenAddress: ACME,
-    managementListenAddress: MANAGEMENT,
+    listenAddress: acme,
+    managementListenAddress: management,
     certificate: pathOf('cert.pem'),
     privateKey: pathOf('key.pem'),
     httpPort: 80,
@@ -37,18 +37,18 @@ export async function startTestCa(client: LabMachine, directory: string, address
   await writeFile(pathOf('config.json'), JSON.stringify({ pebble }));
 
   const unused = ['http01', 'https01', 'tlsalpn01', 'defaultIPv6'].map((flag) => `-${flag}=`);
-  await client.spawn(['pebble-challtestsrv', ...unused, `-dns01=${NAME_SERVER}`, `-defaultIPv4=${address}`]);
-  await client.spawn(['pebble', '-config', pathOf('config.json'), '-dnsserver', NAME_SERVER], {
+  await client.spawn(['pebble-challtestsrv', ...unused, `-dns01=${nameServer}`, `-defaultIPv4=${siteAddress}`]);
+  await client.spawn(['pebble', '-config', pathOf('config.json'), '-dnsserver', nameServer], {
     env: { PEBBLE_VA_NOSLEEP: '1' },
     logFile: pathOf('log.txt'),
   });
   const rootFile = pathOf('root.pem');
-  const fetchRoot = ['curl', '-fsS', '--cacert', pathOf('ca.pem'), '-o', rootFile, `https://${MANAGEMENT}/roots/0`];
+  const fetchRoot = ['curl', '-fsS', '--cacert', pathOf('ca.pem'), '-o', rootFile, `https://${management}/roots/0`];
   await eventually('Pebble to start', PATIENCE_MS, () => mustRun(client, fetchRoot).then(() => true));
   const changeDns: TestCa['changeDns'] = (action, body) =>
-    mustRun(client, ['curl', '-fsS', '--data', JSON.stringify(body), `http://${CLIENT.ipv4}:8055/${action}`]);
+    mustRun(client, ['curl', '-fsS', '--data', JSON.stringify(body), `http://${clientAddress}:8055/${action}`]);
   return {
-    spec: { directoryUrl: `https://${ACME}/dir`, trustedRoots: ca.caPem, nameServers: NAME_SERVER },
+    spec: { directoryUrl: `https://${acme}/dir`, trustedRoots: ca.caPem, nameServers: nameServer },
     rootFile,
     changeDns,
   };

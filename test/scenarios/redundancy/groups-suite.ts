@@ -14,6 +14,7 @@ import {
 } from '../support/scenario.js';
 import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';
+import { standbyData } from './standby-data.js';
 
 const NOBODY = ['nobody', 'nobody'];
 /** With preloading, the services run on both holder and standby, so only the gate keeps two machines from answering. */
@@ -143,8 +144,8 @@ const splitBrain = groupScenario(
       const sides = isHome ? { holder: MAIL, standby: STANDBY } : { holder: STANDBY, standby: MAIL };
       const what = `cut: ${cuts.map(({ side, path }) => `${path} of the ${side}`).join(', ')}`;
       const cut = (): Promise<void> => together(cuts.map(({ side, path }) => cluster.cut(sides[side], [path])));
-      const mend = (): Promise<void> =>
-        together([MAIL, STANDBY].map((one) => cluster.mend(one))).then(() => group.untilWhole());
+      const reconnect = (): Promise<void> =>
+        together([MAIL, STANDBY].map((one) => cluster.reconnect(one))).then(() => group.untilWhole());
       const lost = cuts.flatMap(({ side, path }) => (path === 'lan' ? side : []));
       if (!lost.includes('holder')) await group.stays(what, MAIL, cut);
       else if (lost.length === 1) await group.moves(what, MAIL, sides.standby, cut);
@@ -154,10 +155,10 @@ const splitBrain = groupScenario(
         await watch(cluster, MAIL, () =>
           cut()
             .then(() => sleep(TOLERANCE_SECONDS * 1000))
-            .then(mend),
+            .then(reconnect),
         );
       if (cuts.length === 1) await untilCableIsNamed(group);
-      await watch(cluster, MAIL, mend);
+      await watch(cluster, MAIL, reconnect);
     }
   },
 );
@@ -175,7 +176,7 @@ const healedPartition = groupScenario(
   async (group, cluster) => {
     await group.moves('both cables cut', MAIL, STANDBY, () => cluster.cut(MAIL));
     await group.stays('healed', MAIL, async () => {
-      await cluster.mend(MAIL);
+      await cluster.reconnect(MAIL);
       await group.untilWhole();
     });
   },
@@ -237,6 +238,7 @@ export const redundancyGroups: Suite<RoleCluster> = {
     healedPartition,
     timedDisable,
     flapping,
+    standbyData,
   ],
   up: (place) => RoleCluster.up(place, { name: 'dgrp', members: MEMBERS }),
   traces: async (cluster) => `${await cluster.traces()}\n${await cluster.stack.managerLog()}`,

@@ -102,7 +102,7 @@ export class RoleCluster extends LabCluster {
     await Promise.all(paths.map((path) => this.#setPort(member, PATHS.indexOf(path), 'nomaster')));
   }
 
-  async mend(member: ScenarioMember): Promise<void> {
+  async reconnect(member: ScenarioMember): Promise<void> {
     await Promise.all(PATHS.map((_, card) => this.#setPort(member, card, 'master', `br${card}`)));
   }
 
@@ -122,7 +122,7 @@ export class RoleCluster extends LabCluster {
 
   async powerOn(member: ScenarioMember): Promise<void> {
     await resetNetwork(this.machine(member));
-    await this.mend(member);
+    await this.reconnect(member);
     await this.agent(member).start();
   }
 

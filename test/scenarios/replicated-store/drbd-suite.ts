@@ -24,7 +24,7 @@ const drbd: Scenario<StoreCluster> = {
     await roles.cut(FIRST, ['heartbeat']);
     await cluster.untilAt(SECOND, 'degraded');
     measure(`replication link cut: ${await writer.goesOn()}`);
-    await roles.mend(FIRST);
+    await roles.reconnect(FIRST);
     await cluster.untilAt(SECOND, 'in-sync');
     await cluster.handOver(FIRST);
     measure(`handover to the copy that caught up: ${await writer.goesOn()}; ${await writer.verify()}`);

@@ -28,7 +28,7 @@ const servingReplicas: Scenario<StoreCluster> = {
     await roles.cut(SECOND);
     await cluster.untilAt(FIRST, 'degraded');
     measure(`the holder is cut off: ${await onFirst.goesOn()}`);
-    await roles.mend(SECOND);
+    await roles.reconnect(SECOND);
     await cluster.untilAt(FIRST, 'in-sync');
     measure(`the former holder is back: ${await cutOff.goesOn()}`);
 

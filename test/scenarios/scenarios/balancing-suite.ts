@@ -5,6 +5,7 @@ import { addressConflict } from './address-conflict.js';
 import { adopt } from './adopt.js';
 import { bonding } from './bonding.js';
 import { checks } from './checks.js';
+import { dns } from './dns.js';
 import { drain } from './drain.js';
 import { drift } from './drift.js';
 import { firewall } from './firewall.js';
@@ -80,6 +81,7 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...storageExternal, covers: HOSTING },
     { ...site, covers: HOSTING },
     { ...sftp, covers: [...HOSTING, 'apps/node-agent/src/uploads', 'libs/uploads'] },
+    { ...dns, covers: ['apps/manager/src/hosting/dns', 'apps/node-agent/src/dns', 'libs/dns'] },
     { ...noisyNeighbour, covers: [...HOSTING, 'libs/host/src/sites'] },
     { ...hungMount, covers: HOSTING },
     // This scenario leaves hundreds of sites behind.

@@ -13,12 +13,19 @@ interface Power {
 }
 
 /** A minimal Redfish management board (DMTF DSP0266) that can power off one machine. */
-export async function startRedfishBoard(host: string, port: number, power: Power): Promise<Server> {
-  const { certificatePem: cert, keyPem: key } = await createSelfSigned({
-    commonName: 'board',
-    now: new Date(),
-    days: 1,
-  });
+export async function startRedfishBoard(
+  host: string,
+  port: number,
+  power: Power,
+  certificate?: { readonly certificatePem: string; readonly keyPem: string },
+): Promise<Server> {
+  const { certificatePem: cert, keyPem: key } =
+    certificate ??
+    (await createSelfSigned({
+      commonName: 'board',
+      now: new Date(),
+      days: 1,
+    }));
   const logIn = `Basic ${Buffer.from(`${BOARD_USER.userName}:${BOARD_USER.password}`).toString('base64')}`;
   const server = createServer({ cert, key }, (request, response) => {
     const pages: Record<string, object> = {

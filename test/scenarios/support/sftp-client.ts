@@ -1,18 +1,23 @@
 import { writeFile } from 'node:fs/promises';
 import type { Schemas } from '#libs/api-client';
-import { type LabMachine, mustRun } from '../../../lab/src/index.js';
+import { mustRun, type ProgramRunner } from '../../../lab/src/index.js';
 
 /** OpenSSH's `sftp` with a key of its own. It accepts only the host keys that the API shows. */
 export class SftpClient {
   private constructor(
-    private readonly machine: LabMachine,
+    private readonly machine: ProgramRunner,
     private readonly keyFile: string,
     readonly publicKey: string,
   ) {}
 
   /** `keyFile` must not exist yet. */
-  static async create(machine: LabMachine, keyFile: string): Promise<SftpClient> {
+  static async create(machine: ProgramRunner, keyFile: string): Promise<SftpClient> {
     await mustRun(machine, ['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', keyFile]);
+    return SftpClient.open(machine, keyFile);
+  }
+
+  /** Uses the key that `create` has made. */
+  static async open(machine: ProgramRunner, keyFile: string): Promise<SftpClient> {
     return new SftpClient(machine, keyFile, await mustRun(machine, ['ssh-keygen', '-y', '-f', keyFile]));
   }
 

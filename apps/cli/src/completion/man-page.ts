@@ -1,3 +1,4 @@
+import { toMidSentence } from '../mid-sentence.js';
 import { allCommands, type CommandInfo, type OptionInfo } from './command-tree.js';
 
 export interface ManPage {
@@ -12,7 +13,7 @@ export function manPage({ version, root, exits }: ManPage): string {
   const commands = allCommands(root).filter(({ children }) => children.length === 0);
   return [
     `.TH DIRECTORATE 1 "" "Directorate ${version}" "User Commands"`,
-    ...section('NAME', [`directorate \\- ${text(firstLower(root.description))}`]),
+    ...section('NAME', [`directorate \\- ${text(toMidSentence(root.description))}`]),
     ...section('SYNOPSIS', ['.B directorate', `[\\fIoptions\\fR] \\fIcommand\\fR [\\fIarguments\\fR]`]),
     ...section('DESCRIPTION', [
       text(
@@ -71,8 +72,6 @@ function text(words: string): string {
     );
   return /^[.']/.test(escaped) ? `\\&${escaped}` : escaped;
 }
-
-const firstLower = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1).replace(/\.$/, '');
 
 const optionLines = ({ usage, description, choices }: OptionInfo): string[] => [
   '.TP',

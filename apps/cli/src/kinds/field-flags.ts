@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Option } from 'commander';
 import { defaultOf, type Field, fieldsOf, type Kind, type SecretField } from '#libs/kinds';
 import type { ControlledOptions } from '../change.js';
+import { toMidSentence } from '../mid-sentence.js';
 import { commaList, duration, wholeNumber } from '../options.js';
 import type { Prompt } from '../prompt.js';
 import { readText } from '../text-file.js';
@@ -45,11 +46,12 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
   const unit = field.type === 'integer' && field.unit === 'seconds' ? 's' : '';
   const shownDefault =
     verb === 'add' && fallback !== undefined && String(fallback) !== '' ? ` (default: ${String(fallback)}${unit})` : '';
-  const help = `${field.help.charAt(0).toLowerCase()}${field.help.slice(1).replace(/\.$/, '')}${shownDefault}`;
+  const help = `${toMidSentence(field.help)}${shownDefault}`;
   const option = (value: string): Option =>
     new Option(`${flag} ${value}`, help).makeOptionMandatory(verb === 'add' && fallback === undefined);
   switch (field.type) {
     case 'text':
+      if (field.isList === true) return [option('<list>').argParser(commaList)];
       return [field.isPem === true ? option('<file>').argParser(readPem) : option('<text>')];
     case 'integer':
       return [unit === '' ? option('<number>').argParser(wholeNumber) : option('<duration>').argParser(duration)];
@@ -58,7 +60,7 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
     case 'reference':
       return [field.isList === true ? option('<names>').argParser(commaList) : option('<name>')];
     case 'secret':
-      return [new Option(flag, `prompt for the ${field.label.toLowerCase()}`)];
+      return [new Option(flag, `prompt for the ${toMidSentence(field.label)}`)];
     case 'boolean': {
       const off = new Option(...field.flags.off);
       return [new Option(...field.flags.on).conflicts(off.attributeName()), off];
@@ -84,6 +86,6 @@ async function readSecret(
   if (!isAsked && (input.present !== null || field.isOptional === true)) return undefined;
   if (isAsked || field.isGenerated !== true) return prompt.secret(`${field.label} for ${input.name}: `);
   const secret = randomBytes(GENERATED_BYTES).toString('base64url').slice(0, field.maxLength);
-  input.noteOnSuccess(`Save this ${field.label.toLowerCase()} now, because it is not shown again: ${secret}`);
+  input.noteOnSuccess(`Save this ${toMidSentence(field.label)} now, because it is not shown again: ${secret}`);
   return secret;
 }

@@ -8,7 +8,10 @@ const UNITS = [
 /** Formats the time since `at` in its two largest units, such as `3d4h`, `12m` or `7s`. */
 export function ageOf(at: string, now: number): string | null {
   const seconds = Math.max(0, Math.floor((now - Date.parse(at)) / 1000));
-  if (Number.isNaN(seconds)) return null;
+  return Number.isNaN(seconds) ? null : ageText(seconds);
+}
+
+export function ageText(seconds: number): string {
   const first = UNITS.findIndex(([, size]) => seconds >= size);
   if (first < 0) return '0s';
   let left = seconds;

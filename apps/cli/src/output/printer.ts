@@ -99,9 +99,10 @@ export class Printer {
 /** For the response to a change, returns the name of the changed object. */
 function nameOf(value: unknown): string | null {
   if (typeof value !== 'object' || value === null) return null;
-  const { name, id, object } = value as { readonly name?: unknown; readonly id?: unknown; readonly object?: unknown };
+  const { name, id, number, object } = value as Readonly<Record<string, unknown>>;
   if (typeof name === 'string' && name !== '') return name;
-  return nameOf(object) ?? (typeof id === 'string' ? id : null);
+  const numberText = typeof number === 'number' ? String(number) : null;
+  return nameOf(object) ?? (typeof id === 'string' ? id : numberText);
 }
 
 function withAge<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): readonly Column<Row>[] {

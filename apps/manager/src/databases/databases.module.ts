@@ -6,6 +6,7 @@ import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { CronModule } from '../hosting/cron/cron.module.js';
+import { DnsModule } from '../hosting/dns/dns.module.js';
 import { SiteSnapshots } from '../hosting/documents/site-snapshots.js';
 import { HostingModule } from '../hosting/hosting.module.js';
 import { siteObjectsController } from '../hosting/site-objects/site-objects.js';
@@ -44,6 +45,7 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     SiteObjectsModule,
     HostingModule,
     CronModule,
+    DnsModule,
     ClusterModule,
     MachineStatesModule,
     OutboxModule,

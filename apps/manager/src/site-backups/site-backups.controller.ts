@@ -6,7 +6,7 @@ import { Operates } from '../changes/operates.js';
 import { SiteView } from '../hosting/sites/site.dto.js';
 import { SiteViews } from '../hosting/sites/site-views.js';
 import type { Actor } from '../platform/actor/actor.js';
-import { ByRoleOnly, CurrentActor, RequireScope } from '../platform/actor/auth.decorators.js';
+import { CurrentActor, RequireScope } from '../platform/actor/auth.decorators.js';
 import { ChangeQuery } from '../platform/http/bodies/change.dto.js';
 import { IdParam } from '../platform/http/bodies/id-param.js';
 import { PreferWait } from '../platform/http/headers/prefer.js';
@@ -16,8 +16,6 @@ import { SiteBackups } from './site-backups.service.js';
 
 @ApiTags('sites')
 @RequireScope('sites:write')
-// A grant on the site is not enough, because backups and restores use disk space outside of the site's quota.
-@ByRoleOnly()
 @Controller('api/v1/sites/:id/backups')
 export class SiteBackupsController {
   constructor(

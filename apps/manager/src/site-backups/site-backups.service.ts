@@ -9,11 +9,13 @@ import { CommandOutbox } from '../fleet/commands/command-outbox.js';
 import { MachineQuestions } from '../fleet/commands/machine-questions.js';
 import { assertSiteIsIdle } from '../hosting/imports/open-imports.js';
 import type { SiteEntity } from '../hosting/sites/site.entity.js';
+import { SiteViews } from '../hosting/sites/site-views.js';
 import { SitesService } from '../hosting/sites/sites.service.js';
 import { type Actor, recordedActor } from '../platform/actor/actor.js';
 import { Clock } from '../platform/config/clock.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
 import { OperationsService } from '../records/operations/operations.service.js';
+import { assertBelowDailyLimit, assertWithinQuota } from './grant-limits.js';
 import type { RestoreSiteBackup, SiteBackupsView, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
 import { type Holder, SiteHolders } from './site-holders.js';
 
@@ -37,6 +39,7 @@ type Sent = ChangeResult<SiteEntity> & { readonly preview: MachinePlanView[] };
 export class SiteBackups {
   constructor(
     private readonly sites: SitesService,
+    private readonly views: SiteViews,
     private readonly holders: SiteHolders,
     private readonly questions: MachineQuestions,
     private readonly changes: ChangesService,
@@ -71,6 +74,7 @@ export class SiteBackups {
     const { backup } = input;
     const site = await this.sites.getUnarchived(siteId);
     const holders = await this.requireHolders(site, input);
+    if (!actor.scopes.has('sites:write') && input.files !== false) assertWithinQuota(await this.views.view(site));
     const { backups, warnings } = await this.queryHolders(actor, site, holders);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
     const found = backups.find(({ name }) => name === backup);
@@ -145,6 +149,7 @@ export class SiteBackups {
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
         await assertSiteIsIdle(tx, site);
+        if (!actor.scopes.has('sites:write')) await assertBelowDailyLimit(tx, type, site.name, this.clock.now());
         const operation = await this.operations.create(tx, {
           kind: type,
           title,

@@ -30,6 +30,8 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'director.hand-over': false,
   'manager-pair.examine': true,
   'fence.test': true,
+  'identity-data.sync': true,
+  'identity-data.accept': false,
   'arbiter.vote-alone': false,
   'filer.examine': true,
   'import.examine': true,

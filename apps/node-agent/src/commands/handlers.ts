@@ -36,7 +36,7 @@ export interface HandlerParts extends BackupParts {
   readonly director: Director;
   readonly failover: Pick<FailoverWatch, 'handOver'>;
   readonly managerPair: Pick<ManagerPair, 'examine'>;
-  readonly redundancy: Pick<Redundancy, 'testFence' | 'voteAlone'>;
+  readonly redundancy: Pick<Redundancy, 'testFence' | 'voteAlone' | 'standbyData'>;
   readonly services: ServiceSupervisor;
   readonly reporter: Reporter;
   readonly diagnosis: Diagnosis;
@@ -92,6 +92,8 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'addresses.ask': async ({ addresses }) => ({ answers: await parts.segment.probeAddresses(addresses) }),
     'director.hand-over': () => parts.failover.handOver(),
     'manager-pair.examine': () => parts.managerPair.examine(),
+    'identity-data.sync': ({ roleId }) => parts.redundancy.standbyData.sync(roleId),
+    'identity-data.accept': ({ roleId }) => Promise.resolve(parts.redundancy.standbyData.acceptOwnData(roleId)),
     'fence.test': () => parts.redundancy.testFence().then(() => ({ isOn: true })),
     'arbiter.vote-alone': async ({ until }) => {
       if (Date.parse(until) < parts.clock.now().getTime()) {

@@ -13,6 +13,7 @@ export interface PackageParts {
 
 /** The services that Debian starts with these packages. They would occupy the ports of the agent's own servers. */
 const UNWANTED_UNITS: Readonly<Record<string, string>> = {
+  knot: 'knot.service',
   'mariadb-server': 'mariadb.service',
   'proftpd-core': 'proftpd.service',
 };

@@ -190,6 +190,26 @@ DELIMITER ;
     expect(await node.asUser('bert', 'SELECT id FROM myxshop.t')).toEqual([{ id: '7' }]);
   });
 
+  const SMALL = `DROP TABLE IF EXISTS t; CREATE TABLE t (name text);\r\nINSERT INTO t VALUES ('größer');`;
+  it.each([
+    ['compressed.sql', gzipSync(SMALL)],
+    ['unpacked-by-a-browser.sql.gz', SMALL],
+    ['BACKUP.SQL', SMALL],
+    ['from-powershell.sql', Buffer.from(`\uFEFF${SMALL}`, 'utf16le')],
+  ])('are read by their contents, such as %s', async (file, content) => {
+    await node.asUser('bert', 'DROP TABLE IF EXISTS myxshop.t');
+    await importText(file, content);
+    expect(await node.asUser('bert', 'SELECT name FROM myxshop.t')).toEqual([{ name: 'größer' }]);
+  });
+
+  it.each([
+    ['export.sql.zip', 'PK\u0003\u0004', /^export.sql.zip is a ZIP archive/],
+    ['renamed.sql', 'BZh9', /^renamed.sql is compressed with bzip2/],
+    ['nothing.sql', '', /^nothing.sql is empty/],
+  ])('are refused before anything is changed, such as %s', async (file, content, reason) => {
+    await expect(importText(file, content)).rejects.toThrow(reason);
+  });
+
   it('bring a database back as it was', async () => {
     const { file } = await node.agent.transfers.dump({ serviceId: base.id, database: blog.name });
     await node.asUser('bert', 'DELETE FROM myxshop.posts');

@@ -211,7 +211,7 @@ export class JoinServer {
       throw new JoinRefusal(
         'invalid-input',
         `Sequence ${endpoints.sequence} is lower than ${member.endpoints.sequence}, which this node knows`,
-        'Send the current endpoints with a higher sequence.',
+        'Send the manager endpoints again, with a higher sequence number.',
       );
     }
     log.info("the manager's address has changed", { addresses: endpoints.addresses, sequence: endpoints.sequence });

@@ -18,11 +18,12 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     databaseSockets = [],
     sites,
     uploads,
+    dns,
   } = sections;
   return {
     ...when(stores.length > 0, KEEPING_PROGRAMS),
     ...when(mounts.length > 0, USING_PROGRAMS),
-    ...when(copies.length > 0, COPYING_PROGRAMS),
+    ...when(copies.length > 0 || sections.identityData !== undefined, COPYING_PROGRAMS),
     ...when(databaseServers.length > 0, { 'mariadb-dump': 'mariadb-client' }),
     ...when(
       databaseServers.some(({ external }) => external === null),
@@ -34,6 +35,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     ),
     ...when(databaseSockets.length > 0, { socat: 'socat' }),
     ...when(uploads !== undefined, { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' }),
+    ...when(dns !== undefined, { knotd: 'knot' }),
     ...(sites === undefined ? {} : listNeedsOfSites(sites, newestPhp)),
   };
 }

@@ -41,6 +41,8 @@ class Rig {
     'addresses.ask': () => Promise.resolve(null),
     'director.hand-over': () => Promise.resolve(null),
     'manager-pair.examine': () => Promise.resolve(null),
+    'identity-data.sync': () => Promise.resolve(null),
+    'identity-data.accept': () => Promise.resolve(null),
     'fence.test': () => Promise.resolve(null),
     'arbiter.vote-alone': () => Promise.resolve(null),
     'filer.examine': () => Promise.resolve(null),

@@ -1,6 +1,7 @@
 import type { CheckEngineOptions, Dialer } from '#libs/checks';
-import type { MachineReport } from '#libs/contracts';
+import type { MachineReport, MachineState } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
+import { messageOf } from '#libs/errors';
 import { type Host, KernelGate } from '#libs/host';
 import { type RoleDriver, RoleElector } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
@@ -8,6 +9,7 @@ import { LoadClient } from '../load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import type { RunningProgram } from '../programs/running-program.js';
+import type { ServiceCatalogue } from '../services/service-catalogue.js';
 import type { ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
@@ -24,9 +26,11 @@ import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
 import { GapMeter } from './roles/gap-meter.js';
+import type { RoleFilter } from './roles/hand-over-roles.js';
 import { RestartNoteFile } from './roles/restart-note-file.js';
 import { SegmentChecks } from './roles/segment-checks.js';
 import { WriterRolesPart } from './roles/writer-roles.part.js';
+import { StandbyDataNode } from './standby-data/standby-data-node.js';
 
 export interface RedundancyContext {
   readonly host: Host;
@@ -39,6 +43,8 @@ export interface RedundancyContext {
   readonly storeDriver: RoleDriver;
   readonly databaseDriver: RoleDriver;
   readonly services: ServiceSupervisor;
+  readonly catalogue: ServiceCatalogue;
+  readonly document: () => MachineState | null;
   /** The network device on the cluster's segment. */
   readonly device: () => string;
   readonly ownAddresses: () => readonly OwnAddress[];
@@ -54,11 +60,14 @@ export interface Redundancy {
   readonly parts: readonly MachinePart[];
   readonly gate: Pick<KernelGate, 'isGuarded' | 'opened'>;
   readonly identities: Pick<IdentityDriver, 'wants'>;
+  readonly standbyData: StandbyDataNode;
   load(): Promise<void>;
   stop(): Promise<void>;
   /** Stops, but leaves the roles that are active here to the next agent process. */
   stopForRestart(): Promise<void>;
-  handOverRoles(): Promise<void>;
+  handOverRoles(isChosen: RoleFilter): Promise<void>;
+  /** Hands over the identities that have directories, while their successors can still fetch the last changes. */
+  handOverData(): Promise<void>;
   passLead(): Promise<void>;
   programs(): Promise<RunningProgram[]>;
   testFence(): Promise<void>;
@@ -109,7 +118,15 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     isAssigned: (address) =>
       context.ownAddresses().some((one) => one.device !== 'lo' && canonicalAddress(one.address) === address),
   });
-  const identities = new IdentityDriver({
+  const standbyData: StandbyDataNode = new StandbyDataNode({
+    ...context,
+    commands: host.commands,
+    isHeld: (roleId) => identities.isHeld(roleId),
+    observeRoles: () => roles.report() ?? [],
+    settle: (names) => services.settle(names),
+  });
+  const identities: IdentityDriver = new IdentityDriver({
+    copies: standbyData,
     services,
     checks: new IdentityChecks(context),
     clock,
@@ -156,21 +173,40 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   // The last known holders are kept, because the roles are no longer observed at the end of a shutdown.
   const readHolderIds = (): string[] =>
     (holderIds = roles.report()?.flatMap(({ holderId }) => holderId ?? []) ?? holderIds);
+  const handOverRoles = async (isChosen: RoleFilter): Promise<void> => {
+    await roles.handOver(isChosen, clock);
+    await standbyData.waitForSuccessors();
+    readHolderIds();
+  };
   return {
     parts: [arbiter.part, partnership, managerPair.part, smsPartner, roles],
     gate,
     identities,
+    standbyData,
     load: async () => {
-      await Promise.all([arbiter.load(), managerPair.load(), roles.load()]);
+      await Promise.all([arbiter.load(), managerPair.load(), roles.load(), standbyData.load()]);
     },
-    stop: () => roles.stop().then(() => partnership.stop()),
+    stop: () =>
+      roles
+        .stop()
+        .then(() => standbyData.stop())
+        .then(() => partnership.stop()),
     stopForRestart: async () => {
-      if (!(await roles.stopForRestart())) return partnership.stop();
+      const isKept = await roles.stopForRestart();
+      await standbyData.stop();
+      if (!isKept) return partnership.stop();
       // The casting vote stays here, so that the partner may still fence this node if it dies.
       await partnership.reconcile(null);
       log.info('the writer roles keep running, and wait for the next agent');
     },
-    handOverRoles: () => roles.handOver(clock).then(() => void readHolderIds()),
+    handOverRoles,
+    handOverData: async () => {
+      const roleIds = standbyData.listHeldRoleIds();
+      if (roleIds.length === 0) return;
+      await handOverRoles(({ id }) => roleIds.includes(id)).catch((error: unknown) =>
+        log.warn('handing the identities over failed', { error: messageOf(error) }),
+      );
+    },
     passLead: () => arbiter.part.passLead(readHolderIds()),
     programs: async () => [...(await arbiter.part.programs(readHolderIds())), ...(await managerPair.programs())],
     readEtcdVersion,
@@ -184,6 +220,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     },
     report: () => {
       const [seen, writerRoles] = [arbiter.report(), roles.report()];
+      const copies = (context.document()?.messages ?? 1) >= 2 ? standbyData.report() : undefined;
       return {
         ...(seen === undefined
           ? {}
@@ -191,6 +228,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
               arbiter: { ...seen, ...partnership.report(), heartbeats: [...seen.heartbeats, ...heartbeats.report()] },
             }),
         ...(writerRoles === undefined ? {} : { writerRoles }),
+        ...(copies === undefined ? {} : { standbyData: copies }),
         ...managerPair.report(),
         ...smsPartner.report(),
       };

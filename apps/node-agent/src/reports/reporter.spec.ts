@@ -52,6 +52,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
+    dns: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   reporter.start();
@@ -92,6 +93,7 @@ it.each([
     failover: NO_FAILOVER,
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
+    dns: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());

@@ -32,6 +32,7 @@ import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { oneLine } from '../shared/one-line.js';
 import type { HostMonitorsPart } from '../sms/host-monitors.part.js';
 import type { Storage } from '../storage/compose-storage.js';
+import type { DnsPart } from '../dns/dns.part.js';
 import type { UploadsPart } from '../uploads/uploads.part.js';
 import { AGENT_VERSION } from '../version.js';
 import { reportedProgress } from './machine-report.js';
@@ -57,6 +58,7 @@ export interface ReporterOptions {
   readonly sites: Pick<SitesPart, 'report'>;
   readonly programUpdates: Pick<ProgramUpdates, 'report'>;
   readonly uploads: Pick<UploadsPart, 'report'>;
+  readonly dns: Pick<DnsPart, 'report'>;
   readonly hostMonitors: Pick<HostMonitorsPart, 'report'>;
   readonly load: LoadReader;
   readonly resources: () => Promise<MachineResources>;
@@ -209,6 +211,7 @@ export class Reporter {
       ...redundancy.report(),
       ...this.options.hostMonitors.report(),
       ...this.options.uploads.report(),
+      ...this.options.dns.report(),
       load: ownLoad,
       schedulers: [...schedulers],
       ipvs,

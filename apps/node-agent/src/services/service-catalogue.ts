@@ -1,9 +1,10 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { line, name } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { isMissing } from '../shared/state-directory.js';
+import { type DirectoryDefinition, directoryDefinition, overlaps } from './directory-definition.js';
 
 const serviceDefinition = z.strictObject({
   name,
@@ -20,27 +21,54 @@ export interface Catalogue {
   readonly faults: readonly { readonly subject: string; readonly message: string }[];
 }
 
+type Directories = ReadonlyMap<string, DirectoryDefinition>;
+
 /**
- * The services that the node's admin allows the cluster to run, one JSON file each. The manager can only refer to them
- * by name.
+ * The services that the node's admin allows the cluster to run, and the directories that it may copy, one JSON file
+ * each. The manager can only refer to them by name.
  */
 export class ServiceCatalogue {
-  constructor(private readonly directory: string | null) {}
+  /** No entry may overlap the catalogue or the agent's `stateDir`, because a copy could then replace the agent's files. */
+  constructor(
+    private readonly directory: string | null,
+    private readonly stateDir?: string,
+  ) {}
 
-  async read(): Promise<Catalogue> {
+  read(): Promise<Catalogue> {
+    return this.readAll().then(({ services, faults }) => ({ services, faults }));
+  }
+
+  readDirectories(): Promise<Directories> {
+    return this.readAll().then(({ directories }) => directories);
+  }
+
+  private async readAll(): Promise<Catalogue & { readonly directories: Directories }> {
     const services = new Map<string, ServiceDefinition>();
+    const directories = new Map<string, DirectoryDefinition>();
     const faults: { subject: string; message: string }[] = [];
-    if (this.directory === null) return { services, faults };
+    if (this.directory === null) return { services, directories, faults };
     for (const file of await this.files(this.directory)) {
       const path = join(this.directory, file);
       try {
         const definition = await readDefinition(path);
-        services.set(definition.name, definition);
+        if ('directory' in definition) {
+          await this.assertSeparate(definition, directories);
+          directories.set(definition.name, definition);
+        } else services.set(definition.name, definition);
       } catch (error) {
         faults.push({ subject: `service file ${path}`, message: messageOf(error) });
       }
     }
-    return { services, faults };
+    return { services, directories, faults };
+  }
+
+  private async assertSeparate(entry: DirectoryDefinition, others: Directories): Promise<void> {
+    if (others.has(entry.name)) throw new Error(`/name: another file already defines the directory ${entry.name}`);
+    const own = [this.directory ?? [], this.stateDir ?? []].flat();
+    const resolved = await Promise.all(own.map((path) => realpath(path)));
+    const taken = [...own, ...resolved, ...[...others.values()].map(({ directory }) => directory)];
+    const other = taken.find((path) => overlaps(path, entry.directory));
+    if (other !== undefined) throw new Error(`/directory: overlaps ${other}, which the agent or another entry uses`);
   }
 
   private async files(directory: string): Promise<string[]> {
@@ -53,11 +81,13 @@ export class ServiceCatalogue {
   }
 }
 
-async function readDefinition(path: string): Promise<ServiceDefinition> {
+async function readDefinition(path: string): Promise<ServiceDefinition | DirectoryDefinition> {
   // The command in this file runs as root, so only the file's owner may have write access.
   const { mode } = await stat(path);
   if ((mode & 0o022) !== 0) throw new Error('this file is writable by group or others (chmod go-w)');
-  const parsed = serviceDefinition.safeParse(JSON.parse(await readFile(path, 'utf8')));
+  const written: unknown = JSON.parse(await readFile(path, 'utf8'));
+  const isDirectory = typeof written === 'object' && written !== null && 'directory' in written;
+  const parsed = (isDirectory ? directoryDefinition : serviceDefinition).safeParse(written);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new Error(`/${issue?.path.map(String).join('/') ?? ''}: ${issue?.message ?? 'not valid'}`);

@@ -18,9 +18,19 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
   return {
     sites: { drain: step('drain sites'), stopServers: step('stop nginx') },
     sms: { drain: step('drain gateway'), stopGateway: step('stop gateway') },
+    dns: { drain: step('drain name server') },
     failover: { withdraw: step('withdraw') },
-    redundancy: { handOverRoles: step('hand over'), stop: step('release'), passLead: step('pass lead') },
-    storage: { disconnectReplica: step('disconnect'), unmountOwnExport: step('unmount') },
+    redundancy: {
+      handOverRoles: (isChosen) =>
+        step(isChosen({ id: 'manager', kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
+      stop: step('release'),
+      passLead: step('pass lead'),
+    },
+    storage: {
+      disconnectReplica: step('disconnect'),
+      unmountOwnExport: step('unmount'),
+      waitForFailovers: step('await stores'),
+    },
     reconciler: { stop: step('stop reconciler') },
     programUpdates: { stop: step('stop updates') },
   };
@@ -36,14 +46,18 @@ describe(NodeShutdown.name, () => {
     const shutdown = new NodeShutdown(shutdownStages(parts), clock, silent);
     const [result, again] = [shutdown.prepare(), shutdown.prepare()];
     await yieldToTasks();
-    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway', 'withdraw', 'hand over']);
-    clock.pass(100_000);
+    expect(calls.splice(0)).toEqual(['stop updates', 'drain sites', 'drain gateway', 'drain name server']);
+    clock.pass(45_000);
     expect((await result).failures).toEqual([
-      'Could not drain the sites: no end in 100 s',
+      'Could not drain the sites: no end in 45 s',
       'Could not hand over the virtual IPs: no other director',
     ]);
     await again;
     expect(calls).toEqual([
+      'withdraw',
+      'hand over others',
+      'await stores',
+      'hand over all',
       'stop reconciler',
       'stop nginx',
       'stop gateway',

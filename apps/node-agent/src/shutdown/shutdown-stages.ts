@@ -1,3 +1,4 @@
+import type { DnsPart } from '../dns/dns.part.js';
 import type { FailoverWatch } from '../failover/failover-watch.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { ProgramUpdates } from '../programs/program-updates.js';
@@ -10,9 +11,10 @@ import type { ShutdownStage } from './node-shutdown.js';
 export interface ShutdownParts {
   readonly sites: Pick<SitesPart, 'drain' | 'stopServers'>;
   readonly sms: Pick<SmsPart, 'drain' | 'stopGateway'>;
+  readonly dns: Pick<DnsPart, 'drain'>;
   readonly failover: Pick<FailoverWatch, 'withdraw'>;
   readonly redundancy: Pick<Redundancy, 'handOverRoles' | 'stop' | 'passLead'>;
-  readonly storage: Pick<Storage, 'disconnectReplica' | 'unmountOwnExport'>;
+  readonly storage: Pick<Storage, 'disconnectReplica' | 'unmountOwnExport' | 'waitForFailovers'>;
   readonly reconciler: Pick<Reconciler, 'stop'>;
   readonly programUpdates: Pick<ProgramUpdates, 'stop'>;
 }
@@ -22,21 +24,32 @@ export interface ShutdownParts {
  * to less than `TimeoutStopSec` of directorate-shutdown.service.
  */
 export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
-  const { sites, sms, failover, redundancy, storage, reconciler, programUpdates } = parts;
+  const { sites, sms, dns, failover, redundancy, storage, reconciler, programUpdates } = parts;
   let stoppingSites: Promise<void> | undefined;
   const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
+  const handOverServices = (): Promise<void> => redundancy.handOverRoles(({ kind }) => kind !== 'manager');
   return [
-    // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
     {
-      limitSeconds: 100,
+      limitSeconds: 45,
       steps: [
         { name: 'stop restarting updated programs', run: () => programUpdates.stop() },
         { name: 'drain the sites', run: () => sites.drain() },
         { name: 'drain the SMS gateway', run: () => sms.drain() },
-        { name: 'hand over the virtual IPs', run: () => failover.withdraw() },
-        { name: 'hand over the writer roles', run: () => redundancy.handOverRoles() },
+        { name: 'drain the name server', run: () => dns.drain() },
       ],
     },
+    // The next director may not know the newest connections yet. After the drain, it picks the same server for them.
+    // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
+    { limitSeconds: 30, steps: [{ name: 'hand over the virtual IPs', run: () => failover.withdraw() }] },
+    // Requests wait while a store or database moves, so that happens after this node's own visitors have left.
+    {
+      limitSeconds: 70,
+      steps: [
+        { name: 'hand over the writer roles', run: () => handOverServices().then(() => storage.waitForFailovers()) },
+      ],
+    },
+    // The start of a manager takes much CPU, which would prolong that wait if the same node gets all the roles.
+    { limitSeconds: 45, steps: [{ name: 'hand over the manager', run: () => redundancy.handOverRoles(() => true) }] },
     // From here on, the reconciler would start again what the steps stop.
     { limitSeconds: 30, steps: [{ name: 'stop applying the configuration', run: () => reconciler.stop() }] },
     {

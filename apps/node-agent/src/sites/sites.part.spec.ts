@@ -411,6 +411,19 @@ describe(SitesPart.name, () => {
     expect(host.sites.paths.get('/run/web/doors/two.sock')).toBe('/run/web/pools/two.sock');
   });
 
+  it('lets requests wait for a store that is failing over, but not for ever', async () => {
+    await serve(one);
+    const before = await nginxText();
+    stores.see('s1', 'Its server does not answer.', true);
+    await part.reconcile(document);
+    expect(await nginxText()).toBe(before);
+    expect(host.sites.shared.has('/run/web/health/well')).toBe(false);
+    expect(part.report().sites).toMatchObject([{ state: 'failed' }]);
+    stores.see('s1', 'Its server does not answer.', false);
+    await part.reconcile(document);
+    expect(await nginxText()).toContain('"one unavailable stay"');
+  });
+
   it('serves nothing from an unhealthy store, and reports that to the directors', async () => {
     await serve(one);
     stores.see('s1', 'Its server does not answer.');

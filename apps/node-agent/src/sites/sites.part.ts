@@ -182,7 +182,8 @@ export class SitesPart implements MachinePart {
     await this.limits.sample();
     await this.mail.sample();
     const troubles = this.troublesOf(sites.served);
-    const told = inWords(troubles);
+    const awaited = new Set([...troubles.keys()].filter((store) => this.options.stores.isAwaited(store)));
+    const told = [inWords(troubles), ...awaited].join(' ');
     const htaccessRevision = this.htaccess.revision;
     // A step counts as a repair of drift unless the aim has changed, and a new .htaccess file is no drift.
     const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${htaccessRevision} ${told}`;
@@ -198,7 +199,7 @@ export class SitesPart implements MachinePart {
     this.listHash = document?.listHashes?.[SERVED_SITES_PATH];
     this.challenges = document?.sections?.challenges;
     const steps: string[] = [];
-    const failures = await this.applySites(sites, troubles, steps).catch((error: unknown): Failure[] => {
+    const failures = await this.applySites(sites, troubles, awaited, steps).catch((error: unknown): Failure[] => {
       this.reports.observe(sites.served, () => messageOf(error), clock.now(), this.listHash);
       return [{ subject: 'sites', message: messageOf(error) }];
     });
@@ -216,6 +217,7 @@ export class SitesPart implements MachinePart {
   private async applySites(
     { served, mailRelay }: SitesSection,
     troubles: Troubles,
+    awaited: ReadonlySet<string>,
     steps: string[],
   ): Promise<Failure[]> {
     const { port, servers, records, places, clock } = this.options;
@@ -257,7 +259,8 @@ export class SitesPart implements MachinePart {
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),
       hasCertificate: (id) => this.certificates.has(id),
-      troubleWith: (store) => troubles.get(store) ?? null,
+      // The health page fails for an awaited store too, so that visitors go to the nodes that reach it.
+      troubleWith: (store) => (awaited.has(store) ? null : (troubles.get(store) ?? null)),
     });
     const limitFaults = await this.limits.apply(served);
     const mailFailures = await this.mail.apply(mailRelay, served, programs);

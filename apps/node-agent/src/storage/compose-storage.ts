@@ -55,6 +55,8 @@ export interface Storage {
   start(): void;
   stop(): Promise<void>;
   disconnectReplica(): Promise<void>;
+  /** Returns when the replicated stores that this node mounts answer again, or have been silent for too long. */
+  waitForFailovers(): Promise<void>;
   unmountOwnExport(stopSites: () => Promise<void>): Promise<void>;
   /** Returns the storage fields of the node's report, leaving out empty ones. */
   report(): Pick<MachineReport, 'stores' | 'storeReplica' | 'copies' | 'mounts'>;
@@ -122,6 +124,7 @@ export function composeStorage(context: StorageContext): Storage {
       await Promise.all([watch.stop(), copies.stop(), backups?.stop()]);
     },
     disconnectReplica: () => driver.disconnect(),
+    waitForFailovers: () => watch.waitForFailovers(),
     unmountOwnExport: (stopSites) => unmountOwnExport(host, context.document()?.sections ?? {}, stopSites),
     status: () => [
       ...stores.named().map((store): StoreStatus => ({ ...store, use: 'kept' })),

@@ -11,6 +11,7 @@ import type { UsedStores } from './used-stores.js';
  */
 const PAUSE_MS = 2000;
 const ANSWER_MS = 3000;
+const POLL_MS = 250;
 
 export interface MountWatchOptions {
   readonly mounts: MountPort;
@@ -41,6 +42,13 @@ export class MountWatch {
   /** Sets the stores to watch, which are those currently mounted. */
   setStores(stores: readonly MountedStore[]): void {
     this.watched = stores;
+  }
+
+  /** Returns when no store is expected back from a failover. */
+  async waitForFailovers(): Promise<void> {
+    const { seen, clock } = this.options;
+    await this.check();
+    while (this.watched.some(({ name }) => seen.states.isAwaited(name))) await clock.sleep(POLL_MS);
   }
 
   async check(): Promise<void> {

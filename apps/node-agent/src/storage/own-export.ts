@@ -22,7 +22,10 @@ export async function unmountOwnExport(
     await Promise.race([stopSites().catch(() => undefined), sleep(SITES_MS, undefined, { ref: false })]);
     // A process that waits for NFS may survive its timeout.
     const flush = host.commands.run({ program: 'sync', args: ['-f', target], timeoutMs: FLUSH_MS });
-    await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
-    await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
+    try {
+      await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
+    } finally {
+      await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
+    }
   }
 }

@@ -31,6 +31,21 @@ describe(PatientPart.name, () => {
     expect(slow.asked).toEqual([1]);
   });
 
+  it('reports a slow check of an applied document only after half a minute', async () => {
+    const [slow, clock, document] = [new SlowPart(), new FakeClock(), documentOf(1)];
+    const part = new PatientPart(slow, clock, () => undefined);
+    const first = part.reconcile(document);
+    slow.finish();
+    await first;
+    const failuresAfter = async (ms: number) => {
+      const run = part.reconcile(document);
+      clock.pass(ms);
+      return (await run).failures;
+    };
+    expect(await failuresAfter(3000)).toEqual([]);
+    expect(await failuresAfter(27_000)).toMatchObject([{ isPending: true }]);
+  });
+
   it('delays the node only once for the same work, and calls back when the work ends', async () => {
     const [slow, clock, onEnd] = [new SlowPart(), new FakeClock(), vi.fn<() => void>()];
     const part = new PatientPart(slow, clock, onEnd);

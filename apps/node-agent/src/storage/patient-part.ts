@@ -5,6 +5,7 @@ import type { Clock } from '../shared/clock.js';
 
 interface Run {
   readonly document: MachineState | null;
+  readonly beganMs: number;
   readonly ended: Promise<PartResult>;
   result: PartResult | null;
   /** True once the run has exceeded its wait time and continues in the background. */
@@ -17,6 +18,8 @@ interface Run {
  */
 const PATIENCE_MS = 3000;
 const LEAVING_MS = 90_000;
+/** How long the repeated check of an applied document may take before it is reported as unfinished. */
+const CHECK_MS = 30_000;
 const HURRY_MS = 200;
 const GLANCE_MS = 10;
 
@@ -28,6 +31,7 @@ export class PatientPart implements MachinePart {
   readonly id: MachinePart['id'];
   readonly name: string;
   private run: Run | null = null;
+  private lastRun: Run | null = null;
   private wasPaused = false;
 
   constructor(
@@ -60,10 +64,12 @@ export class PatientPart implements MachinePart {
       const result = run.result ?? (await this.endOf(run, isAwaited ? untilMs : this.clock.monotonicMs() + GLANCE_MS));
       if (result === null) {
         run.isLate = true;
+        const last = this.lastRun?.document === document ? this.lastRun.result : null;
+        if (last !== null && this.clock.monotonicMs() - run.beganMs < CHECK_MS) return { ...last, steps };
         const message = `Work on the ${this.name} is still in progress.`;
         return { aim: '', steps, failures: [{ subject: this.name, message, isPending: true }] };
       }
-      this.run = null;
+      [this.lastRun, this.run] = [run, null];
       steps.push(...result.steps);
       // The run may have been started for an earlier document.
       if (run.document === document) return { ...result, steps };
@@ -76,7 +82,7 @@ export class PatientPart implements MachinePart {
       steps: [],
       failures: [{ subject: this.name, message: messageOf(error) }],
     }));
-    const run: Run = { document, ended, result: null, isLate: false };
+    const run: Run = { document, beganMs: this.clock.monotonicMs(), ended, result: null, isLate: false };
     void ended.then((result) => {
       run.result = result;
       if (run.isLate) this.onEnd();

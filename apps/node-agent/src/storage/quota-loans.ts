@@ -7,6 +7,8 @@ import type { StateDirectory } from '../shared/state-directory.js';
 
 const FILE = 'quota-loans.json';
 const LOAN_MS = 7 * 86_400_000;
+/** A site can empty a copy and keep its loan, so repeated restores must not raise the quota without end. */
+const MAX_QUOTA_FACTOR = 3;
 const quotaLoans = z.array(
   z.object({ uid: z.number(), path: z.string(), bytes: z.number(), files: z.number(), until: z.string() }),
 );
@@ -35,8 +37,8 @@ export function addQuotaLoans(store: KeptStore, loans: readonly QuotaLoan[]): Ke
     let { quotaBytes, quotaFiles } = folder;
     for (const { bytes, files } of loans.filter(({ uid }) => uid === folder.uid)) {
       // Zero means unlimited.
-      if (quotaBytes > 0) quotaBytes += bytes;
-      if (quotaFiles > 0) quotaFiles += files;
+      if (quotaBytes > 0) quotaBytes = Math.min(quotaBytes + bytes, folder.quotaBytes * MAX_QUOTA_FACTOR);
+      if (quotaFiles > 0) quotaFiles = Math.min(quotaFiles + files, folder.quotaFiles * MAX_QUOTA_FACTOR);
     }
     return { ...folder, quotaBytes, quotaFiles };
   });

@@ -17,6 +17,19 @@ describe(UsedStores.name, () => {
     expect(stores.report()).toEqual([]);
   });
 
+  it('awaits a replicated store that hangs for one minute, and no other store', () => {
+    const clock = new FakeClock();
+    const stores = new UsedStores(clock);
+    const source = { kind: 'nfs' as const, servers: ['10.0.0.5'], path: '/s1', version: '4.1' as const, fsid: 1 };
+    const isAwaited = (state: 'hung' | 'stale', isFloating: boolean): boolean => {
+      stores.see({ ...s1, source: { ...source, isFloating } }, state, 'No answer.');
+      return stores.states.isAwaited('s1');
+    };
+    expect([isAwaited('stale', true), isAwaited('hung', false), isAwaited('hung', true)]).toEqual([false, false, true]);
+    clock.pass(60_000);
+    expect(isAwaited('hung', true)).toBe(false);
+  });
+
   it('reports each change once, with the time at which it began', () => {
     const clock = new FakeClock();
     const changes: string[] = [];

@@ -1,4 +1,4 @@
-import type { ObservedMount } from '#libs/contracts';
+import type { MountedStore, ObservedMount } from '#libs/contracts';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { SeenStores, type StoreStates } from './store-states.js';
@@ -8,6 +8,8 @@ export interface UsedStore extends ObservedMount {
 }
 
 const MOST_DETAIL = 300;
+/** How long requests wait for a replicated store that does not answer. It is probably moving to its other node. */
+const FAILOVER_MS = 60_000;
 
 /** The stores that this node mounts, each with the last known state of its mount. */
 export class UsedStores {
@@ -29,7 +31,7 @@ export class UsedStores {
   }
 
   see(
-    { id, name }: { readonly id: string; readonly name: string },
+    { id, name, source }: Pick<MountedStore, 'id' | 'name'> & Partial<Pick<MountedStore, 'source'>>,
     state: UsedStore['state'],
     detail: string,
     room?: UsedStore['room'],
@@ -46,7 +48,10 @@ export class UsedStores {
       ...(room === undefined ? {} : { room }),
     };
     this.seen.set(name, now);
-    this.inWords.see(name, state === 'mounted' ? null : `The store ${name} cannot be used: ${now.detail}`);
+    const isFloating = source?.kind === 'nfs' && source.isFloating === true;
+    const isAwaited = isFloating && state === 'hung' && this.clock.now().getTime() - Date.parse(since) < FAILOVER_MS;
+    const trouble = state === 'mounted' ? null : `The store ${name} cannot be used: ${now.detail}`;
+    this.inWords.see(name, trouble, isAwaited);
     if (!isSame) this.onChange(now, former);
   }
 

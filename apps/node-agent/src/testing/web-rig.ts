@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { chmod, chown, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { request } from 'node:http';
+import { type OutgoingHttpHeaders, request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ulid } from 'ulid';
@@ -134,10 +134,11 @@ export class WebRig {
     return this.part.reconcile(this.document);
   }
 
-  get({ user }: ServedSite, path = '/', method = 'GET'): Promise<Page> {
+  get({ user }: ServedSite, path = '/', method = 'GET', moreHeaders: OutgoingHttpHeaders = {}): Promise<Page> {
     return new Promise((resolve, reject) => {
-      const headers = { host: `${user}.example` };
-      request({ host: '127.0.0.1', port: this.httpPort, path, method, headers, agent: false }, (response) => {
+      const headers = { ...moreHeaders, host: `${user}.example` };
+      const options = { host: '127.0.0.1', port: this.httpPort, path, method, headers, agent: false };
+      request({ ...options, maxHeaderSize: 2 ** 17 }, (response) => {
         const [status, type] = [response.statusCode ?? 0, response.headers['content-type']];
         text(response).then((body) => resolve({ status, body, type }), reject);
       })

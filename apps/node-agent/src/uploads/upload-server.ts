@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, stat, truncate } from 'node:fs/promises';
 import type { UploadProtocol } from '#libs/contracts';
-import { killProftpdSession, listProftpdSessions, type PortHolder, type SitePort } from '#libs/host';
+import { killProftpdSession, listProftpdSessions, type SitePort } from '#libs/host';
 import { type ProftpdPlaces, renderProftpd, type UploadLogin } from '#libs/uploads';
 import type { RestartOutcome, RunningProgram } from '../programs/running-program.js';
+import { PortConflict } from '../services/port-conflict.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { ServiceSupervisor, type ServiceSupervisorOptions } from '../services/service-supervisor.js';
@@ -31,8 +32,6 @@ export interface UploadServerOptions extends Pick<
 const STARTED_WITH = 'started-with';
 const STOP_SECONDS = 5;
 const LOG_MAX_BYTES = 32 * 1024 * 1024;
-/** Finding the holder of a port reads the open files of all processes. */
-const PORT_CHECK_MS = 10_000;
 /** Debian starts a plain FTP server for the node's own users when the package is installed. */
 const NOT_INSTALLED =
   'ProFTPD is not installed: apt install proftpd-core proftpd-mod-crypto && systemctl disable --now proftpd';
@@ -53,7 +52,7 @@ export class UploadServer {
   private readonly revoked = new RevokedSessions();
   /** The hash of the configuration and the keys, which the server reads only when it starts. */
   private startedWith: string | null = null;
-  private conflict: { readonly message: string; readonly untilMs: number } | null = null;
+  private readonly conflict: PortConflict;
 
   constructor(
     readonly protocol: UploadProtocol,
@@ -68,6 +67,7 @@ export class UploadServer {
       errorLog: this.directory.pathOf('errors.log'),
       transferLog: this.directory.pathOf('transfers.log'),
     };
+    this.conflict = new PortConflict(options.ports[protocol], options.host, clock);
     this.accounts = new AccountFiles(this.places);
     this.records = new ServiceRecords(this.directory, bootId);
     const services = new Map([[protocol, this.definition()]]);
@@ -166,15 +166,9 @@ export class UploadServer {
   }
 
   private async findObstacle(): Promise<string | null> {
-    const { usr, host, ports, clock } = this.options;
-    if (!['sbin/proftpd', 'lib/proftpd/mod_sftp.so'].every((file) => existsSync(`${usr}/${file}`)))
-      return NOT_INSTALLED;
-    if (this.conflict === null || this.conflict.untilMs <= clock.monotonicMs()) {
-      const [holder] = await host.holders([ports[this.protocol]]);
-      const untilMs = clock.monotonicMs() + PORT_CHECK_MS;
-      this.conflict = holder === undefined ? null : { message: describeConflict(holder), untilMs };
-    }
-    return this.conflict?.message ?? null;
+    const { usr } = this.options;
+    const isInstalled = ['sbin/proftpd', 'lib/proftpd/mod_sftp.so'].every((file) => existsSync(`${usr}/${file}`));
+    return isInstalled ? this.conflict.find() : NOT_INSTALLED;
   }
 
   private configurationFile(): string {
@@ -196,11 +190,6 @@ export class UploadServer {
       stopTimeoutSeconds: STOP_SECONDS,
     };
   }
-}
-
-function describeConflict({ port, pid, program, unit }: PortHolder): string {
-  const fix = unit === null ? `stop process ${pid}` : `systemctl disable --now ${unit}`;
-  return `port ${port} is in use by ${program}. To free it: ${fix}`;
 }
 
 /** Copies the log instead of renaming it, because sessions cannot open it again. */

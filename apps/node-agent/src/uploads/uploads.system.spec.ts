@@ -276,6 +276,17 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     expect(readFileSync(path('state/sftp/transfers.log'), 'utf8')).toContain('shop.ada');
   });
 
+  it('let an editor save a file with its times and mode, and rename it over the previous one', async () => {
+    await serve([ada]);
+    const output = await connect().finish(
+      'put "local file" notes.txt',
+      'put -p "local file" notes.txt.new',
+      'rename notes.txt.new notes.txt',
+    );
+    expect(output).not.toMatch(/denied|failure|no such/i);
+    expect([existsSync(shop('notes.txt.new')), readFileSync(shop('notes.txt'), 'utf8')]).toEqual([false, 'uploaded']);
+  });
+
   it('keep no privilege of the server', async () => {
     await serve([ada]);
     await openSession();

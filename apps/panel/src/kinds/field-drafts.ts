@@ -32,5 +32,5 @@ function valueOf(field: Field, text: string): unknown {
   if (text.trim() === '') return defaultOf(field) ?? '';
   if (field.type === 'boolean') return text === 'true';
   if (field.type === 'integer') return Number(text);
-  return field.type === 'reference' && field.isList === true ? wordsIn(text) : text.trim();
+  return 'isList' in field && field.isList ? wordsIn(text) : text.trim();
 }

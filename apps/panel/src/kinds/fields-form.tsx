@@ -29,6 +29,8 @@ export function FieldInput({ name, field, value, isNew, onChange }: InputProps):
   switch (field.type) {
     case 'text':
       if (field.isPem === true) return <PemField {...common} />;
+      if (field.isList === true)
+        return <TextField {...common} help={`${help} ${t.commaSeparated}`} placeholder={field.example} />;
       return <TextField {...common} placeholder={field.default ?? field.example} />;
     case 'integer': {
       const { min, max, unit } = field;

@@ -23,6 +23,8 @@ interface KindFormProps<Spec> {
   };
   /** The object to edit, or null to create one. */
   readonly present: (Shared & { readonly name: string }) | null;
+  /** The name, if it follows from other fields. The form then does not ask for one. */
+  readonly fixedName?: string;
   readonly spec: Spec;
   readonly isFit?: boolean;
   /** Reads the fields that are only available asynchronously, such as the contents of a chosen file. */
@@ -38,7 +40,7 @@ interface KindFormProps<Spec> {
 export function KindForm<Spec extends object>(props: KindFormProps<Spec>): ReactElement {
   const { kind, siteId, words, present, spec, isFit = true, readMore, onSaved, onClose, children, more } = props;
   const [name, setName] = useState(present?.name ?? '');
-  const body = { name: name.trim(), spec };
+  const body = { name: props.fixedName ?? name.trim(), spec };
   const { dialog, patchOf } = useTwoEditors(present, body);
   const trackOperation = useTrackOperation();
   const toasts = useToasts();
@@ -67,15 +69,17 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
       }}
       onClose={onClose}
     >
-      <TextField
-        label={words.name}
-        help={words.nameHelp}
-        value={name}
-        onChange={setName}
-        pointer="/name"
-        isRequired
-        autoFocus
-      />
+      {props.fixedName === undefined && (
+        <TextField
+          label={words.name}
+          help={words.nameHelp}
+          value={name}
+          onChange={setName}
+          pointer="/name"
+          isRequired
+          autoFocus
+        />
+      )}
       {children}
       {more !== undefined && <MoreSettings>{more}</MoreSettings>}
     </FormDialog>

@@ -5,6 +5,7 @@ import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { operationQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
+import { downloadText } from '../ui/download-text.js';
 import { ObjectPage } from '../ui/object-page.js';
 import { OperationDetail } from '../ui/operations/operation-detail.js';
 import { OperationState } from '../ui/operations/operation-state.js';
@@ -82,12 +83,7 @@ function Status({ operation }: { operation: Operation }): ReactElement {
 /** Downloads the operation's log as a plain text file. */
 function download({ id, title, log }: Operation): void {
   const lines = [title, ...log.map(({ at, line }) => `${at} ${line}`), ''];
-  const url = URL.createObjectURL(new Blob([lines.join('\n')], { type: 'text/plain' }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = `operation-${id}.log`;
-  link.click();
-  URL.revokeObjectURL(url);
+  downloadText(`operation-${id}.log`, lines.join('\n'));
 }
 
 /** The page of one operation. It has its own URL, so that it can be shared. */

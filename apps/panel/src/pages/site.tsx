@@ -29,6 +29,7 @@ import { siteHealth } from './sites/site-health.js';
 import { SiteTest } from './sites/site-test.js';
 import { SiteChangeDialog, type SiteChange } from './sites/site-change.js';
 import { TrafficCard } from './sites/traffic-card.js';
+import { DnsZonesCard } from './sites/dns/dns-zones-card.js';
 import { UploadAccountsCard } from './sites/uploads/upload-accounts-card.js';
 import { InstallWordpressButton } from './sites/wordpress.js';
 
@@ -176,6 +177,7 @@ function Content({ site }: { site: Site }): ReactElement {
       <UploadAccountsCard site={site} />
       <DatabaseCards site={site} />
       <CronJobsCard site={site} />
+      <DnsZonesCard site={site} />
       {spec.state !== 'archived' && <BackupsCard site={site} />}
       {spec.state !== 'archived' && <LogsCard siteId={site.id} />}
       <TrafficCard siteId={site.id} />

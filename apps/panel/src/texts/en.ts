@@ -31,6 +31,7 @@ import { smsProviders } from './en/sms-providers.js';
 import { sms } from './en/sms.js';
 import { trials } from './en/trials.js';
 import { siteLogs } from './en/site-logs.js';
+import { dns } from './en/dns.js';
 import { uploads } from './en/uploads.js';
 import { userSources } from './en/user-sources.js';
 import { wizard } from './en/wizard.js';
@@ -45,6 +46,7 @@ export const en = {
   ...siteBackups,
   ...siteLogs,
   ...uploads,
+  ...dns,
   ...cron,
   ...databases,
   ...dashboard,

@@ -9,6 +9,7 @@ const PAGES = [
   ['database-', '/database-services'],
   ['sms-', '/sms/overview'],
   ['role-', '/redundancy/takeover'],
+  ['standby-data', '/redundancy/groups'],
   ['standby-', '/redundancy/takeover'],
   ['heartbeat-', '/redundancy/heartbeats'],
   ['rolling-', '/rolling'],

@@ -17,6 +17,12 @@ export const fenceDevice = z.object({
   verifiesCertificate: z.boolean(),
 });
 
+const DEFAULT_FENCE_PORTS = { redfish: 443, pve: 8006, vmware_rest: 443, ipmi: 623, apc: 161 };
+
+/** The port at which a fence device is reached. */
+export const fencePortOf = (device: Pick<FenceDevice, 'kind' | 'port'>): number =>
+  device.port ?? DEFAULT_FENCE_PORTS[device.kind];
+
 /** Sent to voters while there are fewer than three. */
 export const partnershipSection = z.object({
   /** The device that powers the other voter off. */

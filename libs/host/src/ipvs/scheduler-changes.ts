@@ -34,7 +34,7 @@ export class SchedulerChanges {
     await this.nft(GONE);
   }
 
-  /** Runs the steps, and drops port-unreachable replies meanwhile if one of them changes a scheduler. */
+  /** Runs the steps. While a step changes a scheduler, the kernel's ICMP port-unreachable replies to clients are dropped. */
   async apply(port: IpvsPort, steps: readonly IpvsStep[]): Promise<IpvsApplyResult> {
     if (!(await changesScheduler(port, steps))) return port.apply(steps);
     const result = this.busy.then(async () => {

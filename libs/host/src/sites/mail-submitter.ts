@@ -110,6 +110,14 @@ sub find_addresses {
   return grep { !$seen{ lc $_ }++ } map { /^\s*+([^\s<>\@\x00-\x1f]++\@[\w.-]++)\s*+$/ ? $1 : () } @words;
 }
 
+# As in sendmail(8), the recipients are the arguments that are no options. With -t, those in the header are added.
+sub find_recipients {
+  my ($arguments, $header) = @_;
+  my @named = grep { !/^-/ } split ' ', $arguments =~ s/(?:^| )-[frF] \S+//gr;
+  my $from_header = $arguments =~ /(?:^| )-t(?: |$)/ ? $header : '';
+  return find_addresses("$from_header\nTo: " . join(',', @named), 'To|Cc|Bcc');
+}
+
 # A site chooses its envelope sender only within its own domains, so that bounces cannot go to somebody else.
 sub choose_sender {
   my ($site, $arguments, $header) = @_;
@@ -173,11 +181,11 @@ sub submit {
   my $message = '';
   # The rest is passed on as it arrives, because this process does not count against the site's memory limit.
   1 while length($message) < $HEADER_BYTES && sysread $connection, $message, 65536, length $message;
-  $message =~ s/\A(.{0,4096})\n// or die "the request is incomplete\n";
+  $message =~ s/\A(.*+)\n// or die "the request is incomplete\n";
   my $arguments = $1;
   my ($header) = split /\n\r?\n/, $message, 2;
   $header = ($header // '') =~ s/\r//gr =~ s/\n[ \t]+/ /gr;
-  my @recipients = find_addresses($header, 'To|Cc|Bcc') or die "the message has no recipient\n";
+  my @recipients = find_recipients($arguments, $header) or die "the message has no recipient\n";
   add_to_count($site, scalar @recipients) or die "${MAIL_LIMIT_LINE}\n";
   substr($message, 0, 0) = "X-Directorate-Site: $site->{user}\n";
   my ($status, $words) = run_msmtp(choose_sender($site, $arguments, $header), \@recipients, $message, $connection);

@@ -1,7 +1,3 @@
-import { spawn } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
@@ -13,19 +9,14 @@ import {
   userRoundArguments,
   VANISHED,
 } from '#libs/storage';
-import { FIXED_PATH, type CommandRunner } from '../command/command-runner.js';
+import type { CommandRunner } from '../command/command-runner.js';
 import { wrapCommand, type RunAs } from '../processes/run-as.js';
 import { freshViewOf } from './fresh-view.js';
 import { missingPackagesOf } from './installed.js';
 import { makeExternalDirectory } from './external-directory.js';
+import { AS_ROOT, type Ending, runRsync, serveRsync } from './rsync-process.js';
 import type { CopiedRound, CopyPort, CopyRound } from './storage-ports.js';
 
-/**
- * The command that rsync uses as its connection. It relays both directions through file descriptor 3, which this
- * process holds.
- */
-const CONNECT = 'cat <&3 & exec cat >&3';
-const SHOWN_OF_STDERR = 800;
 const SYNC_MS = 120_000;
 const LISTING_MS = 600_000;
 const LIST_BYTES = 256 * 1024 ** 2;
@@ -37,12 +28,6 @@ const TICK_MS = 100;
 /** An external NFS server sets timestamps from its own clock, which may be off by this much. */
 const SKEW_MS = 600_000;
 const STAT_MS = 5000;
-const AS_ROOT: RunAs = { deathSignal: 'KILL' };
-
-interface Ending {
-  readonly code: number | null;
-  readonly words: string;
-}
 
 /**
  * Copies sites with rsync(1) on both sides. Between nodes, the two processes talk over a connection that the caller
@@ -101,29 +86,9 @@ export class DirectoryCopier implements CopyPort {
   }
 
   async receive(folder: string, connection: Duplex): Promise<void> {
-    const place = await mkdtemp(join(tmpdir(), 'directorate-copy-'));
-    try {
-      const settings = join(place, 'rsyncd.conf');
-      await writeFile(settings, receiverSettings(folder), { mode: 0o600 });
-      const args = [`--config=${settings}`, '--server', '--daemon', '.'];
-      const line = wrapCommand({ program: 'rsync', args }, AS_ROOT);
-      const child = spawn(line.program, line.args, {
-        cwd: '/',
-        env: { PATH: FIXED_PATH, LC_ALL: 'C' },
-        stdio: ['pipe', 'pipe', 'ignore'],
-      });
-      const ended = new Promise<void>((resolve) => {
-        child.once('error', () => resolve()).once('close', () => resolve());
-      });
-      connection.once('close', () => child.stdin.destroy());
-      connection.pipe(child.stdin).on('error', () => undefined);
-      child.stdout.pipe(connection, { end: false });
-      await ended;
-      await this.sync(folder);
-      connection.end();
-    } finally {
-      await rm(place, { recursive: true, force: true });
-    }
+    await serveRsync(receiverSettings(folder), connection);
+    await this.sync(folder);
+    connection.end();
   }
 
   private async send(
@@ -132,47 +97,14 @@ export class DirectoryCopier implements CopyPort {
     { onProgress, signal }: Pick<CopyRound, 'onProgress' | 'signal'>,
     { runAs, connection }: { readonly runAs: RunAs; readonly connection: Duplex | null },
   ): Promise<{ readonly copiedBytes: number; readonly ending: Ending }> {
-    signal.throwIfAborted();
-    const line = wrapCommand({ program: 'rsync', args }, runAs);
-    const child = spawn(line.program, line.args, {
-      cwd: '/',
-      detached: true,
-      env: { PATH: FIXED_PATH, LC_ALL: 'C', RSYNC_CONNECT_PROG: CONNECT },
-      stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
-    });
-    const [input, output, errors, way] = child.stdio as unknown as [Duplex, Duplex, Duplex, Duplex];
-    const end = (): void => {
-      try {
-        if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-      } catch {
-        // The process has already exited.
-      }
-    };
-    signal.addEventListener('abort', end, { once: true });
-    let [words, copiedBytes] = ['', 0];
-    errors.setEncoding('utf8').on('data', (text: string) => (words = (words + text).slice(-SHOWN_OF_STDERR)));
-    output.setEncoding('utf8').on('data', (text: string) => {
+    let copiedBytes = 0;
+    const onOutput = (text: string): void => {
       const progress = progressIn(text);
       if (progress === null) return;
       copiedBytes = Math.max(copiedBytes, progress.copiedBytes);
       onProgress(progress);
-    });
-    for (const stream of [input, way]) stream.on('error', () => undefined);
-    input.end(list);
-    if (connection === null) way.destroy();
-    else {
-      connection.pipe(way);
-      // Keep the connection open, because the receiver still has to sync after rsync has finished.
-      way.pipe(connection, { end: false });
-      // Pass a closed connection on to rsync. Detecting a receiver that just stops answering is up to the caller.
-      connection.once('close', () => way.destroy());
-    }
-    const ending = await new Promise<Ending>((resolve) => {
-      child.once('error', (error) => resolve({ code: null, words: messageOf(error) }));
-      child.once('close', (code) => resolve({ code, words: words.trim() }));
-    });
-    signal.removeEventListener('abort', end);
-    signal.throwIfAborted();
+    };
+    const ending = await runRsync({ args, input: list, runAs, connection, signal, onOutput });
     return { copiedBytes, ending };
   }
 

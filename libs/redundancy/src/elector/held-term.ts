@@ -45,6 +45,7 @@ export class HeldTerm {
     this.term = {
       epoch,
       record,
+      cause: won.win.cause,
       signal: this.abort.signal,
       writeRecord: (next) => {
         const written = this.writes.then(() => {

@@ -31,6 +31,8 @@ const DEPARTURE_REASONS: Record<Departure, string> = {
 
 const CHECK_MS = 1000;
 const LONGEST_CHECK_MS = 15_000;
+/** A long outage tolerance is meant for slow nodes, so a check may take this many leases if that is longer. */
+const LONGEST_CHECK_LEASES = 3;
 const LONGEST_START_MS = 600_000;
 const LONGEST_STOP_MS = 60_000;
 const FIRST_REST_MS = 5000;
@@ -170,7 +172,7 @@ export class RoleRunner {
     this.killIfStuck(this.heldTerm);
     if (this.state !== 'starting') return;
     // A check that began while the node was a standby may still be blocking the start.
-    const limitMs = this.checkingSinceMs === null ? LONGEST_START_MS : LONGEST_CHECK_MS;
+    const limitMs = this.checkingSinceMs === null ? LONGEST_START_MS : this.longestCheckMs();
     if (this.heldMs() > limitMs) this.fail(`The role did not start within ${limitMs / 1000} s.`);
   }
 
@@ -190,10 +192,9 @@ export class RoleRunner {
   trouble(): string | null {
     const nowMs = this.nowMs();
     if (nowMs < this.rest.fromMs + this.rest.forMs) return this.rest.reason;
-    if (nowMs - (this.checkingSinceMs ?? nowMs) > LONGEST_CHECK_MS) {
-      return (
-        this.lastCheck?.trouble ?? `The readiness check has been running for more than ${LONGEST_CHECK_MS / 1000} s.`
-      );
+    const limitMs = this.longestCheckMs();
+    if (nowMs - (this.checkingSinceMs ?? nowMs) > limitMs) {
+      return this.lastCheck?.trouble ?? `The readiness check has been running for more than ${limitMs / 1000} s.`;
     }
     if (this.lastCheck === null) return this.heldTerm === null ? 'The readiness check has not run yet.' : null;
     return this.lastCheck.trouble;
@@ -379,6 +380,10 @@ export class RoleRunner {
     const driver = this.context.drivers[this.role.kind];
     if (driver === undefined) throw new Error(`This agent cannot hold a role of the kind ${this.role.kind}.`);
     return driver;
+  }
+
+  private longestCheckMs(): number {
+    return Math.max(LONGEST_CHECK_MS, LONGEST_CHECK_LEASES * this.role.leaseSeconds * 1000);
   }
 
   private nowMs(): number {

@@ -20,6 +20,8 @@ type Ports = Pick<ElectorOptions, 'store' | 'clock'>;
 const RENEWAL_MS = 500;
 const URGENT_RENEWAL_MS = 200;
 const URGENT_BELOW_MS = 1500;
+/** Renewals overlap only when less time than this is left, because each one adds to the load of a slow arbiter. */
+const OVERLAP_BELOW_MS = 5000;
 /** A stalled etcd leader revokes only leases that are shorter than its stall. */
 const LONG_LEASE_SECONDS = 86_400;
 
@@ -40,6 +42,7 @@ export class Session {
   hasClaim = false;
   isOver = false;
   private isRenewing = true;
+  private openRenewals = 0;
   /** Earlier leases that the claim may still be attached to. */
   private former: Lease[] = [];
   private readonly pause: Pause;
@@ -135,6 +138,7 @@ export class Session {
    * extended.
    */
   async renew(): Promise<void> {
+    this.openRenewals += 1;
     await Promise.allSettled(
       this.leases().map(async (lease) => {
         if (!lease.isLost) {
@@ -146,6 +150,7 @@ export class Session {
         this.onChange();
       }),
     );
+    this.openRenewals -= 1;
   }
 
   end(): void {
@@ -172,8 +177,8 @@ export class Session {
       await this.pause.wait(leftMs > 0 && leftMs < URGENT_BELOW_MS ? Math.min(URGENT_RENEWAL_MS, leftMs) : RENEWAL_MS);
       // Stop renewing an untrusted lease. Otherwise a node that can send but not receive would keep its roles forever,
       // behind a shut gate.
-      if (this.isTrusted()) void this.renew();
-      else this.onChange();
+      if (!this.isTrusted()) this.onChange();
+      else if (this.openRenewals === 0 || this.leftMs() < OVERLAP_BELOW_MS) void this.renew();
     }
   }
 

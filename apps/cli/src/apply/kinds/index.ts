@@ -5,6 +5,7 @@ import type { ApplyKind } from './apply-kind.js';
 import { cluster } from './cluster.js';
 import { describedKind } from './described.js';
 import { directorSettings } from './director-settings.js';
+import { dnsZone } from './dns-zone.js';
 import { policy } from './policy.js';
 import { redundancyGroup } from './redundancy-group.js';
 import { redundancy } from './redundancy.js';
@@ -26,6 +27,7 @@ const SPECIAL: Readonly<Partial<Record<Kind, ApplyKind>>> = {
   store,
   site,
   'upload-account': uploadAccount,
+  'dns-zone': dnsZone,
   'sms-settings': smsSettings,
   'sms-account': smsAccount,
   'sms-block-list': smsBlockList,

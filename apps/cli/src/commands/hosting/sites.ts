@@ -18,6 +18,7 @@ import { addHtaccess } from './htaccess.js';
 import { addHttps } from './https.js';
 import { addImports } from './imports.js';
 import { addLogs } from './logs.js';
+import { addDns } from './dns.js';
 import { addMailRelays } from './mail-relays.js';
 import { addMoves } from './moves.js';
 import { addSiteBackups } from './site-backups.js';
@@ -188,6 +189,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addUploadAccounts(noun, sessionOf, prompt);
   addDatabases(noun, sessionOf, prompt);
   addCronJobs(noun, sessionOf, prompt);
+  addDns(noun, sessionOf, prompt);
 }
 
 const asSite = (command: Command): Command =>

@@ -1,4 +1,4 @@
-import { ApiProblem, objectClient, type Schemas } from '#libs/api-client';
+import { ApiProblem, objectClient, type Schemas, unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { visitHttps, visitSftp } from '#libs/visit';
 import { OperationFailed } from '../../exit-codes.js';
@@ -15,13 +15,14 @@ interface Finding {
 
 const FAILED_RUNS: readonly Schemas['CronRunState'][] = ['missed', 'lost', 'failed', 'timed-out'];
 
-/** Reports on the certificate, databases, upload accounts and cron jobs of a site, and fails if one of them does not work. */
+/** Reports on the certificate of a site and on all that it owns, and fails if one of them does not work. */
 export async function verifyParts(session: Session, site: Site, domain: string): Promise<void> {
   const parts = Object.entries({
     certificate: await checkCertificate(site, domain),
     databases: await checkDatabases(session, site),
     'upload accounts': await checkUploads(session, site),
     'cron jobs': await checkCronJobs(session, site),
+    DNS: await checkZones(session, site),
   });
   for (const { text } of parts.flatMap(([, findings]) => findings)) session.printer.note(safeText(text));
   const failed = parts.filter(([, findings]) => findings.some(({ isFault }) => isFault)).map(([name]) => name);
@@ -73,9 +74,22 @@ async function checkCronJobs(session: Session, site: Site): Promise<Finding[]> {
     }));
 }
 
+/** A zone that is not delegated yet is no fault, because it is prepared before a domain moves here. */
+async function checkZones(session: Session, site: Site): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const { id, spec, status } of await listOwned<Schemas['DnsZoneView']>(session, 'dns-zone', site)) {
+    const { body } = unwrap(await session.api.POST('/api/v1/dns-zones/{id}/examine', { params: { path: { id } } }));
+    findings.push(
+      { text: `DNS zone ${spec.domain}: ${status.reason}`, isFault: status.state !== 'up' },
+      { text: body.reason, isFault: body.state === 'broken' },
+    );
+  }
+  return findings;
+}
+
 async function listOwned<View>(
   { api }: Session,
-  type: 'database' | 'database-user' | 'upload-account' | 'cron-job',
+  type: 'database' | 'database-user' | 'upload-account' | 'cron-job' | 'dns-zone',
   { id: site }: Site,
 ): Promise<readonly View[]> {
   const client = objectClient<View>(api, kindOf(type).path);

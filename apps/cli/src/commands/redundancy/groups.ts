@@ -14,6 +14,7 @@ import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
+import { ageText } from '../../output/age.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
 import { type IdentityCheckOptions, identityHealthOf, withCheckOptions } from './identity-checks.js';
@@ -38,6 +39,8 @@ interface IdentityOptions extends ControlledOptions, IdentityCheckOptions {
   readonly node?: string;
   readonly addresses?: string[];
   readonly services?: string[];
+  readonly directories?: string[];
+  readonly syncMinutes?: number;
   readonly priority?: number;
 }
 
@@ -52,7 +55,7 @@ const COLUMNS: readonly Column<Group>[] = [
   { heading: 'PREFLIGHT', cell: (group) => listFailedChecks(group)[0]?.text ?? 'good' },
 ];
 
-/** Adds `redundancy-groups list | show | add | update | set-identity | remove-identity | remove`. */
+/** Adds `redundancy-groups list | show | add | update | set-identity | remove-identity | sync | accept-data | remove`. */
 export function addRedundancyGroups(program: Command, sessionOf: SessionOf): void {
   const noun = program
     .command('redundancy-groups')
@@ -100,6 +103,7 @@ export function addRedundancyGroups(program: Command, sessionOf: SessionOf): voi
     });
 
   addIdentityVerbs(noun, sessionOf);
+  addDataVerbs(noun, sessionOf);
 
   asControlledChange(noun.command('remove <name...>'))
     .description('remove groups; their alias addresses stop responding')
@@ -145,6 +149,44 @@ function addIdentityVerbs(noun: Command, sessionOf: SessionOf): void {
     });
 }
 
+const COPY_COLUMNS: readonly Column<Schemas['IdentityCopyView']>[] = [
+  { heading: 'NODE', cell: ({ name }) => name },
+  { heading: 'DATA', cell: ({ state, isCopying }) => (isCopying ? `${state}, copying` : state) },
+  { heading: 'AGE', cell: ({ ageSeconds }) => (ageSeconds === null ? null : ageText(ageSeconds)) },
+  { heading: 'FAILURE', cell: ({ failure }) => failure },
+];
+
+function addDataVerbs(noun: Command, sessionOf: SessionOf): void {
+  noun
+    .command('sync <group> <identity>')
+    .description('copy the directories of an identity to its standbys now')
+    .action(async (group: string, identity: string, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const params = { path: { id: (await groupOf(session, group)).body.id }, header: idempotent() };
+      const request = { params, body: { identity } };
+      const { body } = unwrap(await session.api.POST('/api/v1/redundancy-groups/{id}/sync', request));
+      session.printer.table(body, body.copies ?? [], COPY_COLUMNS);
+      if (body.copies?.some(({ isCopying }) => isCopying) === true)
+        session.printer.note(`The copy continues. Follow it with "directorate redundancy-groups show ${group}".`);
+    });
+
+  noun
+    .command('accept-data <group> <identity> <node>')
+    .description('let a node take an identity over without the newest data')
+    .option('--lose-changes', 'confirm that what the last holder wrote after this data may be lost')
+    .action(
+      async (group: string, identity: string, node: string, options: { loseChanges?: boolean }, command: Command) => {
+        if (options.loseChanges !== true)
+          throw new UsageError(`Changes that ${node} does not have will be lost. To confirm this, add --lose-changes.`);
+        const session = sessionOf(command);
+        const params = { path: { id: (await groupOf(session, group)).body.id }, header: idempotent() };
+        const request = { params, body: { identity, nodeId: await nodeIdOf(session, node) } };
+        const { body } = unwrap(await session.api.POST('/api/v1/redundancy-groups/{id}/accept-data', request));
+        session.printer.text(`${node} may now take ${identity} over with the data that it has.`, body);
+      },
+    );
+}
+
 const listOrNone = (text: string): string[] => (text === 'none' ? [] : commaList(text));
 
 const withGroupOptions = (command: Command): Command =>
@@ -174,6 +216,12 @@ const withIdentityOptions = (command: Command): Command =>
     .option('--addresses <addresses>', 'comma-separated alias addresses of the identity', commaList)
     .option('--services <names>', 'comma-separated services that move with the identity, or "none"', listOrNone)
     .option(
+      '--directories <names>',
+      'comma-separated catalogue directories to copy to the standbys, or "none"',
+      listOrNone,
+    )
+    .option('--sync-minutes <minutes>', 'the time between two scheduled copies (default: 15)', wholeNumber)
+    .option(
       '--priority <number>',
       'when there are too few standbys, the identity with the lower number wins',
       wholeNumber,
@@ -197,7 +245,14 @@ async function identityOf(
   present: Partial<Identity> & { name: string },
   options: IdentityOptions,
 ): Promise<Identity> {
-  const { node = present.nodeId, addresses = present.addresses, services, priority } = options;
+  const {
+    node = present.nodeId,
+    addresses = present.addresses,
+    services,
+    priority,
+    directories,
+    syncMinutes,
+  } = options;
   if (node === undefined || addresses === undefined)
     throw new UsageError('A new identity needs --node and --addresses.');
   const health = identityHealthOf(options, present.health);
@@ -207,6 +262,8 @@ async function identityOf(
     nodeId: await nodeIdOf(session, node),
     addresses,
     ...(services === undefined ? {} : { services }),
+    ...(directories === undefined ? {} : { directories }),
+    ...(syncMinutes === undefined ? {} : { syncMinutes }),
     ...(priority === undefined ? {} : { priority }),
   };
 }

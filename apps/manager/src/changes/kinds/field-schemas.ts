@@ -6,7 +6,7 @@ import type { BodySchemas } from './kind-bodies.js';
 
 const TEXT_MAX_LENGTH = 1000;
 const PEM_MAX_LENGTH = 65_536;
-const REFERENCES_MAX = 100;
+const LIST_MAX = 100;
 
 /**
  * Derives the schemas of a spec from the fields of a kind. `rules` replaces the validation of single fields, usually
@@ -18,7 +18,7 @@ export function fieldSchemas<K extends Kind>(
 ): Pick<BodySchemas, 'written' | 'shown'> {
   const own: Readonly<Record<string, z.ZodType | undefined>> = rules;
   const written = fieldsOf(kind).map(([name, field]) => {
-    const example = field.type === 'text' ? { example: field.example } : {};
+    const example = field.type === 'text' ? { example: field.isList === true ? [field.example] : field.example } : {};
     const description = `${field.help} ${describeOmission(field)}`;
     return [name, (own[name] ?? schemaOf(field)).meta({ description, ...example })] as const;
   });
@@ -39,6 +39,11 @@ function schemaOf(field: Field): z.ZodType {
   switch (field.type) {
     case 'text':
       if (field.isPem === true) return z.string().max(PEM_MAX_LENGTH);
+      if (field.isList === true)
+        return z
+          .array(line(TEXT_MAX_LENGTH))
+          .min(field.default === '' ? 0 : 1)
+          .max(LIST_MAX);
       return line(TEXT_MAX_LENGTH).min(field.default === '' ? 0 : 1);
     case 'integer':
       return z.int().min(field.min).max(field.max);
@@ -49,7 +54,7 @@ function schemaOf(field: Field): z.ZodType {
     case 'secret':
       return writtenSecret(field.maxLength, field.minLength);
     case 'reference':
-      return field.isList === true ? z.array(line(63)).max(REFERENCES_MAX) : line(63);
+      return field.isList === true ? z.array(line(63)).max(LIST_MAX) : line(63);
   }
 }
 

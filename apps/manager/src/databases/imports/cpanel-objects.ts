@@ -3,6 +3,7 @@ import type { CpanelAccount } from '#libs/contracts';
 import { nounOf } from '#libs/kinds';
 import type { Change } from '../../changes/change.js';
 import { CronJobs } from '../../hosting/cron/cron-jobs.service.js';
+import { ZoneImports } from '../../hosting/dns/zone-imports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -21,6 +22,7 @@ export class CpanelObjects {
     private readonly databases: Databases,
     private readonly users: DatabaseUsers,
     private readonly cronJobs: CronJobs,
+    private readonly zones: ZoneImports,
     private readonly transactor: Transactor,
   ) {}
 
@@ -55,7 +57,8 @@ export class CpanelObjects {
       add('cron-job', `cpanel-${index + 1}`, { ...job, enabled: false });
     if (account.cronJobs.length > 0)
       planned.notes.push('Imported cron jobs are disabled. Enable them when the former server no longer runs them.');
-    return planned;
+    const zones = await this.zones.plan(actor, site, account.zones ?? []);
+    return { changes: [...planned.changes, ...zones.changes], notes: [...planned.notes, ...zones.notes] };
   }
 
   /** The account's own user has all its databases, so the first of several sites gets that user. */

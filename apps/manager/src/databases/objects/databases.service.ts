@@ -132,6 +132,8 @@ function judgeDatabase(
   const trouble = condition.writer.server.troubles.find(({ id }) => id === claim.id);
   if (trouble !== undefined) return { state: 'failed', reason: trouble.message, sizeBytes: null };
   const sizeBytes = condition.sizes.get(claim.name);
+  if (sizeBytes === undefined && condition.writer.server.isUsageOmitted === true)
+    return { state: 'pending', reason: 'Its node has not reported on it yet.', sizeBytes: null };
   if (sizeBytes === undefined) return { state: 'pending', reason: 'It has not been created yet.', sizeBytes: null };
   return spec.quotaMegabytes > 0 && sizeBytes > quotaBytesOf(spec)
     ? { state: 'over-quota', reason: 'It accepts no new data until it is smaller than its quota.', sizeBytes }

@@ -35,7 +35,7 @@ export class ServiceConditions {
   }
 }
 
-function judgeService(service: DatabaseServiceEntity, all: readonly ReportingNode[]): ServiceCondition {
+export function judgeService(service: DatabaseServiceEntity, all: readonly ReportingNode[]): ServiceCondition {
   const members = nodeIdsOf(service.spec)
     .flatMap((nodeId) => all.filter(({ id }) => id === nodeId))
     .map((node) => ({
@@ -65,6 +65,10 @@ function judgeService(service: DatabaseServiceEntity, all: readonly ReportingNod
     return { ...common, state: 'degraded', reason: ['No standby is current.', ...reasons].join(' ') };
   }
   if (members.length === 0) return { ...common, state: 'down', reason: 'Its node has left the cluster.' };
+  const silentHolder = members.find(
+    ({ node }) => node.report === null && members.some(({ role }) => role?.holderId === node.id),
+  );
+  if (silentHolder !== undefined) return { ...common, state: 'unknown', reason: silentHolder.node.silence };
   const isStarting = members.some(({ node, server, role }) =>
     service.spec.address === null
       ? node.report !== null && server?.state !== 'failed'

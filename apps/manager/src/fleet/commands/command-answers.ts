@@ -17,6 +17,7 @@ const ASKED: readonly CommandType[] = [
   'addresses.ask',
   'health.trial',
   'manager-pair.examine',
+  'identity-data.sync',
   'filer.examine',
   'import.examine',
   'htaccess.examine',

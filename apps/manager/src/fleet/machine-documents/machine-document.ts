@@ -7,6 +7,7 @@ import {
   type MachineAddress,
   type MachineState,
   type ServiceHealth,
+  rolesForAgent,
 } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { withListReferences } from '../stored-documents/shared-list.js';
@@ -122,7 +123,7 @@ export function buildMachineState(
     name: machine.name,
     revision,
     epoch: view.epoch,
-    roles: [...machine.roles],
+    roles: rolesForAgent(machine.roles),
     addresses: addressesOf(machine, view),
     director: machine.roles.includes('director')
       ? {

@@ -68,13 +68,14 @@ const failing = (reason: string): Judged => ({ state: 'down', standing: 'failing
  * in the text; they are then moved, so that they appear only once.
  */
 function withPlace(place: string, result: string): string {
-  if (result.startsWith(place)) return result;
+  if (result.startsWith(place) || result.includes(`${place} port `)) return result;
   return `${place}: ${result.replace(`: ${place}`, '').replace(` from ${place}`, '')}`;
 }
 
 function judge(desired: DirectorRealServer, seen: ObservedRealServer | null, context: ServerContext): Judged {
   const { service, isYoung, isNew, trouble } = context;
-  const place = `${desired.address} port ${desired.port}`;
+  // Port 0 stands for all ports of the service. The result of a check then names the port that was checked.
+  const place = desired.port === 0 ? desired.address : `${desired.address} port ${desired.port}`;
   const missing = (reason: string): Judged =>
     isYoung ? { state: 'unknown', standing: 'awaited', reason: `Being applied: ${reason}` } : failing(reason);
   if (desired.adminState === 'disabled') return failing('Disabled by the admin.');

@@ -134,6 +134,14 @@ describe(serviceCondition.name, () => {
     expect(condition.reason).toBe(`No real server answers. ${shown}`);
   });
 
+  it('names no port for a server that takes all ports of its service', () => {
+    const refused = seen('1', 'down', { port: 0 });
+    const reason = 'connection refused: 10.0.0.1 port 80';
+    const own = { ...refused, health: { ...refused.health, reason } } as ObservedRealServer;
+    const condition = serviceCondition(desired(wanted('1', { port: 0 })), observed(own), director);
+    expect(condition.reason).toBe(`No real server answers. ${reason}`);
+  });
+
   it('reports that a sorry server answers the visitors', () => {
     const sorry = { ...observed(seen('1', 'down')), pool: pool('sorry', '1 sorry server answers: 0 of 1 is healthy') };
     expect(serviceCondition(desired(wanted('1')), sorry, director)).toMatchObject({

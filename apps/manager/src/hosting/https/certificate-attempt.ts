@@ -6,12 +6,14 @@ import {
   fetchRenewalWindow,
   findRenewalId,
   type IssuedCertificate,
+  isWildcard,
   type NameCheck,
   orderCertificate,
   type RenewalWindow,
 } from '#libs/acme';
 import { messageOf } from '#libs/errors';
 import type { Clock } from '../../platform/config/clock.js';
+import type { DnsChallenges } from '../dns/dns-challenges.js';
 import type { Hold, Issued, Progress, WaitingName } from '../https-record/automatic-certificate.js';
 import { PASSING_PROBLEM_MS } from '../https-record/https-status.js';
 import { statusOfCertificate } from '../sites/certificate.js';
@@ -25,6 +27,7 @@ export interface AttemptContext {
   readonly authorities: readonly AuthorityEntity[];
   readonly sessions: AuthoritySessions;
   readonly checks: NameChecks;
+  readonly dnsChallenges: DnsChallenges;
   readonly clock: Clock;
 }
 
@@ -153,7 +156,8 @@ export class CertificateAttempt {
 
   private async findObstacle({ authority, names }: Offer): Promise<string | null> {
     if (!mayOrder(this.progress, this.nowMs())) return 'There were too many orders for these domains in the last hour.';
-    const [{ checks }, wanted] = [this.context, { ...this.wanted, names }];
+    const [{ checks }, wanted] = [this.context, { ...this.wanted, names: names.filter((name) => !isWildcard(name)) }];
+    if (wanted.names.length === 0) return null;
     const unready =
       (await checks.findUnreadyNode(wanted, authority.spec)) ??
       (await checks.findUnreadyService(wanted, authority.spec));
@@ -171,8 +175,14 @@ export class CertificateAttempt {
     const profile = authority.spec.profile === '' ? null : authority.spec.profile;
     this.update({ recentOrdersMs: [...ordersOfLastHour(this.progress, this.nowMs()), this.nowMs()] });
     try {
-      const certificate = await orderCertificate(session, { names, profile, replaces });
-      const issued = describe(certificate.chainPem, authority);
+      const certificate = await orderCertificate(session, {
+        names,
+        profile,
+        replaces,
+        whilePublished: (challenges, validate) =>
+          this.context.dnsChallenges.whilePublished(challenges, this.wanted.signal, validate),
+      });
+      const issued = describe(certificate.chainPem, authority, names);
       const holds = this.progress.holds.filter(({ name }) => name !== null && !names.includes(name));
       this.update({ holds, problem: null, renewal: await this.planRenewal({ chain: certificate.chainPem, issued }) });
       this.noteWaiting(obstacles);
@@ -268,13 +278,14 @@ function findNameObstacle(
     : { reason: `A certificate from ${authority} holds at most ${spec.maxNames} names.`, isTransient: false };
 }
 
-function describe(chain: string, { id, name }: AuthorityEntity): Issued {
+/** `ordered` can have names that the certificate covers only by a wildcard. */
+function describe(chain: string, { id, name }: AuthorityEntity, ordered: readonly string[]): Issued {
   const { names, issuer, notBefore, expiresAt } = statusOfCertificate(chain);
   return {
     authorityId: id,
     authorityName: name,
     issuer,
-    names,
+    names: [...new Set([...names, ...ordered])],
     notBeforeMs: notBefore.getTime(),
     expiresAtMs: expiresAt.getTime(),
   };

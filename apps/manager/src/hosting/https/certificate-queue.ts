@@ -3,6 +3,7 @@ import { messageOf } from '#libs/errors';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { DnsChallenges } from '../dns/dns-challenges.js';
 import { readThumbprint } from '../https-record/read-certificates.js';
 import { type AuthorityEntity, markOf, readEnabledAuthorities } from './authority.js';
 import { AuthoritySessions } from './authority-sessions.js';
@@ -24,6 +25,7 @@ export class CertificateQueue extends BackgroundLoop {
     private readonly store: CertificateStore,
     private readonly sessions: AuthoritySessions,
     private readonly checks: NameChecks,
+    private readonly dnsChallenges: DnsChallenges,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {
@@ -60,7 +62,7 @@ export class CertificateQueue extends BackgroundLoop {
   }
 
   private async runAttempt(due: DueCertificate, authorities: AuthorityEntity[], thumbprint: string): Promise<void> {
-    const { sessions, checks, clock } = this;
+    const { sessions, checks, dnsChallenges, clock } = this;
     const wanted = {
       names: due.names,
       address: due.address,
@@ -68,7 +70,12 @@ export class CertificateQueue extends BackgroundLoop {
       thumbprint,
       signal: sessions.signal,
     };
-    const attempt = new CertificateAttempt({ authorities, sessions, checks, clock }, wanted, due.present, due.progress);
+    const attempt = new CertificateAttempt(
+      { authorities, sessions, checks, dnsChallenges, clock },
+      wanted,
+      due.present,
+      due.progress,
+    );
     try {
       await this.save(due, await attempt.run());
       this.attempts.delete(due.id);

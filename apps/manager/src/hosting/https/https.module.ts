@@ -6,10 +6,14 @@ import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.re
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
+import { StoredDocumentsModule } from '../../fleet/stored-documents/stored-documents.module.js';
 import { LoadBalancingModule } from '../../load-balancing/services/load-balancing.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
+import { DnsChallenges } from '../dns/dns-challenges.js';
+import { NameServers } from '../dns/name-servers.js';
+import { Reports } from '../reports.js';
 import { SiteServices } from '../sites/site-services.js';
 import { AcmeAccount } from './acme-account.js';
 import { Authorities } from './authorities.service.js';
@@ -35,6 +39,7 @@ import { serviceDomainApi, ServiceDomainEntity, ServiceDomains } from './service
     MachineStatesModule,
     ObservationsModule,
     SecretsModule,
+    StoredDocumentsModule,
     TypeOrmModule.forFeature([AuthorityEntity, ServiceDomainEntity]),
   ],
   controllers: [
@@ -48,8 +53,11 @@ import { serviceDomainApi, ServiceDomainEntity, ServiceDomains } from './service
     AuthoritySessions,
     CertificateQueue,
     CertificateStore,
+    DnsChallenges,
     HttpsWatch,
     NameChecks,
+    NameServers,
+    Reports,
     ServiceDomains,
     SiteServices,
   ],

@@ -1,6 +1,6 @@
 import { Resolver } from 'node:dns/promises';
 import { Injectable } from '@nestjs/common';
-import { checkName, fetchChallenge, type NameCheck } from '#libs/acme';
+import { checkName, checkWildcard, fetchChallenge, isWildcard, type NameCheck } from '#libs/acme';
 import { canonicalAddress } from '#libs/domain';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -10,6 +10,7 @@ import { ObservationsService } from '../../fleet/observations/observations.js';
 import { readAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { DnsChallenges } from '../dns/dns-challenges.js';
 import { balances, servicesAt } from '../sites/site-services.js';
 import { NODE_NOUNS, type Purpose, readAnsweringNodes } from './answering-nodes.js';
 import { type AuthoritySpec, splitList } from './authority.js';
@@ -34,6 +35,7 @@ export class NameChecks {
     private readonly machines: MachineRepository,
     private readonly observations: ObservationStore,
     private readonly statuses: ObservationsService,
+    private readonly dnsChallenges: DnsChallenges,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {}
@@ -51,12 +53,19 @@ export class NameChecks {
       .filter((one) => one !== '')
       .map(canonicalAddress);
     const context = { resolver, ownAddresses, thumbprint, port: authority.validationPort, signal };
+    const check = async (name: string): Promise<NameCheck> => {
+      if (!isWildcard(name)) return checkName(name, context);
+      const zone = await this.dnsChallenges.findZoneOf(name);
+      return 'obstacle' in zone
+        ? { isReady: false, reason: zone.obstacle, isTransient: false }
+        : checkWildcard(name, zone, context);
+    };
     const checks = new Map<string, NameCheck>();
     for (let first = 0; first < names.length; first += NAMES_AT_ONCE) {
       signal.throwIfAborted();
       const batch = names.slice(first, first + NAMES_AT_ONCE);
-      const results = await Promise.all(batch.map(async (name) => [name, await checkName(name, context)] as const));
-      for (const [name, check] of results) checks.set(name, check);
+      const results = await Promise.all(batch.map(async (name) => [name, await check(name)] as const));
+      for (const [name, result] of results) checks.set(name, result);
     }
     return checks;
   }

@@ -6,6 +6,7 @@ import { RealServersService } from '../../load-balancing/services/real-servers/r
 import { VirtualServiceRepository } from '../../load-balancing/services/virtual-service.repository.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ReportingNode, Reports } from '../reports.js';
@@ -70,6 +71,7 @@ export class NewSiteNodes extends BackgroundLoop {
       action: 'site.add-node',
       title: `Send visitors of the sites to ${name}, too`,
       work: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
         const added = await this.servicesFor(tx, id, given);
         for (const { serviceId, input } of added) {
           await this.servers.creation(SYSTEM_ACTOR, serviceId, input, TERMS).work(tx);

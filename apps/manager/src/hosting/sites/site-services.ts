@@ -119,13 +119,13 @@ export async function freeName(tx: EntityManager, template: string, virtualIp: s
   }
 }
 
-/** Whether the virtual service handles TCP connections to this port. */
-export function balances(service: VirtualServiceEntity, port: number): boolean {
+/** Whether the virtual service handles this port. */
+export function balances(service: VirtualServiceEntity, port: number, wanted: 'tcp' | 'udp' = 'tcp'): boolean {
   const packets = packetsOf(service);
   if (packets !== undefined)
-    return packets.ports.some(({ protocol, from, to }) => protocol === 'tcp' && from <= port && port <= to);
+    return packets.ports.some(({ protocol, from, to }) => protocol === wanted && from <= port && port <= to);
   const key = keyOf(service);
-  return key.kind === 'address' && key.protocol === 'tcp' && (key.port === port || key.port === 0);
+  return key.kind === 'address' && key.protocol === wanted && (key.port === port || key.port === 0);
 }
 
 /**

@@ -1,29 +1,19 @@
 import type { UploadProtocol } from '#libs/contracts';
-import type { ObservedState } from '#libs/domain';
+import { combineConditions, type ServerCondition } from '../combine-conditions.js';
 import { type ReportingNode, supportsSection } from '../reports.js';
-
-export interface UploadCondition {
-  readonly state: ObservedState;
-  readonly reason: string;
-}
 
 /** Judges the servers of these protocols on all app servers. Only a fresh report can make them `up`. */
 export function judgeUploadServers(
   machines: readonly ReportingNode[],
   protocols: readonly UploadProtocol[],
-): UploadCondition {
+): ServerCondition {
   const nodes = machines.filter(({ roles }) => roles.includes('app-server'));
   if (nodes.length === 0) return { state: 'down', reason: 'No node has the role app-server.' };
   const conditions = nodes.flatMap((node) => protocols.map((protocol) => judgeServer(node, protocol)));
-  const [failed, unknown, up] = (['down', 'unknown', 'up'] as const).map((state) =>
-    conditions.find((one) => one.state === state),
-  );
-  const worst = failed ?? unknown;
-  if (worst === undefined) return { state: 'up', reason: 'Every app server accepts logins.' };
-  return up === undefined ? worst : { ...worst, state: 'degraded' };
+  return combineConditions(conditions, 'Every app server accepts logins.');
 }
 
-function judgeServer(node: ReportingNode, protocol: UploadProtocol): UploadCondition {
+function judgeServer(node: ReportingNode, protocol: UploadProtocol): ServerCondition {
   const { name, report, silence } = node;
   const title = protocol.toUpperCase();
   if (report === null) return { state: 'unknown', reason: silence };

@@ -4,12 +4,13 @@ import { SFTP_PORT, uploadLoginOf, type UploadProtocol } from '#libs/contracts';
 import { keyFingerprintOf } from '#libs/uploads';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import type { ServerCondition } from '../combine-conditions.js';
 import { Reports } from '../reports.js';
 import type { OwningSite } from '../site-objects/owning-site.js';
 import { servicesAt } from '../sites/site-services.js';
 import type { UploadAccountStatusView } from './upload-account.dto.js';
 import type { UploadAccount } from './upload-account.js';
-import { judgeUploadServers, type UploadCondition } from './upload-condition.js';
+import { judgeUploadServers } from './upload-condition.js';
 import { UploadIdentity } from './upload-identity.js';
 import { serves, UPLOAD_PORTS } from './upload-services.js';
 
@@ -41,7 +42,7 @@ export class UploadStatuses {
     }));
     const certificateFingerprint = identity && new X509Certificate(identity.certificate.certificatePem).fingerprint256;
 
-    const judge = (site: OwningSite, address: string, protocols: readonly UploadProtocol[]): UploadCondition => {
+    const judge = (site: OwningSite, address: string, protocols: readonly UploadProtocol[]): ServerCondition => {
       if (site.state !== 'active') return { state: 'down', reason: `The site ${site.name} is ${site.state}.` };
       const lacking = protocols.find((protocol) => !services.some((one) => serves(one, { address, protocol })));
       return lacking === undefined

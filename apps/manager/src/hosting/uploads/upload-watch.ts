@@ -5,7 +5,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { type ReportingNode, Reports } from '../reports.js';
-import { raiseOrUpdateAlarm } from '../watch/raise-or-update-alarm.js';
+import { keepNodeAlarms } from '../watch/node-alarms.js';
 
 const INTERVAL_MS = 15_000;
 const CODE = 'upload-server';
@@ -22,20 +22,8 @@ export class UploadWatch extends BackgroundLoop {
   }
 
   async work(): Promise<void> {
-    const nodes = await this.reports.readAll();
-    const raised = await this.alarms.raised(CODE);
-    const parts = { alarms: this.alarms, transactor: this.transactor };
-    // The alarm of a silent node stays as it is, because nothing says that its fault is gone.
-    const kept = new Set(nodes.filter(({ report }) => report === null).map(({ id }) => id));
-    for (const node of nodes) {
-      const alarm = toAlarm(node);
-      if (alarm === null) continue;
-      kept.add(node.id);
-      await raiseOrUpdateAlarm(parts, alarm, raised.get(node.id));
-    }
-    for (const nodeId of raised.keys()) {
-      if (!kept.has(nodeId)) await this.transactor.run((tx) => this.alarms.clear(tx, CODE, nodeId));
-    }
+    const { alarms, transactor } = this;
+    await keepNodeAlarms({ alarms, transactor }, CODE, await this.reports.readAll(), toAlarm);
   }
 }
 

@@ -69,7 +69,7 @@ export class HealthView {
 
   /**
    * The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
-   * `storage`, `sites`, `sms` and `redundancy` if the cluster uses that part.
+   * `storage`, `sites`, `databases`, `uploads`, `dns`, `sms` and `redundancy` if the cluster uses that part.
    */
   @ApiProperty({ type: [PartView] })
   parts!: PartView[];
@@ -79,8 +79,8 @@ export class HealthView {
   problems!: HealthProblemView[];
 
   /**
-   * The number of raised alarms with `isOutage`: stores, sites, SMS services and writer roles that are not serving
-   * clients.
+   * The number of raised alarms with `isOutage`: stores, sites, database services, SMS services and writer roles that
+   * are not serving clients.
    */
   @ApiProperty({ type: 'integer' })
   outages!: number;

@@ -4,6 +4,7 @@ import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { RedisModule } from '../../platform/redis/redis.module.js';
+import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { HostingModule } from '../../hosting/hosting.module.js';
 import { RoleStatusModule } from '../../redundancy/roles/status/role-status.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
@@ -19,6 +20,7 @@ import { WatchGaps } from './watch-gaps.js';
     AlarmsModule,
     RedisModule,
     HostingModule,
+    SiteDatabasesModule,
     SmsModule,
     RoleStatusModule,
   ],

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MachineReport } from '#libs/contracts';
+import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { AlarmRepository } from '../../records/alarms/alarm.repository.js';
 import { Clock } from '../../platform/config/clock.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -17,7 +18,13 @@ import { voterTroubles } from '../../redundancy/roles/status/voter-views.js';
 import { isGateway } from '../../sms/configuration/documents/sms-section.js';
 import { SmsStatus } from '../../sms/status/sms-status.js';
 import type { HealthView } from './health.dto.js';
-import { ignoreAppServersInMaintenance, readHostingConditions } from './hosting-conditions.js';
+import {
+  ignoreAppServersInMaintenance,
+  judgeDatabaseService,
+  judgeDns,
+  judgeUploads,
+  readHostingConditions,
+} from './hosting-conditions.js';
 import { findUnheldVirtualIps, judgeRole } from './redundancy-conditions.js';
 import { addOutageAlarms, type PartConditions, queuePart, rollUp, tallyOf, weighSilentNodes } from './roll-up.js';
 import { judgeSms } from './sms-conditions.js';
@@ -30,6 +37,7 @@ export class HealthService {
     private readonly observations: ObservationStore,
     private readonly machines: MachineRepository,
     private readonly reports: Reports,
+    private readonly databases: ServiceConditions,
     private readonly sms: SmsStatus,
     private readonly roles: RoleStatus,
     private readonly alarms: AlarmRepository,
@@ -92,7 +100,7 @@ export class HealthService {
   }
 
   /**
-   * Judges stores, sites, SMS and writer roles. Every open panel polls the health, so a feature is read from the
+   * Judges hosting, SMS and writer roles. Every open panel polls the health, so a feature is read from the
    * database only if it appears in the last report of some node, however old that report is.
    */
   private async readFeatures(machines: readonly Machine[]): Promise<PartConditions> {
@@ -101,9 +109,13 @@ export class HealthService {
         const report = this.observations.getLatest(id)?.report;
         return report !== undefined && (listIn(report)?.length ?? 0) > 0;
       });
-    const hasHosting = (['stores', 'mounts', 'sites'] as const).some((list) => isReported((report) => report[list]));
+    const hasHosting = (['stores', 'mounts', 'sites', 'uploadServers'] as const).some((list) =>
+      isReported((report) => report[list]),
+    );
     return {
       ...(hasHosting ? await this.readHosting(machines) : {}),
+      databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases() : [],
+      dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
       sms: machines.some(isGateway) ? judgeSms(await this.sms.read()) : [],
       redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
     };
@@ -115,7 +127,13 @@ export class HealthService {
       await this.reports.addSiteIds(this.reports.readFor(machines)),
       maintenanceIds,
     );
-    return readHostingConditions(this.transactor.reader, nodes, this.clock.now());
+    const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now());
+    return { ...conditions, uploads: judgeUploads(nodes) };
+  }
+
+  private async readDatabases(): Promise<Condition[]> {
+    const services = await this.databases.read();
+    return [...services.values()].flatMap((service) => judgeDatabaseService(service, this.clock.now()) ?? []);
   }
 
   private async readRedundancy(): Promise<Condition[]> {

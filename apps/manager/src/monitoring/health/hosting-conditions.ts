@@ -1,18 +1,25 @@
 import type { EntityManager } from 'typeorm';
 import { shownDomain } from '#libs/sites';
+import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { APPLY_PATIENCE_MS } from '../../fleet/observations/patience.js';
+import { combineConditions } from '../../hosting/combine-conditions.js';
+import { judgeNameServer } from '../../hosting/dns/name-servers.js';
 import type { ReportingNode } from '../../hosting/reports.js';
 import type { SiteEntity } from '../../hosting/sites/site.entity.js';
 import { ServedSites, type SiteCondition } from '../../hosting/sites/site-status.js';
 import { StoreEntity } from '../../hosting/stores/store.entity.js';
 import { conditionOf, type StoreCondition } from '../../hosting/stores/store-status.js';
+import { judgeUploadServers } from '../../hosting/uploads/upload-condition.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 
 type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt'> & { readonly domain: string | null };
 
 const ACTIVE_SITES = `SELECT id, name, state, store_id AS "storeId", created_at AS "createdAt", domains[1] AS domain
   FROM site WHERE state = 'active' ORDER BY id`;
+
+const isRecent = ({ createdAt }: { readonly createdAt: Date }, now: Date): boolean =>
+  now.getTime() - createdAt.getTime() < APPLY_PATIENCE_MS;
 
 /** Judges all stores and active sites by the nodes' current reports. */
 export async function readHostingConditions(
@@ -23,12 +30,10 @@ export async function readHostingConditions(
   const stores = await readEntities(tx, StoreEntity, 'ORDER BY id');
   const sites = await preparedRows<Site>(tx, ACTIVE_SITES);
   const served = new ServedSites(nodes);
-  const isNew = ({ createdAt }: { createdAt: Date }): boolean =>
-    now.getTime() - createdAt.getTime() < APPLY_PATIENCE_MS;
   return {
-    storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isNew(store)) ?? []),
+    storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isRecent(store, now)) ?? []),
     sites: sites.flatMap(
-      (site) => judgeSite(shownDomain(site.domain ?? site.name), served.readCondition(site), isNew(site)) ?? [],
+      (site) => judgeSite(shownDomain(site.domain ?? site.name), served.readCondition(site), isRecent(site, now)) ?? [],
     ),
   };
 }
@@ -77,4 +82,30 @@ export function judgeSite(domain: string, { state, reason, nodes }: SiteConditio
   const has = (serving: string): boolean => nodes.some((node) => node.state === serving);
   if (isNew && has('waiting') && !has('failed')) return null;
   return { state, reason: `The site ${domain} is ${state}: ${reason}` };
+}
+
+/** A service that is starting counts as down, because no site can use it. Returns null while a new service starts. */
+export function judgeDatabaseService({ service, state, reason }: ServiceCondition, now: Date): Condition | null {
+  if (state === 'starting' && isRecent(service, now)) return null;
+  return {
+    state: state === 'starting' ? 'down' : state,
+    reason: `The database service ${service.name} is ${state}: ${reason}`,
+  };
+}
+
+/** Judges each upload protocol that is in use. A silent app server is left out, because it is a problem of its own. */
+export function judgeUploads(nodes: readonly ReportingNode[]): Condition[] {
+  const servers = nodes.filter(({ roles, report }) => roles.includes('app-server') && report !== null);
+  const protocols = new Set(servers.flatMap(({ report }) => report?.uploadServers ?? []).map((one) => one.protocol));
+  return [...protocols].map((protocol) => judgeUploadServers(servers, [protocol]));
+}
+
+/** Judges the name servers, if any node runs one. A silent node is left out, because it is a problem of its own. */
+export function judgeDns(nodes: readonly ReportingNode[]): Condition[] {
+  const servers = nodes.filter(({ report }) => report?.nameServer !== undefined);
+  if (servers.length === 0) return [];
+  const condition = combineConditions(servers.map(judgeNameServer), 'Every name server answers.');
+  const failing = servers.find(({ report }) => report?.nameServer?.failedZones.length !== 0);
+  if (condition.state !== 'up' || failing === undefined) return [condition];
+  return [{ state: 'degraded', reason: `The name server on ${failing.name} cannot load all zones.` }];
 }

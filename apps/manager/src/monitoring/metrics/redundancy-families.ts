@@ -51,7 +51,34 @@ export class RedundancyFamilies {
 
 /** Every possible holder has a series, so that a former holder drops to 0 instead of keeping its last value in a graph. */
 export function redundancyFamilies(snapshot: RedundancySnapshot): Family[] {
-  return [...roleFamilies(snapshot), ...voterFamilies(snapshot), ...virtualIpFamilies(snapshot)];
+  return [
+    ...roleFamilies(snapshot),
+    ...voterFamilies(snapshot),
+    ...virtualIpFamilies(snapshot),
+    ...copyFamilies(snapshot),
+  ];
+}
+
+function copyFamilies({ nodes, roles }: RedundancySnapshot): Family[] {
+  const copies = nodes.flatMap(({ name: node, report }) =>
+    roles.flatMap(({ id, name: role }) => {
+      const copy = report?.standbyData?.copies.find(({ roleId }) => roleId === id);
+      return copy === undefined ? [] : [{ ...copy, labels: { role, node } }];
+    }),
+  );
+  if (copies.length === 0) return [];
+  return [
+    family(
+      'standby_copy_age_seconds',
+      "The age of a node's last complete copy of an identity's data.",
+      copies.flatMap(({ labels, ageSeconds }) => (ageSeconds === null ? [] : [{ labels, value: ageSeconds }])),
+    ),
+    family(
+      'standby_copy_failed',
+      "1 if a node's last attempt to copy an identity's data failed.",
+      copies.map(({ labels, failure }) => flag(labels, failure !== null)),
+    ),
+  ];
 }
 
 const family = (name: string, help: string, samples: Sample[]): Family => ({

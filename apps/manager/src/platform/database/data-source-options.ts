@@ -2,7 +2,7 @@ import type { DatabaseEndpoint } from '#libs/config';
 import pg from 'pg';
 import type { DataSourceOptions } from 'typeorm';
 import { MIGRATIONS } from '../../../../../migrations/index.js';
-import { databaseClient } from './database-client.js';
+import { databaseClient, IDLE_CONNECTION_MS } from './database-client.js';
 import { RetryingPool } from './slow-start.js';
 import { SnakeCaseNaming } from './snake-case-naming.js';
 
@@ -35,6 +35,7 @@ export function dataSourceOptions(endpoint: DatabaseEndpoint): DataSourceOptions
     connectTimeoutMS: Math.max(QUEUE_MS, endpoint.connectTimeoutSeconds * endpoint.hosts.length * 2000),
     extra: {
       Client: databaseClient(endpoint),
+      idleTimeoutMillis: IDLE_CONNECTION_MS,
       statement_timeout: 30_000,
       idle_in_transaction_session_timeout: 60_000,
     },

@@ -15,6 +15,12 @@ interface Way {
   readonly target: Target;
 }
 
+/**
+ * How long a pool keeps an unused connection. With pg's default of ten seconds, the manager's periodic work would keep
+ * starting new PostgreSQL processes, and prepare its statements again in each.
+ */
+export const IDLE_CONNECTION_MS = 300_000;
+
 const ROLE = `SELECT pg_is_in_recovery() AS "isStandby", current_setting('default_transaction_read_only') = 'on' AS "isReadOnly"`;
 
 /**

@@ -8,6 +8,7 @@ import type {
   WriterRolesSection,
 } from '#libs/contracts';
 import { mapSecrets, secretsIn } from './check-secrets.js';
+import { inDns } from './dns-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
 import { inUploadAccounts, inUploads } from './upload-secrets.js';
@@ -35,6 +36,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   if (sections?.arbiter !== undefined) keys.push(sections.arbiter.tls.keyPem);
   if (sections?.partnership?.fence) keys.push(sections.partnership.fence.password);
   if (sections?.lookout !== undefined) inLookout(sections.lookout, (secret) => (keys.push(secret), secret));
+  if (sections?.dns !== undefined) inDns(sections.dns, (secret) => (keys.push(secret), secret));
   if (sections?.uploads !== undefined) inUploads(sections.uploads, (secret) => (keys.push(secret), secret));
   for (const site of sections?.sites?.served ?? []) inUploadAccounts(site, (secret) => (keys.push(secret), secret));
   for (const server of sections?.databaseServers ?? []) inDatabases(server, (secret) => (keys.push(secret), secret));
@@ -74,6 +76,7 @@ const inSections = (
     : { databaseServers: sections.databaseServers.map((server) => inDatabases(server, change.password)) }),
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
+  ...(sections.dns === undefined ? {} : { dns: inDns(sections.dns, change.password) }),
   ...(sections.uploads === undefined ? {} : { uploads: inUploads(sections.uploads, change.key) }),
   ...(sections.writerRoles === undefined ? {} : { writerRoles: inRoles(sections.writerRoles, change) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),

@@ -27,6 +27,7 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'upload-server',
+  'name-server',
   'database-service',
   'database-backup',
   'database-quota',
@@ -44,6 +45,7 @@ export const ALARM_CODES = [
   'sms-queue',
   'sms-sender',
   'sms-spool',
+  'standby-data',
   'standby-unready',
   'store-backup',
   'store-full',
@@ -58,6 +60,7 @@ export type AlarmCode = (typeof ALARM_CODES)[number];
 export const OUTAGE_PARTS: Partial<Record<AlarmCode, string>> = {
   'store-state': 'storage',
   'site-state': 'sites',
+  'database-service': 'databases',
   'sms-gateways': 'sms',
   'role-unserved': 'redundancy',
 };

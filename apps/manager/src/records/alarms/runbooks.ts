@@ -265,6 +265,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       "Otherwise read the logs in the directory uploads of the agent's state directory. The agent keeps trying to start the server.",
     ],
   },
+  'name-server': {
+    meaning: 'A node with the role dns cannot run Knot DNS, or cannot load the current records of a zone.',
+    effect:
+      'If Knot does not answer, questions go to the other nodes. If it only cannot load a zone, it gives outdated or no answers for that zone.',
+    steps: [
+      'If Knot is missing, run "apt install knot && systemctl disable --now knot" on the node.',
+      'If another program uses port 53, stop that program. The alarm names it.',
+      "Otherwise check the free space in /var/lib/directorate-dns, and read dns/log/knot.log in the agent's state directory.",
+    ],
+  },
   'database-service': {
     meaning: 'No node serves a database service, or its writer is running out of free space.',
     effect: 'Without a writer, the sites on this service cannot use their databases. On a full disk, all writes stop.',
@@ -415,6 +425,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'List the messages with "directorate sms messages received". The affected numbers have no plus sign.',
       'Set the country for one link with "directorate sms links update LINK --country GB", or for all links with "directorate sms settings update --country GB". Pending opt-outs then take effect.',
       'If the country is already correct, ask the provider to send international numbers, and add the senders who opted out to a block list. The alarm clears one day after the last such message.',
+    ],
+  },
+  'standby-data': {
+    meaning: 'The directories of an identity could not be copied to one of its nodes.',
+    effect: 'The node keeps its last complete copy. A failover to it loses everything that was written since then.',
+    steps: [
+      'Fix the cause that the alarm names, such as a full or unmounted disk.',
+      'Run "directorate redundancy-groups sync GROUP IDENTITY", or wait for the next attempt.',
+      'If the node with the newest data is lost and the identity runs nowhere, run "directorate redundancy-groups accept-data GROUP IDENTITY NODE --lose-changes".',
     ],
   },
   'standby-unready': {

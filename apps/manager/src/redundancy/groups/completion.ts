@@ -1,3 +1,4 @@
+import { SYNC_MINUTES } from '#libs/contracts';
 import { canonicalAddress, familyOf, hostPrefixLength, splitPrefix } from '#libs/domain';
 import type { NetworkAddress, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import type { IdentityInput, RedundancyGroupSpecPatch } from './group.dto.js';
@@ -20,6 +21,9 @@ export function completeSpec(
       addresses: input.addresses.map((text) => aliasOf(text, own)),
       services: input.services ?? [],
       priority: input.priority ?? DEFAULT_PRIORITY,
+      ...((input.directories ?? []).length === 0
+        ? {}
+        : { directories: input.directories ?? [], syncMinutes: input.syncMinutes ?? SYNC_MINUTES.usual }),
     };
   });
   return {

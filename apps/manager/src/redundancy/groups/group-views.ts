@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { IDENTITY_CHECKS_VERSION, type IdentityHealth } from '#libs/contracts';
+import { IDENTITY_CHECKS_VERSION, type IdentityHealth, SYNC_MINUTES } from '#libs/contracts';
+import type { FieldFault } from '#libs/errors';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { isFresh } from '../../fleet/observations/freshness.js';
@@ -9,9 +10,10 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { canonicalJson } from '../../platform/common/canonical-json.js';
 import { hideSecrets } from '../../platform/secrets/seal-mark.js';
 import type { Shortfalls } from '../sources/role-sources.js';
+import { copyViews, sourceFaults } from './group-data.js';
 import type { RedundancyGroupSpecView, RedundancyGroupView } from './group.dto.js';
 import type { RedundancyGroupEntity } from './group.entity.js';
-import type { Group, GroupSpec } from './group.js';
+import { type Group, type GroupSpec, nodesOf } from './group.js';
 import { withPrefix } from './networks.js';
 import { preflight, type SeenNode, shortfallsOf } from './preflight.js';
 
@@ -35,6 +37,11 @@ export class GroupViews {
     return (roleId, successorId) => groups.flatMap(({ spec }) => shortfallsOf(spec, roleId, successorId, members));
   }
 
+  sourceFaults(spec: GroupSpec, present: GroupSpec, context: SectionContext): FieldFault[] {
+    const members = this.seen(context).filter(({ id }) => nodesOf(present).includes(id));
+    return sourceFaults(spec, members);
+  }
+
   private async members(): Promise<SeenNode[]> {
     return this.seen(await this.cluster.context(this.transactor.reader));
   }
@@ -54,14 +61,17 @@ export const specView = (
   conceal: (health: IdentityHealth) => IdentityHealth,
 ): RedundancyGroupSpecView => ({
   description: spec.description,
-  identities: spec.identities.map(({ name, nodeId, addresses, services, priority, health }) => ({
-    name,
-    nodeId,
-    addresses: addresses.map(withPrefix),
-    services: [...services],
-    priority,
-    ...(health === undefined ? {} : { health: JSON.parse(canonicalJson(conceal(health))) as IdentityHealth }),
-  })),
+  identities: spec.identities.map(
+    ({ name, nodeId, addresses, services, priority, health, directories, syncMinutes = SYNC_MINUTES.usual }) => ({
+      name,
+      nodeId,
+      addresses: addresses.map(withPrefix),
+      services: [...services],
+      ...(directories === undefined ? {} : { directories: [...directories], syncMinutes }),
+      priority,
+      ...(health === undefined ? {} : { health: JSON.parse(canonicalJson(conceal(health))) as IdentityHealth }),
+    }),
+  ),
   standbyIds: [...spec.standbyIds],
   fallback: spec.fallback,
   stableSeconds: spec.stableSeconds,
@@ -79,7 +89,11 @@ const viewOf = (group: RedundancyGroupEntity, members: readonly SeenNode[]): Red
   updatedAt: group.updatedAt,
   spec: specView(group.spec, hideSecrets),
   status: {
-    identities: group.spec.identities.map(({ name, roleId }) => ({ name, roleId })),
+    identities: group.spec.identities.map((one) => ({
+      name: one.name,
+      roleId: one.roleId,
+      ...(one.directories === undefined ? {} : { copies: copyViews(group.spec, one, members) }),
+    })),
     checks: preflight(group.spec, members),
   },
 });

@@ -15,7 +15,7 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
-import { FALLBACKS, type IdentityHealth } from '#libs/contracts';
+import { COPY_STATES, FALLBACKS, IDENTITY_DIRECTORIES_MAX, type IdentityHealth, SYNC_MINUTES } from '#libs/contracts';
 import { ULID } from '#libs/domain';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
@@ -64,6 +64,23 @@ export class IdentityInput {
   @ArrayUnique()
   @IsName({ each: true })
   services?: string[];
+
+  /** The directories that are copied from the holder to the other nodes. Each name refers to an entry in the nodes' catalogues. */
+  @ApiPropertyOptional({ type: [String], maxItems: IDENTITY_DIRECTORIES_MAX, example: ['mail-spool'] })
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(IDENTITY_DIRECTORIES_MAX)
+  @ArrayUnique()
+  @IsName({ each: true })
+  directories?: string[];
+
+  /** The time between two scheduled copies of the directories. The default is 15. */
+  @ApiPropertyOptional({ type: 'integer' })
+  @Optional()
+  @IsInt()
+  @Min(SYNC_MINUTES.min)
+  @Max(SYNC_MINUTES.max)
+  syncMinutes?: number;
 
   /** The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first. */
   @ApiPropertyOptional({ type: 'integer', default: DEFAULT_PRIORITY })
@@ -184,6 +201,12 @@ export class IdentityView {
 
   services!: string[];
 
+  /** Absent if no data is copied. */
+  directories?: string[];
+
+  @ApiPropertyOptional({ type: 'integer' })
+  syncMinutes?: number;
+
   @ApiProperty({ type: 'integer' })
   priority!: number;
 
@@ -213,11 +236,50 @@ export class RedundancyGroupSpecView {
   spreadsOverSurvivors!: boolean;
 }
 
+export class SyncIdentityData {
+  /** The name of the identity. */
+  @Name('mail')
+  identity!: string;
+}
+
+export class AcceptIdentityData extends SyncIdentityData {
+  /** The node that may take over with the data that it has. */
+  @Matches(ULID, { message: 'must be the id of a node' })
+  nodeId!: string;
+}
+
+export class IdentityCopyView {
+  nodeId!: string;
+  name!: string;
+
+  /**
+   * `source`: the services last ran on this node. `current`: a complete copy from the source. `outdated`: data from before
+   * the source took over. `conflicting`: data from a later epoch than the source's. `missing`: no complete copy.
+   * `unknown`: the node is not reporting, or has not reached the voters.
+   */
+  @ApiProperty({ enum: COPY_STATES })
+  state!: (typeof COPY_STATES)[number];
+
+  /** The time since the last complete copy began. */
+  @ApiProperty({ type: 'integer', nullable: true })
+  ageSeconds!: number | null;
+
+  isCopying!: boolean;
+
+  /** Why the last copy failed. */
+  @ApiProperty({ type: String, nullable: true })
+  failure!: string | null;
+}
+
 export class IdentityStatusView {
   name!: string;
 
   /** The identity's writer role, which shows the node that holds it now. */
   roleId!: string;
+
+  /** The data on each node. Absent if the identity names no directories. */
+  @ApiPropertyOptional({ type: [IdentityCopyView] })
+  copies?: IdentityCopyView[];
 }
 
 const CHECKS = ['nodes', 'network', 'services', 'processors', 'memory', 'disk'] as const;

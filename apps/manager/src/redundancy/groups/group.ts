@@ -11,6 +11,9 @@ export interface Identity {
   readonly addresses: readonly NetworkAddress[];
   readonly services: readonly string[];
   readonly priority: number;
+  /** Names from the nodes' catalogues. Absent, like `syncMinutes`, if no data is copied. */
+  readonly directories?: readonly string[];
+  readonly syncMinutes?: number;
   /** Absent if the identity has no health checks. Secrets are encrypted. */
   readonly health?: IdentityHealth;
 }

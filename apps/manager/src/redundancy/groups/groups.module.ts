@@ -8,9 +8,16 @@ import { ObservationsModule } from '../../fleet/observations/observations.module
 import { EncryptedChecks } from '../../load-balancing/services/health/encrypted-checks.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
+import { OutboxModule } from '../../fleet/commands/outbox.module.js';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { AlarmsModule } from '../../records/alarms/alarms.module.js';
+import { AuditModule } from '../../records/audit/audit.module.js';
 import { ArbiterModule } from '../arbiter/arbiter.module.js';
 import { RoleSources } from '../sources/role-sources.js';
 import { RoleSourcesModule } from '../sources/role-sources.module.js';
+import { CopyWatch } from './copy-watch.js';
+import { GroupDataController } from './group-data.controller.js';
+import { dataSections } from './group-data.js';
 import { rolesOf } from './group-roles.js';
 import { GroupViews } from './group-views.js';
 import { groupApi } from './group.dto.js';
@@ -28,13 +35,17 @@ import { RedundancyGroups } from './groups.service.js';
     RoleSourcesModule,
     ArbiterModule,
     SecretsModule,
+    OutboxModule,
+    AlarmsModule,
+    AuditModule,
     TypeOrmModule.forFeature([RedundancyGroupEntity]),
   ],
-  controllers: [kindController(groupApi, RedundancyGroups)],
-  providers: [RedundancyGroups, GroupViews, EncryptedChecks],
+  controllers: [kindController(groupApi, RedundancyGroups), GroupDataController],
+  providers: [RedundancyGroups, GroupViews, EncryptedChecks, CopyWatch],
 })
 export class RedundancyGroupsModule {
-  constructor(sources: RoleSources, groups: RedundancyGroups, views: GroupViews) {
+  constructor(sources: RoleSources, groups: RedundancyGroups, views: GroupViews, cluster: ClusterViewReader) {
+    cluster.contributeSections(async (tx) => dataSections(await groups.all(tx)));
     sources.register(async (tx, context) => rolesOf(await groups.all(tx), context));
     sources.registerGauge(async (tx, context) => views.shortfalls(await groups.all(tx), context));
   }

@@ -74,7 +74,10 @@ export class RedundancyGroups extends KindObjects<Row, RedundancyGroupSpecPatch>
     // as the manager's own addresses.
     const aliases = new Set(present.identities.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
     const managerAddresses = this.manager.list().filter(({ address }) => !aliases.has(address));
-    const faults = specFaults(spec, { ...context, managerAddresses, others });
+    const faults = [
+      ...specFaults(spec, { ...context, managerAddresses, others }),
+      ...this.groupViews.sourceFaults(spec, present, context),
+    ];
     if (faults.length > 0) throw invalidInput(faults);
     return spec;
   }

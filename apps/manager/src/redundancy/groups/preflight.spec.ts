@@ -53,6 +53,32 @@ describe(preflight.name, () => {
     ]);
   });
 
+  describe('with directories', () => {
+    const spec = { ...PAIR, identities: [{ ...identity('a'), directories: ['spool'] }] };
+    const withSpool = (id: string, spaceBytes: number, spool: object = {}): SeenNode => {
+      const directories = [{ name: 'spool', bytes: 0, freeBytes: 99 * GIB, isOnAgentDisk: false, ...spool }];
+      const standbyData = { directories, spaceBytes, copies: [] };
+      return { ...node(id), report: { resources: USUAL, services: [POSTFIX], standbyData } };
+    };
+
+    it.each<[string[], SeenNode]>([
+      [[], withSpool('b', 2 * GIB)],
+      [['b has no directory spool in its catalogue.'], node('b')],
+      [["b needs 2048 MiB on the agent's disk for copies of the data, but has 1024 MiB."], withSpool('b', GIB)],
+      [
+        ["b needs 3072 MiB on the agent's disk for copies of the data, but has 2048 MiB."],
+        withSpool('b', 2 * GIB, { isOnAgentDisk: true }),
+      ],
+      [
+        ['b needs 512 MiB more in the directory spool, but has 256 MiB free.'],
+        withSpool('b', 2 * GIB, { bytes: GIB / 2, freeBytes: GIB / 4 }),
+      ],
+    ])('says: %j', (texts, standby) => {
+      const checks = preflight(spec, [withSpool('a', 2 * GIB, { bytes: GIB }), standby]);
+      expect(checks.flatMap(({ state, text }) => (state === 'good' ? [] : text))).toEqual(texts);
+    });
+  });
+
   it('passes no check that needs data from a silent node', () => {
     const checks = preflight(PAIR, [node('a'), { ...node('b'), report: null }]);
     expect(checks.filter(({ state }) => state === 'good').map(({ name }) => name)).toEqual(['network']);

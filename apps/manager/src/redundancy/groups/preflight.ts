@@ -1,5 +1,6 @@
 import type { MachineReport, MachineResources } from '#libs/contracts';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import { lackOfCopySpace, lackOfDirectories } from './group-data.js';
 import type { GroupCheckView } from './group.dto.js';
 import { type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
 import { networkOf } from './networks.js';
@@ -8,7 +9,7 @@ export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses
   /** True if its agent is from before identities had health checks. */
   readonly isTooOldForChecks?: boolean;
   /** Null if the node is not reporting. */
-  readonly report: Pick<MachineReport, 'resources' | 'services'> | null;
+  readonly report: Pick<MachineReport, 'resources' | 'services' | 'standbyData'> | null;
 }
 
 interface Measured extends MachineResources {
@@ -59,7 +60,11 @@ export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupC
   return [
     check('nodes', [...gone, ...silent.map(({ name }) => `${name} does not report.`)], []),
     check('network', ofCandidates(lackOfNetworks), []),
-    check('services', [...ofCandidates(lackOfServices), ...ofCandidates(lackOfChecks)], silent),
+    check(
+      'services',
+      [...ofCandidates(lackOfServices), ...ofCandidates(lackOfDirectories), ...ofCandidates(lackOfChecks)],
+      silent,
+    ),
     check('processors', replacements.flatMap(lackOfProcessors), unmeasured),
     check(
       'memory',
@@ -68,7 +73,7 @@ export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupC
     ),
     check(
       'disk',
-      replacements.flatMap((one) => lackOfSpace('disk', one)),
+      [...replacements.flatMap((one) => lackOfSpace('disk', one)), ...lackOfCopySpace(spec, nodes)],
       unmeasured,
     ),
   ];

@@ -1,6 +1,7 @@
 import type { FieldFault } from '#libs/errors';
 import type { NetworkAddress, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
+import { dataFaults } from './group-data.js';
 import { type Group, type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
 import { checkFaults } from './identity-checks.js';
 import { networkOf, withPrefix } from './networks.js';
@@ -35,6 +36,7 @@ export function specFaults(spec: GroupSpec, around: Surroundings): FieldFault[] 
         ),
       ),
     ]),
+    ...dataFaults(spec, around.machines),
     ...standbyIds.flatMap((id, place) =>
       at(`/spec/standbyIds/${place}`, nodeRefusal(id, identities.length + place, spec, around)),
     ),

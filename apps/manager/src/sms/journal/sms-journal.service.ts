@@ -5,7 +5,7 @@ import { ClusterCertificates } from '../../fleet/certificates/cluster-certificat
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
-import { databaseClient } from '../../platform/database/database-client.js';
+import { databaseClient, IDLE_CONNECTION_MS } from '../../platform/database/database-client.js';
 import { readRetentionDays } from './gateway-epochs.js';
 import { journalPool } from './journal-pool.js';
 import { JournalServer } from './journal-server.js';
@@ -32,7 +32,7 @@ export class SmsJournal extends BackgroundLoop {
     private readonly clock: Clock,
   ) {
     super(INTERVAL_MS, 0, 'SMS gateways');
-    this.pool = journalPool({ Client: databaseClient(config.database) });
+    this.pool = journalPool({ Client: databaseClient(config.database), idleTimeoutMillis: IDLE_CONNECTION_MS });
   }
 
   /** Called by the arbiter's module at startup to provide access to the arbiter. */

@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { type CommandPayload, CPANEL_OBJECTS_MAX, type CpanelAccount, sqlName } from '#libs/contracts';
+import {
+  type CommandPayload,
+  CPANEL_OBJECTS_MAX,
+  CPANEL_ZONES_MAX_LENGTH,
+  type CpanelAccount,
+  sqlName,
+} from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
 import { oneLine } from '../../shared/one-line.js';
@@ -12,7 +18,7 @@ import { parseCrontab } from './parse-crontab.js';
 import { parseGrants } from './parse-grants.js';
 
 /** A backup has at most one top directory. The customer's own files are in `homedir`, and never count. */
-const SETTINGS_FILE = /^(?!homedir\/)([^/]+\/)?(mysql\.sql(-auth\.json)?|cron\/[^/]+)$/;
+const SETTINGS_FILE = /^(?!homedir\/)([^/]+\/)?(mysql\.sql(-auth\.json)?|(cron|dnszones)\/[^/]+)$/;
 const DUMP_FILE = /^(?!homedir\/)(?:[^/]+\/)?mysql\/([^/]+)\.sql$/;
 /** These dumps belong to cPanel's webmail. */
 const WEBMAIL = ['roundcube', 'horde'];
@@ -24,7 +30,7 @@ interface Backup {
   readonly dumps: ReadonlyMap<string, string>;
 }
 
-/** Reads the databases, their users and the cron jobs from the full backup of a cPanel account. */
+/** Reads the databases, their users, the cron jobs and the DNS zones from the full backup of a cPanel account. */
 export class CpanelBackups {
   constructor(
     private readonly directory: ImportDirectory,
@@ -53,7 +59,12 @@ export class CpanelBackups {
         `${source} has more than ${CPANEL_OBJECTS_MAX} databases, database users or cron jobs.`,
       );
     const refused = [...dumps.keys()].filter((name) => !databases.includes(name));
+    const zones = domains
+      .map((domain) => ({ domain, text: textOf(`dnszones/${domain}.db`) }))
+      .filter(({ text }) => text !== '');
+    const doZonesFit = zones.length <= CPANEL_OBJECTS_MAX && JSON.stringify(zones).length <= CPANEL_ZONES_MAX_LENGTH;
     const notes = [
+      ...(doZonesFit ? [] : ['The DNS zones were skipped, because they are too large. Import their files one by one.']),
       ...refused.map((name) => `The database ${name} was skipped, because this name is not allowed.`),
       ...grants.notes,
       ...cron.notes,
@@ -62,6 +73,7 @@ export class CpanelBackups {
       databases,
       users: grants.users,
       cronJobs: cron.cronJobs,
+      zones: doZonesFit ? zones : [],
       notes: notes.slice(0, CPANEL_OBJECTS_MAX).map((note) => oneLine(note, 300)),
     };
   }

@@ -57,6 +57,8 @@ export class DataDirectory {
   create(): Promise<void> {
     return this.replace(async (target) => {
       const options = ['--user=mysql', '--skip-test-db', '--skip-name-resolve', '--innodb-log-file-size=16M'];
+      // Otherwise recent versions reserve 8 TiB of address space, which some kernels and containers refuse.
+      options.push('--loose-innodb-buffer-pool-size-max=128M');
       await pipeProgram({ program: 'mariadb-install-db', args: ['--no-defaults', `--datadir=${target}`, ...options] });
       return { duty: 'single' };
     });

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createWriteStream } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { pipeline as connectStreams, Readable } from 'node:stream';
+import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { createGunzip, createGzip } from 'node:zlib';
+import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { findUser, pipeProgram, wrapCommand } from '#libs/host';
@@ -21,6 +21,7 @@ import {
   dumpDatabase,
   inspectDatabase,
 } from './dump-database.js';
+import { openDump } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
 
 export interface DumpResult {
@@ -54,8 +55,6 @@ export class DatabaseTransfers {
   }
 
   async import(order: CommandPayload<'database.import'>): Promise<ImportResult> {
-    if (!/\.sql(\.gz)?$/.test(order.file))
-      throw new DomainError('invalid-input', `${order.file} is not an SQL dump. Its name must end in .sql or .sql.gz.`);
     return this.load(order, await this.files.pathOf(order.file), { emptiesFirst: false });
   }
 
@@ -78,6 +77,7 @@ export class DatabaseTransfers {
     path: string,
     { emptiesFirst }: { readonly emptiesFirst: boolean },
   ): Promise<ImportResult> {
+    const readDump = await openDump(path);
     const { service, database } = await this.find(order);
     const access = service.access();
     const { isEmpty } = await inspectDatabase(access, database.name);
@@ -95,7 +95,7 @@ export class DatabaseTransfers {
       await pipeProgram({
         ...wrapCommand(client, { user, deathSignal: 'KILL' }),
         environment: { MYSQL_PWD: password },
-        input: Readable.from(rewriteDump(readDump(path), rewriter)),
+        input: Readable.from(rewriteDump(readDump(), rewriter)),
       });
     } catch (error) {
       const cause = isOverQuota(service, database) ? 'The database is over its quota' : findClientError(error);
@@ -153,12 +153,6 @@ const findClientError = (error: unknown): string =>
 
 const isOverQuota = (service: HostedService, { name, quotaBytes }: HostedDatabase): boolean =>
   quotaBytes > 0 && service.report().sizes.some((size) => size.name === name && size.bytes > quotaBytes);
-
-/** The pipeline passes an error of the file on to the reader of the returned stream. */
-const readDump = (path: string): Readable =>
-  path.endsWith('.gz')
-    ? connectStreams(createReadStream(path), createGunzip(), () => undefined)
-    : createReadStream(path);
 
 async function readCollations(access: SqlAccess): Promise<Set<string>> {
   const rows = await withSql(access, (sql) =>

@@ -235,7 +235,7 @@ describe('a holder that shuts down', { timeout: 120_000 }, () => {
     await soon(() => expect(standby.elector.report()).toMatchObject([{ holderId: 'holder', trouble: null }]));
     // With a clock that stands still, the call returns only because the role has moved.
     const clock = { ...systemClock, monotonicMs: () => 0 };
-    await handOverRoles(holder.elector, { roles: [role], disabledUntil: null }, 'holder', clock);
+    await handOverRoles(holder.elector, { roles: [role], disabledUntil: null }, 'holder', () => true, clock);
     await holder.elector.stop();
     await standby.activeLease();
     expect(standby.elector.report()[0]?.switches).toMatchObject([{ cause: 'handover', fromMachineId: 'holder' }]);
@@ -245,7 +245,7 @@ describe('a holder that shuts down', { timeout: 120_000 }, () => {
     const role = roleWith(120);
     const holder = await startCandidate('holder', role);
     await holder.activeLease();
-    await handOverRoles(holder.elector, { roles: [role], disabledUntil: null }, 'holder', systemClock);
+    await handOverRoles(holder.elector, { roles: [role], disabledUntil: null }, 'holder', () => true, systemClock);
     expect(holder.states).toEqual(['starting', 'active']);
   });
 });

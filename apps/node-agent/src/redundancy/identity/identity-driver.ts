@@ -1,13 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { WriterRole } from '#libs/contracts';
-import type { ArbiterView, RoleDriver } from '#libs/redundancy';
+import type { ArbiterView, RoleDriver, Term } from '#libs/redundancy';
 import type { ServiceSupervisor } from '../../services/service-supervisor.js';
 import type { Clock } from '../../shared/clock.js';
+import type { StandbyDataNode } from '../standby-data/standby-data-node.js';
 import type { IdentityChecks } from './identity-checks.js';
 
 export interface IdentityDriverOptions {
   readonly services: Pick<ServiceSupervisor, 'settle' | 'kill' | 'describeCrashLoop'>;
   readonly checks: IdentityChecks;
+  readonly copies?: Pick<StandbyDataNode, 'standBy' | 'takeOver' | 'serve' | 'forget' | 'isLoading' | 'mayPreload'>;
   readonly clock: Clock;
   /** The roles for which this node is a candidate. */
   readonly roles: () => readonly WriterRole[];
@@ -36,7 +38,14 @@ export class IdentityDriver implements RoleDriver {
     const roles = this.options
       .roles()
       .filter(({ kind, services }) => kind === 'identity' && services.includes(service));
-    return roles.length === 0 ? null : roles.some((role) => this.held.has(role.id) || this.isPreloaded(role));
+    if (roles.length === 0) return null;
+    if (roles.some(({ id }) => this.held.has(id))) return true;
+    const isLoading = roles.some(({ id }) => this.options.copies?.isLoading(id) === true);
+    return !isLoading && roles.some((role) => this.isPreloaded(role));
+  }
+
+  isHeld(roleId: string): boolean {
+    return this.held.has(roleId);
   }
 
   /** Keeps the services of a role that the previous agent process held from being stopped before `activate`. */
@@ -44,20 +53,27 @@ export class IdentityDriver implements RoleDriver {
     if (kind === 'identity') this.held.add(id);
   }
 
-  async standBy(role: WriterRole, { holderId }: Pick<ArbiterView, 'holderId'>): Promise<string | null> {
+  async standBy(
+    role: WriterRole,
+    { holderId, isKnown = false, record = null }: Pick<ArbiterView, 'holderId'> & Partial<ArbiterView>,
+  ): Promise<string | null> {
     this.release(role);
-    const trouble = await this.options.services.settle(role.services);
+    const { copies, services } = this.options;
+    const dataTrouble = (await copies?.standBy(role, { isKnown, holderId, record })) ?? null;
+    const trouble = (await services.settle(role.services)) ?? dataTrouble;
     // A vacant role is taken regardless, because an unhealthy holder is better than none.
     return trouble ?? (holderId === null ? null : this.describePause(role));
   }
 
-  async activate(role: WriterRole): Promise<void> {
+  async activate(role: WriterRole, term?: Term): Promise<void> {
+    if (term !== undefined && !this.held.has(role.id)) await this.loadData(role, term);
     this.held.add(role.id);
     const trouble = await this.options.services.settle(role.services);
     if (trouble !== null) throw new Error(trouble);
   }
 
-  async serve(role: WriterRole): Promise<string | null> {
+  async serve(role: WriterRole, term?: Term): Promise<string | null> {
+    if (term !== undefined) await this.options.copies?.serve(role, term);
     const { services, checks, clock } = this.options;
     const trouble = await services.settle(role.services);
     const failedCheck = checks.evaluate(role);
@@ -78,8 +94,22 @@ export class IdentityDriver implements RoleDriver {
     return this.options.services.kill(role.services.filter((name) => this.wants(name) === false));
   }
 
-  forget(role: WriterRole): Promise<void> {
-    return this.deactivate(role);
+  async forget(role: WriterRole): Promise<void> {
+    await this.deactivate(role);
+    await this.options.copies?.forget(role.id);
+  }
+
+  private async loadData(role: WriterRole, term: Term): Promise<void> {
+    const { copies, clock } = this.options;
+    await copies?.takeOver(role, term).catch((error: unknown) => {
+      // The pause keeps an automatic fallback from interrupting the holder again at once.
+      this.failures.set(role.id, {
+        reason: 'Its data could not be loaded.',
+        atMs: clock.monotonicMs(),
+        health: role.health,
+      });
+      throw error;
+    });
   }
 
   private release(role: WriterRole): void {
@@ -95,7 +125,8 @@ export class IdentityDriver implements RoleDriver {
     return `It gave the role up, and for ${PAUSE_MINUTES} minutes takes it back only if no other node has it. ${failure.reason}`;
   }
 
-  private isPreloaded({ isPreloaded, candidates }: WriterRole): boolean {
+  private isPreloaded({ id, isPreloaded, candidates }: WriterRole): boolean {
+    if (this.options.copies?.mayPreload(id) === false) return false;
     const own = candidates.find(({ machineId }) => machineId === this.options.machineId());
     return isPreloaded && own?.rank !== 'survivor';
   }

@@ -1,7 +1,7 @@
+import { fencePortOf } from '#libs/contracts';
 import { type Power, PowerSwitch } from './power-switch.js';
 
 const IPMITOOL = { program: '/usr/bin/ipmitool', packageName: 'ipmitool', secretFile: 'password' };
-const DEFAULT_PORT = 623;
 
 /** Controls a management board by IPMI 2.0. Debian's fence_ipmilan would put the password on a command line. */
 export class IpmiBoard extends PowerSwitch {
@@ -22,8 +22,8 @@ export class IpmiBoard extends PowerSwitch {
 
   /** Always logs in as an operator, so that the test fails for a user who may only read. */
   private run(action: 'status' | 'off', limitMs: number): Promise<string> {
-    const { host, port, userName, password } = this.device;
-    const board = ['-I', 'lanplus', '-H', host, '-p', String(port ?? DEFAULT_PORT), '-N', '1', '-R', '2'];
+    const { host, userName, password } = this.device;
+    const board = ['-I', 'lanplus', '-H', host, '-p', String(fencePortOf(this.device)), '-N', '1', '-R', '2'];
     const login = ['-U', userName, '-L', 'OPERATOR', '-f', IPMITOOL.secretFile];
     return this.runWithSecret(IPMITOOL, [...board, ...login, 'chassis', 'power', action], password, limitMs);
   }

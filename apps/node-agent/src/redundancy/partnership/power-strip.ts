@@ -1,11 +1,11 @@
 import { isIPv6 } from 'node:net';
+import { fencePortOf } from '#libs/contracts';
 import { type Power, PowerSwitch } from './power-switch.js';
 
 /** rPDUOutletStatusOutletState and rPDUOutletControlOutletCommand in APC's PowerNet MIB. */
 const STATE = '.1.3.6.1.4.1.318.1.1.12.3.5.1.1.4';
 const COMMAND = '.1.3.6.1.4.1.318.1.1.12.3.3.1.1.4';
 const [ON, OFF] = ['1', '2'];
-const DEFAULT_PORT = 161;
 
 /**
  * Controls the outlets of a switched APC power strip by SNMP. Debian's fence_apc_snmp would put the community on a
@@ -39,8 +39,8 @@ export class PowerStrip extends PowerSwitch {
   }
 
   private run(name: string, request: readonly string[], limitMs: number): Promise<string> {
-    const { host, port, password } = this.device;
-    const agent = `${isIPv6(host) ? `udp6:[${host}]` : `udp:${host}`}:${port ?? DEFAULT_PORT}`;
+    const { host, password } = this.device;
+    const agent = `${isIPv6(host) ? `udp6:[${host}]` : `udp:${host}`}:${fencePortOf(this.device)}`;
     const args = ['-v1', '-m', '', '-Oqve', '-t', '2', '-r', '1', agent, ...request];
     return this.runWithSecret(
       { program: `/usr/bin/${name}`, packageName: 'snmp', secretFile: 'snmp.conf' },

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
-import type { FenceDevice } from '#libs/contracts';
+import { type FenceDevice, fencePortOf } from '#libs/contracts';
 
 /** The CAs that the fence agents trust. Node.js would use its own list, which lacks those that an admin added. */
 const SYSTEM_CAS = '/etc/ssl/certs/ca-certificates.crt';
@@ -30,9 +30,9 @@ export async function isSuspended(device: FenceDevice, signal: AbortSignal, powe
     case 'apc':
       return false;
     case 'pve':
-      return isHibernatedInProxmox(device, connect(device, 8006, signal));
+      return isHibernatedInProxmox(device, connect(device, signal));
     case 'vmware_rest':
-      return isSuspendedInVcenter(device, connect(device, 443, signal), powersOff);
+      return isSuspendedInVcenter(device, connect(device, signal), powersOff);
   }
 }
 
@@ -70,9 +70,10 @@ async function isSuspendedInVcenter(device: FenceDevice, call: Call, powersOff: 
   }
 }
 
-function connect({ host, port, verifiesCertificate }: FenceDevice, defaultPort: number, signal: AbortSignal): Call {
+function connect(device: FenceDevice, signal: AbortSignal): Call {
+  const { host, verifiesCertificate } = device;
   const ca = verifiesCertificate && existsSync(SYSTEM_CAS) ? readFileSync(SYSTEM_CAS) : undefined;
-  const server = { host, port: port ?? defaultPort, ca, rejectUnauthorized: verifiesCertificate, agent: false, signal };
+  const server = { host, port: fencePortOf(device), ca, rejectUnauthorized: verifiesCertificate, agent: false, signal };
   return async (method, path, headers, body = '') => {
     const sent = request({ ...server, method, path, headers: { accept: 'application/json', ...headers } });
     // An error after the response has begun also ends the response, which reports it.

@@ -1,4 +1,4 @@
-import type { WriterRolesSection } from '#libs/contracts';
+import type { WriterRole, WriterRolesSection } from '#libs/contracts';
 import type { RoleElector } from '#libs/redundancy';
 import type { Clock } from '../../shared/clock.js';
 
@@ -8,24 +8,30 @@ const ACCEPT_MS = 5000;
 const VACANT_MS = 5000;
 const POLL_MS = 50;
 
+/** Chooses the roles that are handed over. */
+export type RoleFilter = (role: Pick<WriterRole, 'id' | 'kind'>) => boolean;
+
 /**
- * Offers this node's roles to their successors, and waits until they have moved. A role that is locked, or that no node
+ * Offers some of this node's roles to their successors, and waits until they have moved. A role that is locked, or that no node
  * accepts, stays here.
  */
 export async function handOverRoles(
   elector: Pick<RoleElector, 'configure' | 'report'>,
   section: WriterRolesSection,
   ownId: string,
+  isChosen: RoleFilter,
   clock: Clock,
 ): Promise<void> {
-  const heldIds = elector.report().flatMap(({ id, holderId }) => (holderId === ownId ? [id] : []));
-  await elector.configure(withMaintenance(section, ownId));
+  const chosenIds = new Set(section.roles.filter(isChosen).map(({ id }) => id));
+  const report = (): ReturnType<RoleElector['report']> => elector.report().filter(({ id }) => chosenIds.has(id));
+  const heldIds = report().flatMap(({ id, holderId }) => (holderId === ownId ? [id] : []));
+  await elector.configure(withMaintenance(section, ownId, isChosen));
   const beganMs = clock.monotonicMs();
   let servedMs = beganMs;
   for (;;) {
-    const left = elector
-      .report()
-      .filter(({ id, holderId }) => holderId === ownId || (holderId === null && heldIds.includes(id)));
+    const left = report().filter(
+      ({ id, holderId }) => holderId === ownId || (holderId === null && heldIds.includes(id)),
+    );
     const nowMs = clock.monotonicMs();
     if (left.some(({ state }) => state === 'stopping')) servedMs = nowMs;
     const isWaiting = left.some(({ state }) =>
@@ -37,10 +43,10 @@ export async function handOverRoles(
 }
 
 /** A holder in maintenance offers its roles, and serves each until a successor has accepted it. */
-export const withMaintenance = (section: WriterRolesSection, ownId: string): WriterRolesSection => ({
-  ...section,
-  roles: section.roles.map((role) => ({
+export function withMaintenance(section: WriterRolesSection, ownId: string, isChosen: RoleFilter): WriterRolesSection {
+  const leave = (role: WriterRole): WriterRole => ({
     ...role,
     candidates: role.candidates.map((one) => (one.machineId === ownId ? { ...one, isInMaintenance: true } : one)),
-  })),
-});
+  });
+  return { ...section, roles: section.roles.map((role) => (isChosen(role) ? leave(role) : role)) };
+}

@@ -16,7 +16,7 @@ import type { StateDirectory } from '../../shared/state-directory.js';
 import type { Heartbeats } from '../heartbeats/heartbeats.js';
 import type { GapMeter } from './gap-meter.js';
 import type { RestartNoteFile } from './restart-note-file.js';
-import { handOverRoles, withMaintenance } from './hand-over-roles.js';
+import { handOverRoles, type RoleFilter, withMaintenance } from './hand-over-roles.js';
 
 const FILE = 'role-addresses.json';
 /**
@@ -46,7 +46,8 @@ export class WriterRolesPart implements MachinePart {
   private repairTimer: NodeJS.Timeout | undefined;
   private own: readonly WriterRole[] = [];
   private section: WriterRolesSection | undefined;
-  private isHandingOver = false;
+  /** The roles that this node no longer wants, because it shuts down. */
+  private isHandedOver: RoleFilter | null = null;
   /**
    * The roles' addresses, saved on disk so that they are cleaned up even if a role is removed while the agent is
    * stopped.
@@ -100,11 +101,12 @@ export class WriterRolesPart implements MachinePart {
     return isKept;
   }
 
-  /** Moves this node's roles to their successors. Call this only when the node shuts down. */
-  async handOver(clock: Clock): Promise<void> {
+  /** Moves the chosen roles to their successors. Call this only when the node shuts down. */
+  async handOver(isChosen: RoleFilter, clock: Clock): Promise<void> {
     const { elector, section } = this;
-    this.isHandingOver = true;
-    if (elector !== null && section !== undefined) await handOverRoles(elector, section, this.electorMachineId, clock);
+    this.isHandedOver = isChosen;
+    if (elector !== null && section !== undefined)
+      await handOverRoles(elector, section, this.electorMachineId, isChosen, clock);
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
@@ -123,7 +125,7 @@ export class WriterRolesPart implements MachinePart {
       this.elector ??= this.options.makeElector(document.machineId, this.restartNote);
       this.restartNote = undefined;
       await this.elector.configure(
-        section && this.isHandingOver ? withMaintenance(section, document.machineId) : section,
+        section && this.isHandedOver ? withMaintenance(section, document.machineId, this.isHandedOver) : section,
       );
       this.watch(document);
       await this.repair();

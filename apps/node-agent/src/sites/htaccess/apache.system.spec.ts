@@ -63,6 +63,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
       '.env': 'secret',
       'config.php.bak': ECHO,
       'server.php': '<?php echo json_encode($_SERVER + ["body" => strlen(file_get_contents("php://input"))]);',
+      'headers.php': '<?php for ($n = 0; $n < 10; $n++) header("X-Tags-$n: " . str_repeat("a", 5000)); echo "sent";',
       'large.bin': 'x'.repeat(3_000_000),
     });
     shop.usesApache = true;
@@ -98,6 +99,11 @@ describe.skipIf(!canServe)('a site with Apache', () => {
     ['/.directorate-apache', '404'],
   ])('answers %s with %s', async (path, expected) => {
     expect(await answer(path)).toBe(expected);
+  });
+
+  it('accepts a long URL and many cookies, and sends long headers', async () => {
+    const cookies = ['--http1.1', '-H', `Cookie: a=${'c'.repeat(15_000)}`];
+    expect(await answer(`/headers.php?${'q'.repeat(15_000)}`, ...cookies)).toBe('sent');
   });
 
   it('shows its own error page for a missing script', async () => {

@@ -35,6 +35,10 @@ const WORDPRESS = {
     'wp-content/bäck up/db.sql',
     '../shared/a.txt',
   ),
+  ...files('wp-content/uploads/a.avif'),
+  'headers.php': '<?php header("X-Cache-Tags: " . str_repeat("a", 50000)); echo "sent";',
+  'warnings.php': '<?php for ($n = 0; $n < 2000; $n++) trigger_error("Old plugin $n", E_USER_WARNING); echo "ran";',
+  'sizes.php': '<?php echo strlen($_SERVER["QUERY_STRING"]), " ", strlen($_SERVER["HTTP_COOKIE"] ?? "");',
   'host.php': '<?php echo $_SERVER["HTTP_HOST"];',
   '.htaccess': String.raw`<IfModule mod_rewrite.c>
     RewriteRule !^wp-includes/ - [S=1]
@@ -113,6 +117,9 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     ['wp', '/blog/2026/hello/', '/blog/index.php'],
     ['wp', '/en/shop/cart', '/en/shop/index.php'],
     ['wp', '/wp-content/uploads/missing.png', '/index.php'],
+    ['wp', '/robots.txt', '/index.php'],
+    ['wp', '/wp-sitemap.xml', '/index.php'],
+    ['wp', '/.well-known/webfinger?resource=ada', '/index.php resource=ada'],
     ['wp', '/team/wp-login.php?a=1', '/wp-login.php a=1'],
     ['wp', '/team/wp-admin', 301],
     ['wp', '/team/wp-admin/', '/wp-admin/index.php'],
@@ -137,6 +144,21 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
       '/blog/index.php',
     ]);
     expect((await rig.get(site('cloud'), '/dist/main.mjs')).type).toMatch(/javascript/);
+  });
+
+  it('lets browsers show AVIF images', async () => {
+    expect((await rig.get(site('wp'), '/wp-content/uploads/a.avif')).type).toBe('image/avif');
+  });
+
+  it('answers although a page sends long headers or logs thousands of warnings', async () => {
+    expect([await answer('wp', '/headers.php'), await answer('wp', '/warnings.php')]).toEqual(['sent', 'ran']);
+  });
+
+  it('accepts a long URL, and a visitor with many cookies', async () => {
+    const { body } = await rig.get(site('wp'), `/sizes.php?${'q'.repeat(15_000)}`, 'GET', {
+      cookie: 'c'.repeat(15_000),
+    });
+    expect(body).toBe('15000 15000');
   });
 
   it('gives PHP the host name for which the site was chosen', async () => {

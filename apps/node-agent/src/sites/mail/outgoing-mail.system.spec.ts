@@ -17,6 +17,13 @@ const PAGES = {
   'index.php':
     '<?php echo mail($_GET["to"], "Hello", "one\\n.\\ntwo", $_GET["headers"], $_GET["options"]) ? "sent" : "refused";',
   'cron.php': '<?php mail("cron@example.org", "Hello", "from cron");',
+  // Symfony Mailer and Laravel remove -t and the Bcc header, and pass the recipients as arguments.
+  'envelope.php': `<?php
+    $command = str_replace(" -t", "", ini_get("sendmail_path")) . " -f'orders@shop.example' --";
+    for ($n = 0; $n < $_GET["count"]; $n++) $command .= " 'a-subscriber-with-a-long-address-$n@newsletter.example.org'";
+    $sendmail = popen($command, "w");
+    fwrite($sendmail, "To: list@example.org\\nSubject: News\\n\\nHello\\n");
+    echo pclose($sendmail);`,
   'path.php': '<?php echo ini_get("sendmail_path");',
 };
 
@@ -77,6 +84,16 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     ['-f bounces@blog.example --host=other.invalid', 'shop@shop.example'],
   ])('with the options %j has the envelope sender %s', async (options, from) => {
     expect([await send(shop, 'ada@example.org', '', options), received.at(-1)?.from]).toEqual(['sent', from]);
+  });
+
+  it('goes to the recipients in the arguments, and only to them, if sendmail is called without -t', async () => {
+    expect((await rig.get(shop, '/envelope.php?count=80')).body).toBe('0');
+    const { from, to = [] } = received.at(-1) ?? {};
+    expect([from, to.length, to[0]]).toEqual([
+      'orders@shop.example',
+      80,
+      'a-subscriber-with-a-long-address-0@newsletter.example.org',
+    ]);
   });
 
   it('stops at the limit of that site alone, and reports that', async () => {

@@ -8,6 +8,8 @@ import { keptAt } from '#libs/storage';
 import type { Log } from '../../shared/log.js';
 import { peerNames } from '../../shared/peer-names.js';
 
+export const SWITCHING = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${COPY_PROTOCOL}\r\n\r\n`;
+
 interface Running {
   readonly connection: Duplex;
   readonly ended: Promise<void>;
@@ -43,7 +45,7 @@ export class Arrivals {
       return;
     }
     await this.end(copyId);
-    connection.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${COPY_PROTOCOL}\r\n\r\n`);
+    connection.write(SWITCHING);
     if (head.length > 0) connection.unshift(head);
     const ended = this.options.copier.receive(folder, connection).catch((error: unknown) => {
       this.options.log.warn('receiving a copy failed', { copyId, error: messageOf(error) });
@@ -82,7 +84,7 @@ export class Arrivals {
   }
 }
 
-function refuse(connection: Duplex, message: string): void {
+export function refuse(connection: Duplex, message: string): void {
   const body = JSON.stringify({ code: 'invalid-input', message, hint: 'The copy is retried automatically.' });
   const head = `HTTP/1.1 409 Conflict\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n\r\n`;
   connection.end(head + body);

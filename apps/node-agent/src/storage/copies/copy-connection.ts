@@ -18,7 +18,7 @@ export async function connectToReceiver(copyId: string, to: Receiver, member: Me
   const failures: string[] = [];
   for (const address of to.addresses) {
     try {
-      return await upgrade(copyId, to, address, member);
+      return await upgrade(`${COPY_PATH}${copyId}`, to, address, member);
     } catch (error) {
       failures.push(`${address}: ${messageOf(error)}`);
     }
@@ -29,14 +29,22 @@ export async function connectToReceiver(copyId: string, to: Receiver, member: Me
   );
 }
 
-function upgrade(copyId: string, { machineId, port }: Receiver, host: string, member: Membership): Promise<Duplex> {
+/** Opens a connection for rsync to another agent, with mutual TLS. */
+export function upgrade(
+  path: string,
+  { machineId, port }: Pick<Receiver, 'machineId' | 'port'>,
+  host: string,
+  member: Membership,
+  { connectMs = ANSWER_MS, signal }: { readonly connectMs?: number; readonly signal?: AbortSignal } = {},
+): Promise<Duplex> {
   const { clusterId, caPem, certificatePem, keyPem } = member;
   return new Promise((resolve, reject) => {
     const asked = request({
       host,
       port,
-      path: `${COPY_PATH}${copyId}`,
+      path,
       agent: false,
+      signal,
       headers: { connection: 'Upgrade', upgrade: COPY_PROTOCOL },
       servername: nodeServerName(machineId, clusterId),
       ca: caPem,
@@ -45,6 +53,11 @@ function upgrade(copyId: string, { machineId, port }: Receiver, host: string, me
       minVersion: 'TLSv1.2',
     });
     const late = setTimeout(() => asked.destroy(new Error(`no answer in ${ANSWER_MS / 1000} s`)), ANSWER_MS);
+    asked.on('socket', (socket) => {
+      const giveUp = (): unknown => socket.connecting && asked.destroy(new Error('it is unreachable'));
+      // On a busy node, the timer can fire before the event loop has seen that the connection was accepted.
+      setTimeout(() => setImmediate(giveUp), connectMs).unref();
+    });
     asked.on('error', (error) => {
       clearTimeout(late);
       reject(error);

@@ -50,6 +50,17 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
         <Choice label={t.regular} options={[['', t.choose], ...nodes]} {...field('nodeId')} />
         <TextField label={t.addresses} help={t.addressesHelp} isRequired {...field('addresses')} />
         <TextField label={t.services} help={t.servicesHelp} {...field('services')} />
+        <TextField label={t.directories} help={t.directoriesHelp} {...field('directories')} />
+        {identity.directories !== '' && (
+          <TextField
+            label={t.syncMinutes}
+            help={t.syncMinutesHelp}
+            type="number"
+            min={1}
+            max={1440}
+            {...field('syncMinutes')}
+          />
+        )}
         {identities.length > 1 && (
           <TextField label={t.priority} help={t.priorityHelp} type="number" min={0} max={1000} {...field('priority')} />
         )}

@@ -18,6 +18,7 @@ import { hasItems, Loaded, Nothing, Page } from '../../ui/page.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
 import { GroupDialog } from './group-dialog.js';
+import { IdentityCopies } from './identity-copies.js';
 import { Preflight } from './preflight.js';
 import { RoleState } from './role-state.js';
 
@@ -88,6 +89,9 @@ function GroupCard({ group, setAsked }: { group: Group; setAsked: (asked: Asked)
             <Preflight checks={status.checks} />
           </Fact>
         </DescriptionList>
+        {status.identities.map((identity) => (
+          <IdentityCopies key={identity.name} groupId={group.id} identity={identity} />
+        ))}
       </CardBody>
     </Card>
   );
@@ -122,7 +126,7 @@ export function RedundancyGroupsPage(): ReactElement {
   );
   return (
     <Page title={t.title} about={t.about} actions={hasItems(groups) ? add : undefined}>
-      <AreaAlarms of={['/redundancy/takeover']} />
+      <AreaAlarms of={['/redundancy/takeover', '/redundancy/groups']} />
       <Loaded query={groups}>
         {({ items }) =>
           items.length === 0 ? (

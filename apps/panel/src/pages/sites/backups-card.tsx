@@ -3,6 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { grantedSite } from '../../api/hosting.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -80,6 +81,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
         <div className="try-now">
           <ActionButton
             scope="sites:write"
+            object={grantedSite(site)}
             variant="secondary"
             isLoading={list.isPending}
             onClick={() => list.mutate()}
@@ -88,6 +90,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
           </ActionButton>
           <ActionButton
             scope="sites:write"
+            object={grantedSite(site)}
             variant="secondary"
             isLoading={create.isPending}
             onClick={() => create.mutate()}
@@ -112,6 +115,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
             buttons={(backup) => (
               <ActionButton
                 scope="sites:write"
+                object={grantedSite(site)}
                 variant="link"
                 size="sm"
                 aria-label={`${t.restore} ${backup.name}`}

@@ -4,7 +4,7 @@ import { kindOf } from '#libs/kinds';
 import { SingleObjectCard } from '../../kinds/single-object-card.js';
 import { texts } from '../../texts/index.js';
 
-const { mailRelay, backupSchedule } = texts;
+const { mailRelay, backupSchedule, dns } = texts;
 
 /** The settings that all sites share. */
 export function SettingsCards(): ReactElement {
@@ -21,6 +21,12 @@ export function SettingsCards(): ReactElement {
         title={backupSchedule.title}
         none={backupSchedule.none}
         describe={({ spec }) => backupSchedule.summary(spec.time, spec.keptDays)}
+      />
+      <SingleObjectCard<Schemas['DnsServiceView']>
+        kind={kindOf('dns-service')}
+        title={dns.service}
+        none={dns.noService}
+        describe={({ spec }) => dns.serviceSummary(spec.nameServers, spec.addresses)}
       />
     </>
   );

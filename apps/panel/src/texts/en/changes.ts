@@ -12,7 +12,7 @@ export const changes = {
     insist: 'Apply anyway',
     both: 'Keep both changes',
     mine: 'Save mine instead',
-    outdated: 'Somebody else changed it while you were editing',
+    outdated: 'Somebody else saved a change while you were editing',
     outdatedBy: (user: string, ago: string) => `${user} changed it ${ago}`,
     outdatedWhy: 'Your changes are not saved yet. If you both changed the same field, your value will be used.',
     within: 'Undo automatically unless I confirm',

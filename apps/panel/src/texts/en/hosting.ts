@@ -35,7 +35,7 @@ export const hosting = {
       deviceHelp: 'The device must be empty and at least as large as the first one.',
       link: 'Replication address',
       linkHelp: 'The second node’s address, if the two nodes have a dedicated network. Replication is not encrypted.',
-      fit: 'The preflight found no problems.',
+      fit: 'The check found no problems.',
       remove: 'Remove replica',
       removeTitle: (name: string) => `Remove the replica of ${name}`,
       removeWhy:

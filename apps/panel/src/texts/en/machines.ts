@@ -90,6 +90,7 @@ export const machines = {
       standby: 'Standby',
       storage: 'Storage',
       witness: 'Witness',
+      dns: 'DNS',
     },
   },
   removal: {

@@ -261,6 +261,32 @@ export const redundancy = {
     addressesHelp: 'Unused addresses that clients will connect to. They move with the identity on failover.',
     services: 'Services',
     servicesHelp: 'Names from the nodes’ service catalogues.',
+    directories: 'Directories',
+    directoriesHelp:
+      'Directory names from the nodes’ catalogues. The holder’s files overwrite those on the other nodes.',
+    syncMinutes: 'Copy every (minutes)',
+    syncMinutesHelp: 'The default is 15 minutes.',
+    copies: {
+      title: (identity: string) => `Data of ${identity}`,
+      node: 'Node',
+      state: 'Data',
+      age: 'Age of copy',
+      lastCopy: 'Last attempt',
+      states: {
+        source: 'Source',
+        current: 'Complete copy',
+        outdated: 'Outdated',
+        conflicting: 'Conflicting',
+        missing: 'No copy yet',
+        unknown: 'Unknown',
+      },
+      copying: 'Copying…',
+      sync: 'Sync now',
+      accept: 'Use this data',
+      acceptTitle: (node: string) => `Use the data on ${node}`,
+      acceptWhy: (node: string, identity: string) =>
+        `${node} may then take ${identity} over without the newest data. Changes that ${node} does not have will be lost.`,
+    },
     noCheck: 'No health check',
     checkHelp: {
       none: 'Without a health check, a service that hangs does not fail over.',

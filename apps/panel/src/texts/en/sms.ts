@@ -27,11 +27,11 @@ export const sms = {
     next: {
       links: 'Next: add a link to a provider or a modem',
       routes: 'Next: add a route to your link',
-      accounts: 'Next: add an account for each program',
+      accounts: 'Next: add an account for each application',
     },
     age: 'Oldest waiting message',
     ageNone: 'None waiting',
-    ageAbout: 'This is the key figure. It grows when messages arrive faster than they are sent.',
+    ageAbout: 'This time grows when messages arrive faster than they are sent.',
     waiting: 'Waiting',
     scheduled: (count: number) => (count === 0 ? 'None scheduled for later' : `${count} more scheduled for later`),
     doubt: 'In doubt',

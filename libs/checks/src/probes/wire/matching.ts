@@ -20,13 +20,29 @@ export function isFound(pattern: string, text: string): boolean {
   context['pattern'] = expression;
   context['text'] = text;
   try {
-    return test.runInContext(context, { timeout: LIMIT_MS }) === true;
+    return searchWithinLimit();
   } catch (cause) {
     throw new Error(`the search for /${pattern}/ takes longer than ${LIMIT_MS} ms; write a simpler expression`, {
       cause,
     });
   } finally {
     context['text'] = '';
+  }
+}
+
+/**
+ * The limit counts elapsed time, which also passes while a busy host runs other processes. A search that ran out of
+ * time before it had used half the limit in CPU time is therefore repeated.
+ */
+function searchWithinLimit(): boolean {
+  const usageAtStart = process.cpuUsage();
+  for (;;) {
+    try {
+      return test.runInContext(context, { timeout: LIMIT_MS }) === true;
+    } catch (error) {
+      const { user, system } = process.cpuUsage(usageAtStart);
+      if ((user + system) / 1000 >= LIMIT_MS / 2) throw error;
+    }
   }
 }
 

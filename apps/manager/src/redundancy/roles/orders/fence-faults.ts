@@ -1,4 +1,4 @@
-import type { FenceDevice } from '#libs/contracts';
+import { type FenceDevice, fencePortOf } from '#libs/contracts';
 import type { FieldFault } from '#libs/errors';
 import type { SetFenceDevice } from '../api/partnership.dto.js';
 
@@ -18,11 +18,9 @@ export function findDeviceFault({ kind, target, password }: SetFenceDevice): Fie
 
 type Place = Pick<FenceDevice, 'kind' | 'host' | 'port' | 'target'>;
 
-const DEFAULT_PORTS = { redfish: 443, pve: 8006, vmware_rest: 443, ipmi: 623, apc: 161 };
-
 const listTargets = ({ kind, host, port, target }: Place): string[] =>
   (kind === 'apc' ? (target ?? '').split('+') : [target]).map((one) =>
-    JSON.stringify([host.toLowerCase(), port ?? DEFAULT_PORTS[kind], one]),
+    JSON.stringify([host.toLowerCase(), fencePortOf({ kind, port }), one]),
   );
 
 /** Whether fencing one node would also cut the power of the other. */

@@ -1,0 +1,50 @@
+import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { pipeline } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { DomainError } from '#libs/errors';
+
+const GZIP = '1f8b';
+const UTF_16 = 'fffe';
+/** Formats that have to be unpacked first, by their first bytes. */
+const PACKED = [
+  { magic: '504b0304', format: 'a ZIP archive', program: 'unzip' },
+  { magic: '425a68', format: 'compressed with bzip2', program: 'bunzip2' },
+  { magic: 'fd377a585a00', format: 'compressed with xz', program: 'unxz' },
+  { magic: '28b52ffd', format: 'compressed with zstd', program: 'unzstd' },
+] as const;
+
+/**
+ * Checks that a file can be a dump, and returns a function that reads its SQL. The contents decide how it is read,
+ * because browsers unpack downloads without renaming them.
+ */
+export async function openDump(path: string): Promise<() => AsyncIterable<Buffer>> {
+  const [name, head] = [basename(path), await readHead(path)];
+  const packed = PACKED.find(({ magic }) => head.startsWith(magic));
+  if (packed !== undefined) {
+    const message = `${name} is ${packed.format}. Unpack it with ${packed.program}, and import the .sql file.`;
+    throw new DomainError('invalid-input', message);
+  }
+  if (head === '') throw new DomainError('invalid-input', `${name} is empty. Copy the dump again.`);
+  if (!/\.sql(\.gz)?$/i.test(name))
+    throw new DomainError('invalid-input', `${name} is not an SQL dump. Its name must end in .sql or .sql.gz.`);
+  // The pipeline passes an error of the file on to the reader of the returned stream.
+  if (head.startsWith(GZIP)) return () => pipeline(createReadStream(path), createGunzip(), () => undefined);
+  return head.startsWith(UTF_16) ? () => readAsUtf8(path) : () => createReadStream(path);
+}
+
+async function readHead(path: string): Promise<string> {
+  const file = await open(path);
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(6));
+    return buffer.toString('hex', 0, bytesRead);
+  } finally {
+    await file.close();
+  }
+}
+
+/** PowerShell writes the output of a program as UTF-16, which the server cannot read. */
+async function* readAsUtf8(path: string): AsyncGenerator<Buffer> {
+  for await (const text of createReadStream(path, 'utf16le') as AsyncIterable<string>) yield Buffer.from(text);
+}

@@ -1,0 +1,221 @@
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { chmod, mkdir, mkdtemp, readdir, rm, truncate, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { ulid } from 'ulid';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { DNS_HEALTH, type DnsSection, dnsSection, observedNameServer, type ServedZone } from '#libs/contracts';
+import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
+import { freePort } from '#libs/free-port';
+import { NameServerRig } from '../testing/name-server-rig.js';
+
+const run = promisify(execFile);
+const SOON = { timeout: 60_000, interval: 200 };
+const SECRET = Buffer.from('a secret that the two sides share').toString('base64');
+const key = createSigningKey();
+let serial = Math.floor(Date.now() / 1000);
+
+function zoneOf(domain: string, file: string, signingKeyPem: string | null = null): ServedZone {
+  const context = {
+    zone: domain,
+    siteNames: [domain],
+    siteAddress: '192.0.2.80',
+    nameServers: ['ns.example.net'],
+    nameServerAddresses: [],
+  };
+  serial += 10;
+  const records = listAllRecords(context, readZoneFile(file, domain), { serial, contact: 'dns.admin@example.net' });
+  return { id: ulid(), domain, serial, records, signingKeyPem };
+}
+
+describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real clients', { timeout: 180_000 }, () => {
+  let root: string;
+  let first: NameServerRig;
+  let second: NameServerRig;
+  let secondary: ChildProcess | undefined;
+  const blog = zoneOf('blog.example', '@ MX 10 mail.example.net.');
+
+  async function serve(node: NameServerRig, zones: ServedZone[], transfers: DnsSection['transfers'] = null) {
+    await node.apply({ sections: { dns: dnsSection.parse({ zones, transfers }) } });
+    await expect.poll(async () => (await node.reconcile()).nameServer?.isServing, SOON).toBe(true);
+    return observedNameServer.parse(node.part.report().nameServer);
+  }
+
+  /** Validates an answer with the DS record that the owner would give to the registrar. */
+  async function validate(node: NameServerRig, name: string, publicKey = key.publicKey): Promise<string> {
+    const { keyTag, algorithm, digestType, digest } = computeDelegationSigner('shop.example', publicKey);
+    const anchor = join(root, 'anchor');
+    await writeFile(
+      anchor,
+      `trust-anchors { shop.example static-ds ${keyTag} ${algorithm} ${digestType} "${digest}"; };`,
+    );
+    const { stdout, stderr } = await run('delv', [
+      '@127.0.0.1',
+      '-p',
+      String(node.port),
+      '-a',
+      anchor,
+      '+root=shop.example',
+      name,
+    ]);
+    return stdout + stderr;
+  }
+
+  beforeAll(async () => {
+    root = await mkdtemp(join(tmpdir(), 'directorate-dns-'));
+    await chmod(root, 0o755);
+    [first, second] = [await NameServerRig.create(), await NameServerRig.create()];
+  });
+  afterAll(async () => {
+    if (secondary?.kill() === true) await once(secondary, 'exit');
+    await Promise.all([first.close(), second.close(), rm(root, { recursive: true })]);
+  });
+
+  it('do not touch a node without the role', async () => {
+    expect([await first.reconcile(), await readdir(first.root)]).toEqual([{}, []]);
+  });
+
+  it('name the program that has their port, and start once it is free', async () => {
+    const other = createServer().listen(first.port, '127.0.0.1');
+    await once(other, 'listening');
+    const { nameServer } = await first.apply({ sections: { dns: { zones: [], transfers: null } } });
+    expect(nameServer?.fault).toContain(`port ${first.port} is in use by`);
+    await promisify(other.close.bind(other))();
+    first.passedMs += 60_000;
+    await serve(first, []);
+    expect(await first.dig(DNS_HEALTH.name, 'TXT')).toBe('"serving"');
+  });
+
+  it('answer by UDP and TCP, follow a change at once, and refuse other names', async () => {
+    await serve(first, [blog, zoneOf('shop.example', `key TXT "${'k'.repeat(400)}"`)]);
+    expect([await first.dig('shop.example'), await first.dig('blog.example', 'MX', '+tcp')]).toEqual([
+      '192.0.2.80',
+      '10 mail.example.net.',
+    ]);
+    expect((await first.dig('key.shop.example', 'TXT')).replaceAll(/[" ]/g, '')).toHaveLength(400);
+    await serve(first, [blog, zoneOf('shop.example', '@ A 192.0.2.81')]);
+    expect(await first.dig('shop.example')).toBe('192.0.2.81');
+    await serve(first, [blog]);
+    expect(await first.dig('shop.example', '+noshort', '+comments')).toContain('REFUSED');
+    expect(await readdir(join(first.directory, 'zones'))).toEqual(['blog.example.zone', `${DNS_HEALTH.name}.zone`]);
+  });
+
+  it('go back to an older serial, as after the restore of a backup', async () => {
+    const older = zoneOf('shop.example', '@ A 192.0.2.1');
+    await serve(first, [zoneOf('shop.example', '@ A 192.0.2.2')]);
+    await serve(first, [older]);
+    expect(await first.dig('shop.example')).toBe('192.0.2.1');
+  });
+
+  it('report a zone that Knot refuses, keep its previous records, and still update the others', async () => {
+    const good = zoneOf('shop.example', '@ A 192.0.2.3');
+    await serve(first, [blog, good]);
+    const next = zoneOf('shop.example', '@ A 192.0.2.4');
+    const bad = { ...next, records: [...next.records, { name: 'x', type: 'A' as const, ttl: 1, value: 'no address' }] };
+    const tooLong = zoneOf([...Array.from({ length: 4 }, () => 'a'.repeat(61)), 'test'].join('.'), '@ A 192.0.2.5');
+    const { failedZones } = await serve(first, [zoneOf('blog.example', '@ A 192.0.2.5'), bad, tooLong]);
+    expect(failedZones).toEqual([
+      { id: tooLong.id, message: expect.stringContaining('ENAMETOOLONG') as string },
+      { id: bad.id, message: expect.stringMatching(/line \d.*address/) as string },
+    ]);
+    expect([await first.dig('shop.example'), await first.dig('blog.example')]).toEqual(['192.0.2.3', '192.0.2.5']);
+    expect((await serve(first, [blog, next])).failedZones).toEqual([]);
+  });
+
+  it('sign with one key on all nodes, so that one DS record validates each of them', async () => {
+    const zones = [zoneOf('shop.example', '* A 192.0.2.6\nwww TXT a', key.privateKeyPem)];
+    for (const node of [first, second]) {
+      expect((await serve(node, zones)).failedZones).toEqual([]);
+      expect(await validate(node, 'any.shop.example')).toMatch(/^; fully validated[^]*192.0.2.6/);
+      expect(await validate(node, 'www.shop.example')).toContain('negative response, fully validated');
+    }
+    expect(await validate(first, 'shop.example', createSigningKey().publicKey)).not.toContain('fully validated');
+  });
+
+  it('replace the key of a zone that was created again, and stop signing on request', async () => {
+    const other = createSigningKey();
+    await serve(second, [zoneOf('shop.example', '@ A 192.0.2.7', other.privateKeyPem)]);
+    expect(await validate(second, 'shop.example', other.publicKey)).toMatch(/^; fully validated[^]*192.0.2.7/);
+    expect((await second.dig('shop.example', 'DNSKEY')).split('\n')).toHaveLength(1);
+    await serve(second, [zoneOf('shop.example', '@ A 192.0.2.8')]);
+    expect([await second.dig('shop.example', 'DNSKEY'), await second.dig('shop.example')]).toEqual(['', '192.0.2.8']);
+  });
+
+  it('keep serving through a restart of the agent, which repairs a changed file', async () => {
+    const pid = await first.findPid();
+    await writeFile(join(first.directory, 'zones/shop.example.zone'), 'edited by hand');
+    await first.restartAgent();
+    expect([(await first.reconcile()).nameServer?.failedZones, await first.findPid()]).toEqual([[], pid]);
+    expect(await validate(first, 'shop.example')).toMatch(/^; fully validated/);
+  });
+
+  it('return after a power cut that left a stale pid file and an empty key', async () => {
+    process.kill(await first.findPid(), 'SIGKILL');
+    await expect.poll(() => first.part.programs(), SOON).toEqual([]);
+    await writeFile(join(first.directory, 'data/knot.pid'), '1');
+    const keys = join(first.directory, 'data/keys/keys');
+    for (const name of await readdir(keys)) await truncate(join(keys, name));
+    await first.restartAgent();
+    const failedAfterOneMinute = async () => {
+      first.passedMs += 61_000;
+      const { nameServer } = await first.reconcile();
+      return nameServer?.isServing === true && nameServer.failedZones;
+    };
+    await expect.poll(failedAfterOneMinute, SOON).toEqual([]);
+    expect(await validate(first, 'shop.example')).toMatch(/^; fully validated/);
+  });
+
+  it('are reported and restarted when they hang', async () => {
+    const pid = await first.findPid();
+    process.kill(pid, 'SIGSTOP');
+    await first.reconcile();
+    first.passedMs += 20_000;
+    expect((await first.reconcile()).nameServer).toMatchObject({
+      isServing: false,
+      fault: 'Knot runs, but does not answer',
+    });
+    first.passedMs += 120_000;
+    await expect.poll(async () => (await first.reconcile()).nameServer?.isServing, SOON).toBe(true);
+    expect(await first.findPid()).not.toBe(pid);
+  });
+
+  it('notify a secondary, which alone may copy a zone, and only with the key', async () => {
+    const [port, directory] = [await freePort(), join(root, 'secondary')];
+    const transfers = { secondaries: [{ address: '127.0.0.1', port }], keyName: 'transfer', secret: SECRET };
+    await serve(first, [zoneOf('shop.example', '@ A 192.0.2.9', key.privateKeyPem)], transfers);
+    const withKey = ['-y', `hmac-sha256:transfer:${SECRET}`];
+    expect(await first.dig('shop.example', 'AXFR', ...withKey)).toContain('192.0.2.9');
+    expect(await first.dig('shop.example', 'AXFR')).toContain('Transfer failed');
+    expect(await first.dig('shop.example', 'AXFR', '-b', '127.0.0.9', ...withKey)).toContain('Transfer failed');
+
+    await mkdir(directory);
+    const configuration = `server:\n  rundir: ${directory}\n  listen: 127.0.0.1@${port}\ndatabase:\n  storage: ${directory}
+key:\n  - id: transfer\n    algorithm: hmac-sha256\n    secret: ${SECRET}
+remote:\n  - id: cluster\n    address: 127.0.0.1@${first.port}\n    key: transfer
+acl:\n  - id: cluster\n    key: transfer\n    action: notify
+zone:\n  - domain: shop.example\n    storage: ${directory}\n    master: cluster\n    acl: cluster\n`;
+    await writeFile(join(directory, 'knot.conf'), configuration);
+    secondary = spawn('/usr/sbin/knotd', ['--config', join(directory, 'knot.conf')], { stdio: 'ignore' });
+    const askSecondary = () => first.dig('shop.example', '-p', String(port));
+    await expect.poll(askSecondary, SOON).toBe('192.0.2.9');
+    await serve(first, [zoneOf('shop.example', '@ A 192.0.2.10', key.privateKeyPem)], transfers);
+    await expect.poll(askSecondary, SOON).toBe('192.0.2.10');
+  });
+
+  it('fail only their health check while the node shuts down', async () => {
+    void second.part.drain();
+    await expect.poll(() => second.reconcile().then(() => second.dig(DNS_HEALTH.name, 'TXT')), SOON).toBe('');
+    expect(await second.dig('shop.example')).toBe('192.0.2.8');
+  });
+
+  it('leave no process and no key behind when the role is removed', async () => {
+    const pid = await first.findPid();
+    await first.restartAgent();
+    expect(await first.apply({ sections: {} })).toEqual({});
+    expect([await readdir(first.directory), existsSync(`/proc/${pid}/task/${pid}/fd/0`)]).toEqual([[], false]);
+  });
+});

@@ -1,0 +1,104 @@
+import { type DnsSection, FAILED_ZONES_REPORTED, type ObservedNameServer, type ServedZone } from '#libs/contracts';
+import { renderKnot } from '#libs/dns';
+import type { Clock } from '../shared/clock.js';
+import { oneLine } from '../shared/one-line.js';
+import type { KnotTools } from './knot-tools.js';
+import { ZoneFiles } from './zone-files.js';
+
+export interface ServedZonesOptions {
+  readonly directory: string;
+  /** Each as `ADDRESS@PORT`. */
+  readonly listen: readonly string[];
+  readonly clock: Clock;
+}
+
+interface FailedZone {
+  readonly zone: ServedZone;
+  readonly message: string;
+}
+
+const RETRY_MS = 60_000;
+const NOT_LOADED = "Knot has not loaded or signed it. The reason is in Knot's log on the node";
+
+/** Gives Knot its zones, and finds out which of them it really serves. A zone that fails does not affect the others. */
+export class ServedZones {
+  private readonly files: ZoneFiles;
+  private last: { readonly section: DnsSection; readonly isReady: boolean } | null = null;
+  /** An earlier agent can have ended between writing the files and reloading. */
+  private isReloadDue = true;
+  /** The zones whose files are newer than what Knot has loaded, and those that have not been checked, by domain. */
+  private readonly unloaded = new Set<string>();
+  private readonly unchecked = new Set<string>();
+  private readonly failed = new Map<string, FailedZone>();
+  private retryAtMs = 0;
+
+  constructor(
+    private readonly options: ServedZonesOptions,
+    private readonly tools: KnotTools,
+  ) {
+    this.files = new ZoneFiles(options.directory, tools);
+  }
+
+  listFailed(): ObservedNameServer['failedZones'] {
+    const reported = [...this.failed.values()].slice(0, FAILED_ZONES_REPORTED);
+    return reported.map(({ zone, message }) => ({ id: zone.id, message: oneLine(message, 300) }));
+  }
+
+  /** Writes what has changed since the last call. Returns true if anything has. */
+  async write(section: DnsSection, isReady: boolean): Promise<boolean> {
+    const { directory, listen, clock } = this.options;
+    const isRetry = this.failed.size > 0 && clock.monotonicMs() >= this.retryAtMs;
+    if (this.last?.section === section && this.last.isReady === isReady && !isRetry) return false;
+    if (this.last === null) this.checkAgain(section);
+    if (isRetry) for (const { zone } of this.failed.values()) await this.files.distrust(zone);
+    if (isRetry || this.failed.size === 0) this.retryAtMs = clock.monotonicMs() + RETRY_MS;
+    const { changed, faults } = await this.files.writeZones(section.zones);
+    for (const { domain } of changed) this.unloaded.add(domain);
+    for (const domain of this.failed.keys()) this.unchecked.add(domain);
+    this.failed.clear();
+    for (const zone of section.zones) {
+      const message = faults.get(zone.domain);
+      if (message !== undefined) this.failed.set(zone.domain, { zone, message });
+    }
+    const isConfigurationNew = await this.files.writeConfiguration(renderKnot(section, { directory, listen, isReady }));
+    this.isReloadDue ||= isConfigurationNew;
+    this.last = { section, isReady };
+    return !isRetry && (isConfigurationNew || changed.length > 0);
+  }
+
+  /** A Knot that has just started has read all files. */
+  noteStart(section: DnsSection): void {
+    this.isReloadDue = false;
+    this.unloaded.clear();
+    this.checkAgain(section);
+  }
+
+  /** Makes the running Knot load what was written, and checks the result. */
+  async load({ zones }: DnsSection): Promise<void> {
+    if (this.isReloadDue) await this.tools.reload();
+    this.isReloadDue = false;
+    await this.files.removeExcept(zones);
+    if (this.unloaded.size === 0 && this.unchecked.size === 0) return;
+    const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
+    const domains = due.map(({ domain }) => domain);
+    await this.tools.reloadZones(domains.filter((domain) => this.unloaded.has(domain)));
+    const serials = await this.tools.readSerials(domains);
+    for (const zone of due) {
+      if (this.failed.has(zone.domain) || (serials.get(zone.domain) ?? -1) >= zone.serial) continue;
+      const fault = this.failed.size < FAILED_ZONES_REPORTED ? await this.tools.checkZone(zone.domain) : null;
+      this.failed.set(zone.domain, { zone, message: fault ?? NOT_LOADED });
+    }
+    this.unloaded.clear();
+    this.unchecked.clear();
+  }
+
+  async removeAll(): Promise<void> {
+    await this.files.removeAll();
+    this.last = null;
+    this.failed.clear();
+  }
+
+  private checkAgain({ zones }: DnsSection): void {
+    for (const { domain } of zones) this.unchecked.add(domain);
+  }
+}

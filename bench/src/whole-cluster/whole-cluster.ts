@@ -1,0 +1,32 @@
+import { runIsolated } from '../../../test/install/support/isolation.js';
+import { readFigure } from '../../../test/whole-cluster/trials/figures.js';
+import type { Bench } from '../bench.js';
+
+const PREPARE = new URL('../../../test/whole-cluster/prepare.js', import.meta.url);
+
+export const wholeCluster: Bench = {
+  name: 'whole-cluster',
+  about: 'what reboots, upgrades and the switchover of a store cost the visitors of a site, compared with a power cut',
+  async run() {
+    const status = await runIsolated(PREPARE, ['store-gaps', 'reboot', 'upgrade'], process.stderr);
+    if (status !== 0) throw new Error('A trial failed. Its reason is printed above.');
+    return [
+      {
+        name: 'planned-failures',
+        unit: 'requests',
+        ours: readFigure('planned-failures'),
+        peer: readFigure('power-cut-failures'),
+        peerName: "a power cut of the store's holder",
+        maxRatio: 0,
+      },
+      {
+        name: 'store-switchover',
+        unit: 's',
+        ours: readFigure('store-switchover-seconds'),
+        peer: readFigure('store-power-cut-seconds'),
+        peerName: "a power cut of the store's holder",
+        maxRatio: 0.3,
+      },
+    ];
+  },
+};

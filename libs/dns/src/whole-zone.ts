@@ -1,0 +1,80 @@
+import { isIPv6 } from 'node:net';
+import type { ServedRecord } from '#libs/contracts';
+import { isInZone, toRelative } from './names.js';
+import { DEFAULT_TTL_SECONDS, type DnsRecord } from './records.js';
+
+/** Short, so that visitors follow a site to another virtual IP within minutes. */
+const ADDRESS_TTL_SECONDS = 300;
+/** Refresh, retry and expiry for secondaries, and how long resolvers remember that a name does not exist. */
+const SOA_TIMES = '3600 600 1209600 300';
+
+/** What the derived records of a zone depend on. */
+export interface ZoneContext {
+  readonly zone: string;
+  /** The host names that the site answers to, including those with `www.` or `*.`. */
+  readonly siteNames: readonly string[];
+  readonly siteAddress: string;
+  readonly nameServers: readonly string[];
+  readonly nameServerAddresses: readonly string[];
+}
+
+const isAddress = ({ type }: DnsRecord): boolean => type === 'A' || type === 'AAAA';
+
+/** Lists the records that follow from the site and the DNS service. The owner's addresses, aliases and delegations win. */
+export function deriveRecords(context: ZoneContext, own: readonly DnsRecord[]): DnsRecord[] {
+  const { zone, siteNames, siteAddress, nameServers, nameServerAddresses } = context;
+  const taken = new Set(own.filter((record) => isAddress(record) || record.type === 'CNAME').map(({ name }) => name));
+  const delegated = own.filter(({ type }) => type === 'NS').map(({ name }) => name);
+  const hosts = new Map([
+    ...siteNames.map((host) => [host, [siteAddress]] as const),
+    ...nameServers.map((host) => [host, nameServerAddresses] as const),
+  ]);
+  const records = nameServers.map((host): DnsRecord => ({
+    name: '@',
+    type: 'NS',
+    ttl: DEFAULT_TTL_SECONDS,
+    value: `${host}.`,
+  }));
+  for (const [host, addresses] of hosts) {
+    const name = toRelative(host, zone);
+    if (!isInZone(host, zone) || taken.has(name) || delegated.some((child) => isInZone(name, child))) continue;
+    for (const value of addresses)
+      records.push({ name, type: isIPv6(value) ? 'AAAA' : 'A', ttl: ADDRESS_TTL_SECONDS, value });
+  }
+  return records;
+}
+
+/** Drops the addresses that would be derived anyway, so that an imported zone goes on following its site. */
+export function withoutDerived(context: ZoneContext, records: readonly DnsRecord[]): DnsRecord[] {
+  const others = records.filter((record) => !isAddress(record));
+  const listAddresses = (list: readonly DnsRecord[], name: string): string =>
+    list
+      .filter((one) => one.name === name && isAddress(one))
+      .map(({ value }) => value)
+      .sort()
+      .join();
+  const derived = deriveRecords(context, others);
+  const dropped = new Set(
+    derived.map(({ name }) => name).filter((name) => listAddresses(derived, name) === listAddresses(records, name)),
+  );
+  return records.filter((record) => !isAddress(record) || !dropped.has(record.name));
+}
+
+/** Lists everything that the name servers answer. `contact` is a mail address. */
+export function listAllRecords(
+  context: ZoneContext,
+  own: readonly DnsRecord[],
+  { serial, contact }: { readonly serial: number; readonly contact: string },
+): ServedRecord[] {
+  const [user = '', host = ''] = contact.split('@');
+  const value = `${context.nameServers[0] ?? ''}. ${user.replaceAll('.', '\\.')}.${host}. ${serial} ${SOA_TIMES}`;
+  const records = [...deriveRecords(context, own), ...own];
+  // The records of one name and type must share a TTL (RFC 2181 section 5.2).
+  const ttls = new Map<string, number>();
+  const keyOf = ({ name, type }: DnsRecord): string => `${name} ${type}`;
+  for (const record of records) ttls.set(keyOf(record), Math.min(record.ttl, ttls.get(keyOf(record)) ?? Infinity));
+  return [
+    { name: '@', type: 'SOA', ttl: DEFAULT_TTL_SECONDS, value },
+    ...records.map((record) => ({ ...record, ttl: ttls.get(keyOf(record)) ?? record.ttl })),
+  ];
+}

@@ -1,0 +1,42 @@
+import { execFileSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { readZoneFile, renderZoneFile } from './zone-file.js';
+
+const ZONE = 'shop.example';
+const HEAD = `@ 86400 IN SOA ns1.example.net. admin.example.net. ( 2026122801 ; serial
+  1d 2h 4w 30m )
+@ 86400 NS ns1.example.net.
+`;
+
+/** Returns the records as BIND reads them, in its own order and spelling. */
+const readWithBind = (text: string): string =>
+  execFileSync('/bin/sh', ['-c', `cat | named-compilezone -q -i none -k ignore -o - ${ZONE} /dev/stdin`], {
+    input: text,
+  }).toString();
+
+describe('a zone file is read as BIND reads it', () => {
+  it.each([
+    ['the TTL of the previous record', `${HEAD}a 60 A 192.0.2.1\nb A 192.0.2.2\n\tIN 1w TXT b\nc AAAA ::1\n`],
+    ['$TTL', `$TTL 1h ; default\n${HEAD}a 60 A 192.0.2.1\nb A 192.0.2.2\n$ttl 90\nc IN A 192.0.2.3\n`],
+    ['$ORIGIN', `$ORIGIN example.\n$ORIGIN shop\n${HEAD}$ORIGIN en\n@ MX 10 mail\n  MX 20 @\n* CNAME www\n`],
+    ['a relative target of several labels', `${HEAD}@ MX 10 mail.office\n`],
+    [
+      'the line ends of Windows',
+      `${HEAD}Www A 192.0.2.1 ; note\n\n  AAAA 2001:db8::1\n`.toLowerCase().replaceAll('\n', '\r\n'),
+    ],
+    [
+      'texts',
+      `${HEAD}a TXT "x; y" "(z)"\nb TXT two words;comment\nc TXT ( "\\"\\\\\\065" ; comment\n "größe" )\nd TXT ""\ne TXT a\\;b\\ c\n`,
+    ],
+    [
+      'the other types',
+      `${HEAD}_sip._tcp SRV 0 5 5060 sip\n@ CAA 128 issue "ca.example; a=b"\nteam NS ns.team\nns.team A 192.0.2.9
+team DS 1 13 2 ( ${'ab'.repeat(16)}\n ${'cd'.repeat(16)} )\nhost SSHFP 4 1 ${'0a'.repeat(20)}\n7 PTR host
+_25._tcp TLSA 3 1 1 ${'f0'.repeat(32)}\n@ NAPTR 10 0 "u" "E2U+sip" "!^.*$!sip:a@b!" .\n`,
+    ],
+  ])('with %s', (_what, text) => {
+    const expected = readWithBind(text);
+    expect(expected.trim().split('\n').length).toBeGreaterThan(2);
+    expect(readWithBind(HEAD + renderZoneFile(ZONE, readZoneFile(text, ZONE)))).toBe(expected);
+  });
+});

@@ -1,0 +1,53 @@
+import { DNS_RECORDS_PER_ZONE } from '#libs/contracts';
+import { DnsFault } from './dns-fault.js';
+import { toAbsolute } from './names.js';
+import type { DnsRecord } from './records.js';
+
+const ZONE_MAX_CHARACTERS = 200_000;
+/** All records of one name and type must fit into one DNS message of 65,535 bytes, with their signature. */
+const SET_MAX_CHARACTERS = 32_000;
+
+/** Collects the records of a zone, and refuses each one that does not fit with those before it. */
+export class ZoneRecords {
+  private readonly byName = new Map<string, DnsRecord[]>();
+  private readonly records: DnsRecord[] = [];
+  private characters = 0;
+
+  constructor(private readonly zone: string) {}
+
+  /** A repeated record is dropped, as name servers do. */
+  add(record: DnsRecord): void {
+    const { name, type, value } = record;
+    const others = this.byName.get(name) ?? [];
+    const set = others.filter((other) => other.type === type);
+    if (set.some((other) => other.value === value)) return;
+    const conflict = findConflict(record, others, toAbsolute(name, this.zone));
+    if (conflict !== null) throw new DnsFault(conflict);
+    if (set.reduce((sum, other) => sum + other.value.length, value.length) > SET_MAX_CHARACTERS)
+      throw new DnsFault(`the ${type} records of one name may have ${SET_MAX_CHARACTERS} characters together`);
+    this.characters += value.length;
+    if (this.records.length === DNS_RECORDS_PER_ZONE || this.characters > ZONE_MAX_CHARACTERS)
+      throw new DnsFault(`a zone may have ${DNS_RECORDS_PER_ZONE} records, with ${ZONE_MAX_CHARACTERS} characters`);
+    this.byName.set(name, [...others, record]);
+    this.records.push(record);
+  }
+
+  /** Returns the records in the order in which they were added. */
+  finish(): DnsRecord[] {
+    for (const [name, records] of this.byName) {
+      if (records.some(({ type }) => type === 'DS') && !records.some(({ type }) => type === 'NS'))
+        throw new DnsFault(`${toAbsolute(name, this.zone)} has a DS record, but no NS record that delegates it`);
+    }
+    return this.records;
+  }
+}
+
+function findConflict({ name, type }: DnsRecord, others: readonly DnsRecord[], shownName: string): string | null {
+  if (name === '@' && type === 'CNAME') return 'the domain itself cannot have a CNAME record. Use A and AAAA records';
+  if (name === '@' && type === 'NS') return "the domain's own NS records are the name servers of the DNS service";
+  if (name === '@' && type === 'DS') return "the domain's own DS record belongs at its registrar";
+  if (name.startsWith('*') && type === 'NS') return 'a wildcard cannot have NS records';
+  const [other] = others;
+  if (other === undefined || (type !== 'CNAME' && other.type !== 'CNAME')) return null;
+  return `${shownName} already has a record of the type ${other.type}, and a CNAME must be the only record of its name`;
+}

@@ -1,0 +1,41 @@
+import { type PageFixture, PASSWORD, TOLERATE_SLOW_NODES } from '../fixture.js';
+import { OUTSIDE, startServer, startSshServer } from '../outside.js';
+
+const EXTERNAL_SERVER = `mariadb-install-db --no-defaults --user=mysql --datadir=/run/directorate-db/data --skip-test-db
+  echo "CREATE USER admin IDENTIFIED BY '${PASSWORD}';
+    GRANT ALL PRIVILEGES ON *.* TO admin WITH GRANT OPTION;" >/run/directorate-db/init.sql
+  ${startServer(
+    3306,
+    'mariadbd --no-defaults --user=mysql --datadir=/run/directorate-db/data --socket=mysqld.sock --skip-name-resolve --init-file=/run/directorate-db/init.sql',
+  )}`;
+const REMOVE_DATABASE = 'directorate sites databases remove shop shop_wp --wait';
+
+/** It needs the site `shop`, and the nodes `node-1`, `db-1` and `db-2`. */
+export const DATABASES: PageFixture = {
+  page: 'databases.md',
+  before: TOLERATE_SLOW_NODES,
+  steps: {
+    'directorate sites databases removed': {
+      before: `directorate sites database-users remove shop shop_wp --wait; ${REMOVE_DATABASE}`,
+      shows: /shop_wp/,
+    },
+    'directorate sites databases dump': { before: 'directorate sites databases add shop shop_wp --wait' },
+    'scp ': {
+      before: async (hosts) => {
+        await hosts.mustRun('db-1', startSshServer('db-1'));
+        await hosts.mustRun(
+          hosts.manager,
+          `echo '${hosts.cluster.agent({ name: 'db-1' }).spec.addresses[0]} db-1' >>/etc/hosts
+          ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cp ~/.ssh/id_ed25519.pub ~/.ssh/authorized_keys
+          echo 'CREATE TABLE posts (title text);' | gzip >old.sql.gz`,
+        );
+      },
+    },
+    'directorate database-services list': { isRepeated: true, shows: /^(?=.*\bdb-2\b).* up\b/m },
+    'directorate database-services update main --node db-2': { before: (hosts) => hosts.powerOff('db-1') },
+    'directorate database-services add hosted': { before: (hosts) => hosts.mustRun(OUTSIDE, EXTERNAL_SERVER) },
+    'directorate sites databases add shop shop_wp --service': {
+      before: `${REMOVE_DATABASE}; directorate sites databases purge shop_wp --confirm shop_wp --wait`,
+    },
+  },
+};

@@ -1,0 +1,106 @@
+import { writeCpanelSettings } from '../../scenarios/hosting/cpanel-backup.js';
+import { firstOf, PASSWORD, type Tour } from '../fixture.js';
+
+const INVITATION = '10.77.0.1:7443 --fingerprint 5f1c… --token dj_…';
+
+export const SITES: Tour = {
+  name: 'sites',
+  network: '10.0.0',
+  hosts: { 'node-1': ['director', 'storage', 'app-server'], 'node-2': ['app-server'] },
+  needsWordpress: true,
+  pages: [
+    {
+      page: 'sites.md',
+      before: `directorate addresses add 10.0.0.80 --wait
+        directorate stores add main --node node-1 --size 100G --wait
+        directorate database-services add main --node node-2 --wait`,
+      steps: {
+        'directorate sites import shop cpmove-shop': {
+          before: async (hosts) => {
+            await writeCpanelSettings('/srv/imports/cpmove-shop', {
+              'mysql/moved_wp.sql': 'CREATE TABLE posts (title text);',
+              'homedir/public_html/blog/index.html': 'The blog',
+            });
+            await hosts.mustRun(
+              hosts.manager,
+              `tar -C /srv/imports --remove-files -czf /srv/imports/cpmove-shop.tar.gz cpmove-shop
+              directorate sites update shop --domains moved.example --wait`,
+            );
+          },
+        },
+        'directorate sites import shop': {
+          before: `mkdir -p public_html; echo 'The shop' >public_html/index.html
+            tar -czf /srv/imports/backup-shop.tar.gz public_html`,
+        },
+        'directorate users grant': { before: `echo ${PASSWORD} | directorate users add ada --role viewer` },
+      },
+    },
+    {
+      page: 'applications.md',
+      before: `directorate cluster rolling-apply --min-healthy half
+        directorate sites update blog --domains former-blog.example --wait`,
+    },
+  ],
+};
+
+export const DNS: Tour = {
+  name: 'dns',
+  network: '192.0.2',
+  hosts: { 'node-1': ['director', 'storage', 'app-server'], 'node-2': ['app-server'] },
+  pages: [
+    {
+      page: 'dns.md',
+      before: `directorate addresses add 192.0.2.80 --wait
+        directorate stores add main --node node-1 --size 100G --wait
+        directorate sites add shop.example --wait`,
+      steps: {
+        'directorate sites dns records': { shows: /^www +A .* 192\.0\.2\.80$/m },
+        'directorate sites dns update shop shop.example --zone-file': {
+          before: `echo '@ 1h IN MX 10 mail.example.net.' >shop.example.db`,
+        },
+        'directorate sites dns show': { isRepeated: true, shows: /Every name server has the zone/ },
+        'directorate sites dns-services update': { stdin: 'b25seSBmb3IgdGhlIHRvdXIgb2YgdGhlIGd1aWRlcw==\n' },
+      },
+    },
+  ],
+};
+
+export const STORAGE: Tour = {
+  name: 'storage',
+  network: '10.77.0',
+  hosts: { 'web-1': ['director', 'app-server'], 'storage-1': ['standby'], 'node-1': [], 'node-2': [] },
+  bundledAgents: ['node-1', 'node-2'],
+  pages: [
+    {
+      page: 'nodes.md',
+      steps: {
+        'directorate-agent setup': { on: 'node-1' },
+        "directorate nodes add '": { fill: { "'dk1.571.…'": 'echo KEY-OF-NODE-1' } },
+        'directorate nodes test': { fill: { "'dk1.571.…'": 'echo KEY-OF-NODE-2' } },
+        'directorate-agent ask': {
+          on: 'node-2',
+          fill: { [INVITATION]: `directorate nodes invite | sed -n '0,/.*directorate-agent ask /s///p'` },
+        },
+        'directorate nodes add --request': { fill: { ID: firstOf('nodes requests') } },
+        'directorate nodes remove node-1 --force': {
+          before: async (hosts) => {
+            const key = await hosts.cluster.agent({ name: 'node-1' }).joinKey();
+            await hosts.mustRun(hosts.manager, `directorate nodes add '${key}' --roles app-server --wait`);
+            await hosts.powerOff('node-1');
+          },
+        },
+        'directorate-agent leave': { on: 'node-2', shows: /has left the cluster/ },
+      },
+    },
+    {
+      page: 'storage.md',
+      steps: {
+        'directorate sites move shop blog --to fast --dry-run': {
+          before: `directorate addresses add 10.77.0.80 --wait
+            directorate stores add fast --node storage-1 --size 100G --wait
+            for site in shop blog; do directorate sites add $site.example --wait; done`,
+        },
+      },
+    },
+  ],
+};

@@ -1,0 +1,83 @@
+import type { Schemas } from '#libs/api-client';
+import { eventually, sleep } from '../../scenarios/support/scenario.js';
+import type { ClientKind } from '../clients/attempt.js';
+import type { Clients } from '../clients/clients.js';
+import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { compareStored } from './observations.js';
+
+/** How long an accepted SMS may wait for the provider once the cluster has recovered. */
+const SMS_DELAY_MS = 120_000;
+const POLL_MS = 3000;
+
+interface Stored {
+  readonly file: readonly string[];
+  readonly row: readonly string[];
+  readonly cronRuns: readonly string[];
+}
+
+const readAgain = async <T>(what: string, read: () => Promise<T>): Promise<T> =>
+  (await eventually(`reading ${what}`, RECOVERY_MS, read, POLL_MS)).value;
+
+const describe = (what: string, keys: readonly string[]): string[] =>
+  keys.length === 0 ? [] : [`${what} (${keys.length}): ${keys.slice(0, 5).join(', ')}`];
+
+/** Reads back everything that the cluster has acknowledged, through the same interfaces that the clients use. */
+export class Audit {
+  /** The SMS that are missing or doubled at the provider, and that the cluster itself lists as being in doubt. */
+  readonly textsInDoubt = new Set<string>();
+
+  constructor(
+    private readonly cluster: WholeCluster,
+    private readonly clients: Clients,
+  ) {}
+
+  /** Returns a sentence for each kind of data that is lost or doubled. */
+  async findViolations(): Promise<string[]> {
+    const succeeded = this.clients.attempts.filter(({ failure }) => failure === null);
+    const keysOf = (kind: ClientKind): string[] => succeeded.filter((one) => one.kind === kind).map(({ key }) => key);
+    const site = await readAgain('the site', async () => JSON.parse(await this.clients.visit('/stored.php')) as Stored);
+    const results = {
+      'lines in a file': compareStored(keysOf('file'), site.file),
+      'database rows': compareStored(keysOf('row'), site.row),
+      'cron runs': compareStored([], site.cronRuns),
+      uploads: compareStored(keysOf('upload'), await readAgain('the uploads', () => this.clients.listUploads())),
+      changes: compareStored(keysOf('change'), await readAgain('the policies', () => this.listPolicies())),
+      SMS: await this.compareMessages(keysOf('sms')),
+    };
+    return Object.entries(results).flatMap(([what, { lost, doubled }]) => [
+      ...describe(`Lost ${what}`, lost),
+      ...describe(`Doubled ${what}`, doubled),
+    ]);
+  }
+
+  private async listPolicies(): Promise<string[]> {
+    const names: string[] = [];
+    for (let query = ''; ;) {
+      const { items, page } = await this.cluster.api.get<{ items: { name: string }[]; page: Schemas['PageLinks'] }>(
+        `/policies?limit=500${query}`,
+      );
+      names.push(...items.map(({ name }) => name));
+      if (page.next === null) return names;
+      query = `&cursor=${encodeURIComponent(page.next)}`;
+    }
+  }
+
+  private async compareMessages(texts: readonly string[]): Promise<ReturnType<typeof compareStored>> {
+    const deadlineMs = Date.now() + SMS_DELAY_MS;
+    for (;;) {
+      const { lost, doubled } = compareStored(texts, this.clients.deliveredTexts);
+      const secret = { lost: await this.dropThoseInDoubt(lost), doubled: await this.dropThoseInDoubt(doubled) };
+      if (secret.lost.length + secret.doubled.length === 0 || Date.now() > deadlineMs) return secret;
+      await sleep(POLL_MS);
+    }
+  }
+
+  private async dropThoseInDoubt(texts: readonly string[]): Promise<string[]> {
+    for (const text of texts.filter((one) => !this.textsInDoubt.has(one))) {
+      const path = `/sms/messages/${this.clients.messageIds.get(text) ?? ''}`;
+      const message = await this.cluster.api.get<Schemas['SmsMessageView']>(path).catch(() => null);
+      if (message?.state === 'uncertain' || message?.doubled === true) this.textsInDoubt.add(text);
+    }
+    return texts.filter((text) => !this.textsInDoubt.has(text));
+  }
+}

@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import type { Attempt, ClientKind } from '../clients/attempt.js';
+import { compareStored, findTwoWriters, findWrongHealth, measureGapMs } from './observations.js';
+
+/** One attempt each second, from second 0 to second 59. */
+const everySecond = (kind: ClientKind, fails: (second: number) => boolean = () => false): Attempt[] =>
+  Array.from({ length: 60 }, (_, second) => ({
+    kind,
+    key: String(second),
+    fromMs: second * 1000,
+    toMs: second * 1000 + 100,
+    failure: fails(second) ? 'status 503' : null,
+  }));
+
+describe('measureGapMs', () => {
+  it('measures from the last success before an outage to the first after it', () => {
+    const attempts = [...everySecond('page', (second) => second > 10 && second < 20), ...everySecond('row')];
+    expect(measureGapMs(attempts, 'page', { fromMs: 0, toMs: 60_000 })).toBe(10_000);
+    expect(measureGapMs(attempts, 'row', { fromMs: 0, toMs: 60_000 })).toBe(1000);
+  });
+
+  it('counts an outage that has not ended', () => {
+    const attempts = everySecond('page', (second) => second > 30);
+    expect(measureGapMs(attempts, 'page', { fromMs: 0, toMs: 50_100 })).toBe(20_000);
+  });
+});
+
+describe('findTwoWriters', () => {
+  const replies = (...list: [number, string][]) => list.map(([atMs, mac]) => ({ atMs, mac, address: '10.0.0.5' }));
+
+  it('accepts a role that moves and later returns', () => {
+    expect(findTwoWriters(replies([0, 'a'], [1000, 'b'], [2000, 'b'], [9000, 'a']))).toEqual([]);
+  });
+
+  it('reports two nodes that both reply', () => {
+    const found = findTwoWriters(replies([0, 'a'], [1000, 'a'], [1001, 'b'], [2000, 'a'], [2001, 'b']));
+    expect(found).toEqual([expect.stringContaining('both had 10.0.0.5')]);
+  });
+});
+
+describe('findWrongHealth', () => {
+  const outage = [...everySecond('page'), ...everySecond('row', (second) => second >= 20)];
+
+  it('reports "up" in a lasting outage, but not while the cluster may still be noticing it', () => {
+    expect(findWrongHealth([{ atMs: 30_000, state: 'up', reason: '' }], outage)).toEqual([]);
+    expect(findWrongHealth([{ atMs: 45_000, state: 'up', reason: '' }], outage)).toEqual([
+      expect.stringContaining('not served: row'),
+    ]);
+  });
+
+  it('reports "down" only if every client was served', () => {
+    const down = [{ atMs: 45_000, state: 'down', reason: 'No store.' }];
+    expect(findWrongHealth(down, outage)).toEqual([]);
+    expect(findWrongHealth(down, everySecond('page'))).toEqual([expect.stringContaining('No store.')]);
+  });
+});
+
+describe('compareStored', () => {
+  it('finds lost and doubled keys, and accepts keys that were stored but not acknowledged', () => {
+    expect(compareStored(['a', 'b', 'c'], ['a', 'c', 'c', 'd'])).toEqual({ lost: ['b'], doubled: ['c'] });
+  });
+});

@@ -1,0 +1,89 @@
+/** Judges what the clients have recorded. */
+import {
+  type ArpReply,
+  type Attempt,
+  CLIENT_KINDS,
+  type ClientKind,
+  type HealthSample,
+  type Period,
+} from '../clients/attempt.js';
+
+/** How long `health` may lag behind: a report expires after ten seconds, and a check needs three failures. */
+const HEALTH_LAG_MS = 20_000;
+/** How long the clients must go on contradicting a response of `health` after it. */
+export const HEALTH_LEAD_MS = 3000;
+/** A writer role never moves to another node and back this quickly. */
+const ALTERNATION_MS = 2500;
+
+const overlaps = (attempt: Attempt, { fromMs, toMs }: Period): boolean =>
+  attempt.toMs >= fromMs && attempt.fromMs <= toMs;
+
+/** Returns the longest time within the period in which no attempt of this kind succeeded. */
+export function measureGapMs(attempts: readonly Attempt[], kind: ClientKind, { fromMs, toMs }: Period): number {
+  const successes = attempts
+    .filter(
+      (attempt) => attempt.kind === kind && attempt.failure === null && attempt.toMs >= fromMs && attempt.toMs <= toMs,
+    )
+    .map((attempt) => attempt.toMs)
+    .sort((one, other) => one - other);
+  const ends = [...successes, toMs];
+  return Math.max(...ends.map((endMs, index) => endMs - (ends[index - 1] ?? fromMs)));
+}
+
+export const listFailures = (attempts: readonly Attempt[], kind: ClientKind, period: Period): Attempt[] =>
+  attempts.filter((attempt) => attempt.kind === kind && attempt.failure !== null && overlaps(attempt, period));
+
+/** Reports each address for which two nodes replied in turn. */
+export function findTwoWriters(replies: readonly ArpReply[]): string[] {
+  const violations = new Map<string, string>();
+  /** For each address, the last reply, and the last reply of another node before it. */
+  const seen = new Map<string, { readonly last: ArpReply; readonly former: ArpReply | undefined }>();
+  for (const reply of replies) {
+    const { address, mac, atMs } = reply;
+    const { last, former } = seen.get(address) ?? {};
+    const isOtherNode = last !== undefined && last.mac !== mac;
+    if (isOtherNode && former?.mac === mac && atMs - former.atMs <= ALTERNATION_MS) {
+      violations.set(address, `${mac} and ${last.mac} both had ${address} at ${new Date(atMs).toISOString()}.`);
+    }
+    seen.set(address, { last: reply, former: isOtherNode ? last : former });
+  }
+  return [...violations.values()];
+}
+
+/**
+ * Reports the first response of `health` that said `up` in the middle of an outage, and the first that said `down` while
+ * every client was served.
+ */
+export function findWrongHealth(samples: readonly HealthSample[], attempts: readonly Attempt[]): string[] {
+  const violations = new Map<string, string>();
+  for (const { atMs, state, reason } of samples) {
+    if (violations.has(state)) continue;
+    const period = { fromMs: atMs - HEALTH_LAG_MS, toMs: atMs + HEALTH_LEAD_MS };
+    const near = attempts.filter((attempt) => overlaps(attempt, period));
+    const unserved = CLIENT_KINDS.filter(
+      (kind) =>
+        near.some((one) => one.kind === kind) && measureGapMs(near, kind, period) === period.toMs - period.fromMs,
+    );
+    const said = `health said ${state} at ${new Date(atMs).toISOString()}`;
+    if (state === 'up' && unserved.length > 0) {
+      violations.set(state, `${said}, but these clients were not served: ${unserved.join(', ')}.`);
+    }
+    const isAllServed =
+      near.length > 0 && near.every((one) => one.failure === null && one.toMs - one.fromMs < HEALTH_LEAD_MS);
+    if (state === 'down' && isAllServed) violations.set(state, `${said}, but every client was served: ${reason}`);
+  }
+  return [...violations.values()];
+}
+
+/** Compares the acknowledged keys with those that the cluster has now. Keys that were never acknowledged may be there. */
+export function compareStored(
+  acknowledged: readonly string[],
+  stored: readonly string[],
+): { readonly lost: string[]; readonly doubled: string[] } {
+  const counts = new Map<string, number>();
+  for (const key of stored) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return {
+    lost: acknowledged.filter((key) => !counts.has(key)),
+    doubled: [...counts].filter(([, count]) => count > 1).map(([key]) => key),
+  };
+}

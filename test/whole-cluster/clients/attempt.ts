@@ -1,0 +1,35 @@
+/**
+ * What the clients do: fetch a static page, let PHP append to a file or insert a row, upload a file by SFTP, send an
+ * SMS, and change the configuration.
+ */
+export const CLIENT_KINDS = ['page', 'file', 'row', 'upload', 'sms', 'change'] as const;
+export type ClientKind = (typeof CLIENT_KINDS)[number];
+
+export interface Attempt {
+  readonly kind: ClientKind;
+  /** What the attempt stores. A client that retries uses the same key again. */
+  readonly key: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Null if the cluster acknowledged the attempt. */
+  readonly failure: string | null;
+}
+
+/** A response of `GET /health`. */
+export interface HealthSample {
+  readonly atMs: number;
+  readonly state: string;
+  readonly reason: string;
+}
+
+/** An ARP reply for the address of a writer role. */
+export interface ArpReply {
+  readonly atMs: number;
+  readonly address: string;
+  readonly mac: string;
+}
+
+export interface Period {
+  readonly fromMs: number;
+  readonly toMs: number;
+}

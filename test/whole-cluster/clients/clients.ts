@@ -1,0 +1,175 @@
+import { appendFileSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Schemas } from '#libs/api-client';
+import { SMS_PORTS } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { SWITCH_ADDRESS } from '../../install/support/machine.js';
+import { eventually, sleep, waitUnless } from '../../scenarios/support/scenario.js';
+import { SftpClient } from '../../scenarios/support/sftp-client.js';
+import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { ROLE_ADDRESSES, SITE, SMS, VIRTUAL_IP } from '../cluster/layout.js';
+import { PAGE_TEXT, readUploadAccount, SITE_HOME, SITE_ROOT_FILE, UPLOAD_KEY_FILE } from '../cluster/site.js';
+import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
+import { fetchOnce } from './http.js';
+
+const PROVIDER = fileURLToPath(new URL('../../scenarios/programs/sms-provider.js', import.meta.url));
+/** As long as a browser waits. */
+const PAGE_TIMEOUT_MS = 120_000;
+const SMS_TIMEOUT_MS = 8000;
+const HEALTH_EVERY_MS = 5000;
+
+interface Client {
+  readonly everyMs: number;
+  /** How many attempts may wait at the same time. */
+  readonly maxPending: number;
+  /** If true, a failed attempt is repeated with the same idempotency key, as the manual advises. */
+  readonly isRetried?: boolean;
+  /** Throws unless the cluster acknowledges the attempt. */
+  send(key: string): Promise<unknown>;
+}
+
+/** Uses every service of the cluster from outside without a pause, and records what happens. */
+export class Clients {
+  readonly attempts: Attempt[] = [];
+  readonly healthSamples: HealthSample[] = [];
+  readonly arpReplies: ArpReply[] = [];
+  /** The texts that reached the SMS provider. */
+  readonly deliveredTexts: string[] = [];
+  /** The IDs of the accepted SMS, by their texts. */
+  readonly messageIds = new Map<string, string>();
+  /** Keeps the keys apart from those of an earlier run on the same disks. */
+  private readonly keyPrefix = `k${Date.now().toString(36)}`;
+  private readonly siteRoot = readFileSync(SITE_ROOT_FILE, 'utf8');
+
+  private constructor(
+    private readonly cluster: WholeCluster,
+    private readonly sftp: SftpClient,
+    private readonly uploadAccount: Schemas['UploadAccountView'],
+  ) {}
+
+  /** The SMS provider has to run before the cluster can be healthy, so this also waits for the cluster. */
+  static async start(cluster: WholeCluster): Promise<Clients> {
+    const { value: account } = await eventually('the manager', RECOVERY_MS, () => readUploadAccount(cluster), 3000);
+    const clients = new Clients(cluster, await SftpClient.open(outside, UPLOAD_KEY_FILE), account);
+    await clients.startProvider();
+    await cluster.untilProtected();
+    await eventually('the site to reach its database', RECOVERY_MS, () => clients.visit('/install.php'), 3000);
+    await writeFile(clients.uploadSource, PAGE_TEXT);
+    await clients.watchRoleAddresses();
+    for (const [kind, client] of clients.describe()) void clients.repeat(kind, client);
+    void clients.sampleHealth();
+    return clients;
+  }
+
+  /** Requests a path of the site by HTTPS, and verifies the certificate. */
+  visit(path: string): Promise<string> {
+    const headers = { host: SITE.domain };
+    return fetchOnce({ host: VIRTUAL_IP, servername: SITE.domain, ca: this.siteRoot, path, headers }, PAGE_TIMEOUT_MS);
+  }
+
+  /** Returns the names of the uploaded files that are complete. */
+  async listUploads(): Promise<string[]> {
+    const listing = await this.sftp.run(this.uploadAccount, `ls -l ${SITE_HOME}/uploads\n`);
+    const rows = listing.split('\n').map((line) => line.split(/\s+/));
+    return rows.filter((row) => row[4] === String(PAGE_TEXT.length)).map((row) => row.at(-1) ?? '');
+  }
+
+  /** Adds a line to `clients.log`, which shows a run from the outside. */
+  log(entry: object): void {
+    const line = JSON.stringify({ at: new Date().toISOString(), ...entry });
+    appendFileSync(join(this.cluster.directory, 'clients.log'), `${line}\n`);
+  }
+
+  private get uploadSource(): string {
+    return join(this.cluster.directory, 'upload.txt');
+  }
+
+  private describe(): readonly (readonly [ClientKind, Client])[] {
+    const expectPage = async (path: string, wanted: string): Promise<void> => {
+      const text = await this.visit(path);
+      waitUnless(text === wanted, `a wrong page: ${text.slice(0, 200)}`);
+    };
+    // With -f, sftp waits until the server has flushed the file.
+    const upload = (key: string): Promise<string> =>
+      this.sftp.run(this.uploadAccount, `put -f ${this.uploadSource} ${SITE_HOME}/uploads/${key}\n`);
+    const change = (key: string): Promise<unknown> =>
+      this.cluster.api.send('POST', '/policies', { name: key, spec: {} }, { 'idempotency-key': key });
+    return [
+      ['page', { everyMs: 500, maxPending: 40, send: () => expectPage('/index.html', PAGE_TEXT) }],
+      ['file', { everyMs: 1000, maxPending: 4, send: (key) => expectPage(`/file.php?key=${key}`, 'done') }],
+      ['row', { everyMs: 2000, maxPending: 4, send: (key) => expectPage(`/row.php?key=${key}`, 'done') }],
+      ['upload', { everyMs: 15_000, maxPending: 3, send: upload }],
+      ['sms', { everyMs: 2000, maxPending: 1, isRetried: true, send: (key) => this.sendSms(key) }],
+      ['change', { everyMs: 15_000, maxPending: 1, isRetried: true, send: change }],
+    ];
+  }
+
+  private async sendSms(text: string): Promise<void> {
+    const options = {
+      host: VIRTUAL_IP,
+      port: SMS_PORTS.http,
+      method: 'POST',
+      path: '/messages',
+      auth: `${SMS.account}:${SMS.password}`,
+      headers: { 'content-type': 'application/json', 'idempotency-key': text },
+    };
+    const body = await fetchOnce(options, SMS_TIMEOUT_MS, JSON.stringify({ to: '+447700900123', text }));
+    this.messageIds.set(text, (JSON.parse(body) as { id: string }).id);
+  }
+
+  private async repeat(kind: ClientKind, client: Client): Promise<never> {
+    let pending = 0;
+    const attempt = async (key: string): Promise<void> => {
+      const fromMs = Date.now();
+      const failure = await client.send(key).then(() => null, messageOf);
+      const result = { kind, key, fromMs, toMs: Date.now(), failure };
+      this.attempts.push(result);
+      this.log({ kind, key, ms: result.toMs - fromMs, failure });
+      if (failure === null || client.isRetried !== true) return;
+      await sleep(1000);
+      await attempt(key);
+    };
+    for (let count = 1; ; count += 1) {
+      if (pending < client.maxPending) {
+        pending += 1;
+        void attempt(`${this.keyPrefix}-${kind}-${count}`).finally(() => (pending -= 1));
+      }
+      await sleep(client.everyMs);
+    }
+  }
+
+  private async sampleHealth(): Promise<never> {
+    for (;;) {
+      // A manager that does not respond makes no claim that could be wrong.
+      const health = await this.cluster.api.get<Schemas['HealthView']>('/health').catch(() => null);
+      if (health !== null) {
+        const { state, reason } = health;
+        this.healthSamples.push({ atMs: Date.now(), state, reason });
+        this.log({ kind: 'health', state, reason });
+      }
+      await sleep(HEALTH_EVERY_MS);
+    }
+  }
+
+  private async startProvider(): Promise<void> {
+    const onLine = (line: string, stream: string): void => {
+      const entry = stream === 'stdout' ? (JSON.parse(line) as { text?: string }) : { error: line };
+      if ('text' in entry) this.deliveredTexts.push(entry.text);
+      this.log({ kind: 'provider', entry });
+    };
+    await outside.spawn([process.execPath, PROVIDER, SWITCH_ADDRESS, String(SMS.providerPort)], { onLine });
+  }
+
+  /** Asks by broadcast who has each role's address, so that every node that has it replies. */
+  private async watchRoleAddresses(): Promise<void> {
+    for (const address of Object.values(ROLE_ADDRESSES)) {
+      const onLine = (line: string): void => {
+        const [, mac] = /reply from \S+ \[([\da-f:]+)\]/i.exec(line) ?? [];
+        if (mac !== undefined) this.arpReplies.push({ atMs: Date.now(), address, mac });
+      };
+      await outside.spawn(['arping', '-b', '-I', 'br0', address], { onLine });
+    }
+  }
+}

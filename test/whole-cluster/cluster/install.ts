@@ -1,0 +1,50 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { basename } from 'node:path';
+import type { Grounds } from '../../install/support/grounds.js';
+import { CA_FILE as CA_ON_MANAGER } from '../../install/support/installation.js';
+import { Machine } from '../../install/support/machine.js';
+import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
+import { baseOf, CA_FILE, CLUSTER_DIRECTORY, TOKEN_FILE, WholeCluster } from './cluster.js';
+import { SERVERS, WITNESS } from './layout.js';
+
+const SERVER_PACKAGES =
+  `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light php-fpm
+  mariadb-server mariadb-backup socat php-mysql proftpd-core proftpd-mod-crypto`.replaceAll(/\s+/g, ' ');
+
+/** Installs the packages on three empty Debian machines. */
+export async function installCluster(grounds: Grounds, say: (line: string) => void): Promise<WholeCluster> {
+  await rm(CLUSTER_DIRECTORY, { recursive: true, force: true });
+  await mkdir(CLUSTER_DIRECTORY, { recursive: true });
+  say('Install the packages on two servers and a witness');
+  const [witness, first, second] = await Promise.all([
+    installWitness(grounds),
+    installServer(grounds, SERVERS[0]),
+    installServer(grounds, SERVERS[1]),
+  ]);
+  await first.run(`directorate-setup --name main --topology one-nic --quorum-ip ${first.address} --yes`);
+  await second.run('directorate-setup --name spare --yes');
+  const { token } = JSON.parse(await first.run('directorate-manager token whole-cluster')) as { token: string };
+  await writeFile(TOKEN_FILE, token, { mode: 0o600 });
+  await writeFile(CA_FILE, await first.run(`cat ${CA_ON_MANAGER}`));
+
+  say('Boot the servers with a kernel of their own');
+  await Promise.all(
+    [first, second].map((server) => server.run('sync').then(() => server.installKernel(USER_MODE_LINUX))),
+  );
+  return new WholeCluster(grounds, [first, second], witness);
+}
+
+async function installWitness(grounds: Grounds): Promise<Machine> {
+  const machine = await Machine.make(WITNESS.name, WITNESS.address, baseOf(grounds));
+  await machine.receive(grounds.packages.filter((file) => /^directorate-(runtime|agent)_/.test(basename(file))));
+  await machine.run('apt install ./directorate-*.deb etcd-server && systemctl disable --now etcd');
+  return machine;
+}
+
+async function installServer(grounds: Grounds, { name, address }: (typeof SERVERS)[number]): Promise<Machine> {
+  const machine = await Machine.make(name, address, baseOf(grounds));
+  await machine.receive(grounds.packages);
+  await machine.run(`apt install ./directorate-*.deb ${SERVER_PACKAGES}`);
+  await machine.run('systemctl disable --now etcd mariadb proftpd');
+  return machine;
+}

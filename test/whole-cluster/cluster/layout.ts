@@ -1,0 +1,21 @@
+/** Two servers that do everything, and a witness: the fewest nodes that survive the loss of any one without a person. */
+export const SERVERS = [
+  { name: 'server-1', address: '10.77.0.11' },
+  { name: 'server-2', address: '10.77.0.12' },
+] as const;
+export const WITNESS = { name: 'witness', address: '10.77.0.13' } as const;
+
+export const VIRTUAL_IP = '10.77.0.80';
+/** The addresses of the writer roles, by the roles' names. */
+export const ROLE_ADDRESSES = {
+  manager: '10.77.0.5',
+  'store-main': '10.77.0.6',
+  'database-main': '10.77.0.7',
+} as const;
+
+export const SITE = { name: 'shop', domain: 'shop.example', databasePassword: 'a-password-for-the-lab' } as const;
+export const SMS = { account: 'shop', password: 'secret-8', providerPort: 2775 } as const;
+
+/** Longer than the defaults, because each server has a single CPU and slow system calls. */
+export const OUTAGE_TOLERANCE_SECONDS = 30;
+export const VRRP_ADVERT_MS = 1000;

@@ -1,0 +1,61 @@
+import { randomInt } from 'node:crypto';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+
+export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
+       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--only KIND,…] [OPTIONS]
+
+  --packages DIR   use packages that are already built
+  --resume         boot the disks of the last run, instead of installing again
+  --keep           leave the machines running at the end, until Ctrl-C`;
+
+export interface Options {
+  /** The trials to run. An empty list means all except `store-gaps` and `chaos`. */
+  readonly trials: readonly string[];
+  /** A directory with built packages. If undefined, the packages are built first. */
+  readonly packages: string | undefined;
+  readonly isResumed: boolean;
+  readonly isKept: boolean;
+  readonly chaos: ChaosOptions;
+}
+
+/** The chaos run ends when either of its limits is reached. */
+export interface ChaosOptions {
+  readonly minutes: number;
+  readonly faults: number;
+  readonly seed: number;
+  /** The kinds of fault to choose from. An empty list means all. */
+  readonly kinds: readonly string[];
+}
+
+const DEFAULT_MINUTES = 30;
+
+/** Throws for unknown arguments. */
+export function readOptions(args: readonly string[]): Options {
+  const text = { type: 'string' } as const;
+  const flag = { type: 'boolean', default: false } as const;
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { packages: text, resume: flag, keep: flag, minutes: text, faults: text, seed: text, only: text },
+  });
+  const faults = readWholeNumber('faults', values.faults);
+  return {
+    trials: positionals,
+    packages: values.packages === undefined ? undefined : resolve(values.packages),
+    isResumed: values.resume,
+    isKept: values.keep,
+    chaos: {
+      minutes: readWholeNumber('minutes', values.minutes) ?? (faults === undefined ? DEFAULT_MINUTES : Infinity),
+      faults: faults ?? Infinity,
+      seed: readWholeNumber('seed', values.seed) ?? randomInt(1_000_000),
+      kinds: values.only?.split(',') ?? [],
+    },
+  };
+}
+
+function readWholeNumber(flag: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  if (!/^\d{1,9}$/.test(text)) throw new RangeError(`--${flag} needs a whole number, not "${text}".`);
+  return Number(text);
+}

@@ -1,0 +1,24 @@
+/**
+ * Does everything that needs the Internet, and then starts `main.ts` in the network namespace of the switch, from where
+ * it reaches the cluster and nothing else.
+ */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { LocalPrograms, Runner } from '../../lab/src/index.js';
+import { fetchUserModeLinux } from '../../lab/src/kernel/user-mode-linux.js';
+import { prepare } from '../install/support/grounds.js';
+import { makeSwitch, SWITCH } from '../install/support/machine.js';
+import { INSTALL_STATE } from '../install/support/wishes.js';
+import { readOptions } from './options.js';
+
+const args = process.argv.slice(2);
+const grounds = await prepare({ suite: 'bookworm', packages: readOptions(args).packages }, console.log);
+await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
+await makeSwitch();
+
+const main = [process.execPath, '--enable-source-maps', fileURLToPath(new URL('main.js', import.meta.url))];
+const { status } = spawnSync('nsenter', [`--net=/run/netns/${SWITCH}`, ...main, JSON.stringify(grounds), ...args], {
+  stdio: 'inherit',
+});
+process.exit(status ?? 1);

@@ -1,0 +1,24 @@
+import type { Options } from '../options.js';
+import { chaos } from './chaos.js';
+import type { Trial } from './experiment.js';
+import { FAULTS } from './faults.js';
+import { reboots, switchovers, upgrades } from './planned.js';
+import { blackout, powerCuts } from './power.js';
+import { storeGaps } from './store-gaps.js';
+
+const DEFAULT_TRIALS = [switchovers, powerCuts, reboots, upgrades, blackout];
+const TRIALS = [...DEFAULT_TRIALS, storeGaps, chaos];
+
+/** Returns the trials that the options name, in that order. Throws for an unknown trial or kind of fault. */
+export function selectTrials({ trials, chaos: { kinds } }: Options): readonly Trial[] {
+  const unknownKind = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
+  if (unknownKind !== undefined) {
+    throw new RangeError(`There is no fault ${unknownKind}. Choose from ${Object.keys(FAULTS).join(', ')}.`);
+  }
+  if (trials.length === 0) return DEFAULT_TRIALS;
+  return trials.map((name) => {
+    const trial = TRIALS.find((one) => one.name === name);
+    if (trial !== undefined) return trial;
+    throw new RangeError(`There is no trial ${name}. Choose from ${TRIALS.map((one) => one.name).join(', ')}.`);
+  });
+}

@@ -1,0 +1,96 @@
+import { eventually, expect, sleep, waitUnless } from '../../scenarios/support/scenario.js';
+import { Audit } from '../checks/audit.js';
+import { findTwoWriters, findWrongHealth, HEALTH_LEAD_MS, listFailures, measureGapMs } from '../checks/observations.js';
+import { type Attempt, CLIENT_KINDS, type ClientKind } from '../clients/attempt.js';
+import type { Clients } from '../clients/clients.js';
+import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import type { Options } from '../options.js';
+
+export interface Trial {
+  readonly name: string;
+  readonly about: string;
+  run(experiment: Experiment, options: Options): Promise<void>;
+}
+
+/** What each kind of client saw from the start of an event until the cluster had recovered. */
+export type Impact = Readonly<Record<ClientKind, { readonly gapMs: number; readonly failures: readonly Attempt[] }>>;
+
+/** Causes events on the cluster while the clients use it, and checks the invariants after each. */
+export class Experiment {
+  private readonly audit: Audit;
+  private judgedUntilMs = Date.now();
+
+  constructor(
+    readonly cluster: WholeCluster,
+    private readonly clients: Clients,
+    readonly say: (line: string) => void,
+  ) {
+    this.audit = new Audit(cluster, clients);
+  }
+
+  /** Waits until the cluster says that it is protected, and every client has been served since. */
+  async untilRecovered(): Promise<void> {
+    await this.cluster.untilProtected();
+    await this.untilServed();
+    await this.cluster.untilProtected();
+  }
+
+  /** Waits until each kind of client has begun and completed a request. */
+  async untilServed(): Promise<void> {
+    const sinceMs = Date.now();
+    await eventually('every client to be served', RECOVERY_MS, () => {
+      const served = this.clients.attempts.filter(({ fromMs, failure }) => fromMs >= sinceMs && failure === null);
+      const waiting = CLIENT_KINDS.filter((kind) => !served.some((attempt) => attempt.kind === kind));
+      waitUnless(waiting.length === 0, `not served: ${waiting.join(', ')}`);
+      return Promise.resolve(true);
+    });
+  }
+
+  /** Runs an event that leaves all machines running. Throws if the cluster does not recover or breaks an invariant. */
+  async observe(title: string, event: () => Promise<unknown>): Promise<Impact> {
+    this.say(`  ${title}`);
+    this.clients.log({ kind: 'event', title });
+    const fromMs = Date.now();
+    await event();
+    this.clients.log({ kind: 'event', title: 'The event is over.' });
+    await this.untilRecovered();
+    const period = { fromMs, toMs: Date.now() };
+    const { attempts } = this.clients;
+    const entries = CLIENT_KINDS.map((kind) => [
+      kind,
+      { gapMs: measureGapMs(attempts, kind, period), failures: listFailures(attempts, kind, period) },
+    ]);
+    const impact = Object.fromEntries(entries) as Impact;
+    this.say(`    longest gaps: ${describeImpact(impact)}`);
+    const violations = [...(await this.audit.findViolations()), ...(await this.judgeObservations())];
+    expect(violations.length === 0, `${title}:\n${violations.join('\n')}`);
+    return impact;
+  }
+
+  summarize(): string {
+    const { attempts } = this.clients;
+    const counts = CLIENT_KINDS.map(
+      (kind) => `${kind} ${attempts.filter((one) => one.kind === kind && one.failure === null).length}`,
+    );
+    return `acknowledged so far: ${counts.join(', ')}; SMS reported as in doubt: ${this.audit.textsInDoubt.size}`;
+  }
+
+  private async judgeObservations(): Promise<string[]> {
+    const [fromMs, toMs] = [this.judgedUntilMs, Date.now()];
+    await sleep(HEALTH_LEAD_MS);
+    this.judgedUntilMs = toMs;
+    const { healthSamples, attempts, arpReplies } = this.clients;
+    const samples = healthSamples.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
+    expect(
+      arpReplies.some(({ atMs }) => atMs >= fromMs),
+      'No role address replied to ARP, so two writers would go unseen.',
+    );
+    return [...findTwoWriters(arpReplies), ...findWrongHealth(samples, attempts)];
+  }
+}
+
+const describeImpact = (impact: Impact): string =>
+  CLIENT_KINDS.map((kind) => {
+    const { gapMs, failures } = impact[kind];
+    return `${kind} ${(gapMs / 1000).toFixed(1)} s${failures.length === 0 ? '' : ` (${failures.length} failed)`}`;
+  }).join(', ');

@@ -1,0 +1,135 @@
+import { mustRun } from '../../../lab/src/index.js';
+import type { Machine } from '../../install/support/machine.js';
+import { sleep } from '../../scenarios/support/scenario.js';
+import { outside, type WholeCluster } from '../cluster/cluster.js';
+import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
+
+/** Returns one of the items. The same seed gives the same choices. */
+export type Pick = <T>(items: readonly T[]) => T;
+
+export interface Fault {
+  readonly title: string;
+  /** Causes the fault, and removes its cause after a while. It repairs nothing that the cluster should repair. */
+  inject(): Promise<unknown>;
+}
+
+/** Shorter than the outage tolerance, about as long, and long enough for every role to move. */
+const DURATIONS_SECONDS = [3, OUTAGE_TOLERANCE_SECONDS - 4, OUTAGE_TOLERANCE_SECONDS + 1, 2 * OUTAGE_TOLERANCE_SECONDS];
+const CLOCK_STEPS_SECONDS = [-3600, -40, 40, 3600];
+const FILLER = '/var/filler';
+
+/** The units of the product and of the programs that its agent runs. */
+async function listUnits(machine: Machine): Promise<string[]> {
+  const list = `systemctl list-units 'directorate*' --type service,scope --state running --plain --no-legend`;
+  const lines = (await machine.run(list)).trim().split('\n');
+  return lines.map((line) => line.split(' ')[0] ?? '').sort();
+}
+
+/** Drops the frames from the first machine of each pair to the second. The clients still reach every machine. */
+async function dropTraffic(pairs: readonly (readonly [Machine, Machine])[], seconds: number): Promise<void> {
+  const rules = pairs.map(([from, to]) => `iifname "${from.port}" oifname "${to.port}" drop;`);
+  const table = `table bridge partition { chain forward { type filter hook forward priority 0; ${rules.join(' ')} }; }\n`;
+  await mustRun(outside, ['nft', '--file', '-'], { stdin: table });
+  await sleep(seconds * 1000);
+  await mustRun(outside, ['nft', 'delete', 'table', 'bridge', 'partition']);
+}
+
+/** A container shares its clock and its free space with the host, so these faults must never be caused in one. */
+function pickServer({ servers }: WholeCluster, pick: Pick): Machine {
+  const server = pick(servers);
+  if (!server.hasOwnKernel) throw new Error(`${server.name} is a container.`);
+  return server;
+}
+
+export async function cutPowerFor(machine: Machine, seconds: number): Promise<void> {
+  await machine.cutPower();
+  await sleep(seconds * 1000);
+  await machine.boot();
+}
+
+export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick) => Fault | Promise<Fault>>> = {
+  power(cluster, pick) {
+    const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
+    return { title: `${machine.name} loses power for ${seconds} s`, inject: () => cutPowerFor(machine, seconds) };
+  },
+
+  pause(cluster, pick) {
+    const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
+    return { title: `${machine.name} is paused for ${seconds} s`, inject: () => machine.pauseFor(seconds * 1000) };
+  },
+
+  unplug(cluster, pick) {
+    const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
+    return { title: `${machine.name} is unplugged for ${seconds} s`, inject: () => machine.unplugFor(seconds * 1000) };
+  },
+
+  partition(cluster, pick) {
+    const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
+    const others = cluster.machines.filter((other) => other !== machine);
+    const lost = pick([others, ...others.map((other) => [other])]);
+    const pairs = lost.flatMap((other) => [[machine, other] as const, [other, machine] as const]);
+    return {
+      title: `${machine.name} is cut off from ${lost.map(({ name }) => name).join(' and ')} for ${seconds} s`,
+      inject: () => dropTraffic(pairs, seconds),
+    };
+  },
+
+  'one-way'(cluster, pick) {
+    const [machine, seconds, isMute] = [pick(cluster.machines), pick(DURATIONS_SECONDS), pick([true, false])];
+    const others = cluster.machines.filter((other) => other !== machine);
+    const pairs = others.map((other) => (isMute ? ([machine, other] as const) : ([other, machine] as const)));
+    return {
+      title: `${machine.name} cannot ${isMute ? 'send to' : 'receive from'} the other nodes for ${seconds} s`,
+      inject: () => dropTraffic(pairs, seconds),
+    };
+  },
+
+  'full-disk'(cluster, pick) {
+    const [server, seconds] = [pickServer(cluster, pick), pick(DURATIONS_SECONDS)];
+    // fallocate keeps what it got when it fails, and cat takes the last blocks.
+    const fill = `fallocate --length 100G ${FILLER}; cat /dev/zero >${FILLER}-rest`;
+    return {
+      title: `The disk of ${server.name} is full for ${seconds} s`,
+      inject: () => server.run(`${fill}; sleep ${seconds}; rm ${FILLER} ${FILLER}-rest`),
+    };
+  },
+
+  async kill(cluster, pick) {
+    const machine = pick(cluster.machines);
+    const unit = pick(await listUnits(machine));
+    return {
+      title: `${unit} is killed on ${machine.name}`,
+      // The wait lets the cluster notice, so that its health is not read from before the fault.
+      inject: () => machine.run(`systemctl kill --signal KILL '${unit}'; sleep 12`),
+    };
+  },
+
+  async freeze(cluster, pick) {
+    const machine = pick(cluster.machines);
+    const [unit, seconds] = [pick(await listUnits(machine)), pick(DURATIONS_SECONDS)];
+    // The cluster may have replaced the frozen program in the meantime.
+    const thaw = `systemctl kill --signal CONT '${unit}' || true`;
+    return {
+      title: `${unit} is frozen on ${machine.name} for ${seconds} s`,
+      inject: () => machine.run(`systemctl kill --signal STOP '${unit}' && sleep ${seconds} && { ${thaw}; }`),
+    };
+  },
+
+  clock(cluster, pick) {
+    const [server, step, seconds] = [pickServer(cluster, pick), pick(CLOCK_STEPS_SECONDS), pick(DURATIONS_SECONDS)];
+    const stepBy = (amount: number): string => `date --set '${amount} seconds'`;
+    return {
+      title: `The clock of ${server.name} is off by ${step} s for ${seconds} s`,
+      inject: () => server.run(`${stepBy(step)} && sleep ${seconds} && ${stepBy(-step)}`),
+    };
+  },
+
+  firewall(cluster, pick) {
+    const machine = pick(cluster.machines);
+    return {
+      title: `The firewall of ${machine.name} is reloaded`,
+      // Debian's default rules begin with "flush ruleset".
+      inject: () => machine.run('systemctl restart nftables && sleep 12'),
+    };
+  },
+};

@@ -1,0 +1,39 @@
+import type { Machine } from '../../install/support/machine.js';
+import { sleep } from '../../scenarios/support/scenario.js';
+import type { Experiment, Impact, Trial } from './experiment.js';
+
+export function cutPowerUntilServed(experiment: Experiment, machine: Machine): Promise<Impact> {
+  return experiment.observe(`${machine.name} loses power`, async () => {
+    await machine.cutPower();
+    await experiment.untilServed();
+    await machine.boot();
+  });
+}
+
+export const powerCuts: Trial = {
+  name: 'power',
+  about: 'each node in turn loses power, and stays off until the others serve every client',
+  async run(experiment) {
+    for (const machine of experiment.cluster.machines) await cutPowerUntilServed(experiment, machine);
+  },
+};
+
+export const blackout: Trial = {
+  name: 'blackout',
+  about: 'all nodes lose power, and the one with the outdated data returns first',
+  async run(experiment) {
+    const { servers, witness } = experiment.cluster;
+    const [outdated, current] = servers;
+    await experiment.observe(`${outdated.name} loses power, and later the others`, async () => {
+      await outdated.cutPower();
+      await experiment.untilServed();
+      await Promise.all([current.cutPower(), witness.cutPower()]);
+      await outdated.boot();
+      // Together with the witness, the outdated server has a majority, and must still not serve its data.
+      await witness.boot();
+      await sleep(60_000);
+      await current.boot();
+    });
+    experiment.say(`  ${experiment.summarize()}`);
+  },
+};
