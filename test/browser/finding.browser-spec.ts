@@ -69,7 +69,7 @@ describe('the page header', () => {
     await cluster.manager.app.get(RoleAlarmWatch, { strict: false }).onApplicationShutdown();
     await raise('role-drill', 'drill');
     await page.goto('/panel/');
-    await page.getByText('drill has failed.').waitFor();
+    await page.locator('.attention li', { hasText: 'drill has failed.' }).waitFor();
     await page.getByLabel(/^The cluster is/).waitFor();
     expect(await page.getByLabel('The cluster is down').count()).toBe(0);
     expect(await page.title()).toBe('Dashboard – main');
