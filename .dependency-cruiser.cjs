@@ -12,6 +12,7 @@ const wings = [
   'sms',
   'redundancy',
   'databases',
+  'mail',
   'site-backups',
   'monitoring',
   'administration',

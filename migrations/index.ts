@@ -76,6 +76,7 @@ import { SmsSpool1798600000000 } from './1798600000000-sms-spool.js';
 import { SmsOptions1798600010000 } from './1798600010000-sms-options.js';
 import { SmsCampaigns1798600020000 } from './1798600020000-sms-campaigns.js';
 import { Dns1798700000000 } from './1798700000000-dns.js';
+import { Mail1798700010000 } from './1798700010000-mail.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -157,4 +158,5 @@ export const MIGRATIONS = [
   SmsOptions1798600010000,
   SmsCampaigns1798600020000,
   Dns1798700000000,
+  Mail1798700010000,
 ];

@@ -43,6 +43,8 @@ const SERVICES = [
   'ldirectord.service',
   'lighttpd.service',
   'dovecot.service',
+  'postfix.service',
+  'rspamd.service',
   'slapd.service',
   'freeradius.service',
   'kamailio.service',
@@ -78,6 +80,11 @@ const FENCE = { package: 'fence-agents', anyOf: ['/usr/sbin/fence_redfish'] };
 
 const SSH_SERVER = { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] };
 const MAIL_SERVER = { package: 'python3-aiosmtpd', anyOf: ['/usr/bin/aiosmtpd'] };
+const IMAP_AND_POP3 = [
+  { package: 'dovecot-imapd', anyOf: ['/usr/lib/dovecot/imap'] },
+  { package: 'dovecot-pop3d', anyOf: ['/usr/lib/dovecot/pop3'] },
+];
+const DNSMASQ = { package: 'dnsmasq-base', anyOf: ['/usr/sbin/dnsmasq'] };
 export const RSYNC = { package: 'rsync', anyOf: ['/usr/bin/rsync'] };
 
 /** A CA for tests, and the web server that answers its challenges. */
@@ -128,6 +135,21 @@ export const DNS = [
   { package: 'bind9-utils', anyOf: ['/usr/bin/named-compilezone', '/usr/sbin/named-compilezone'] },
 ];
 
+/** The mail servers, with an SMTP client, a DKIM verifier, and the servers that play the Internet. */
+export const MAIL = [
+  { package: 'postfix', anyOf: ['/usr/lib/postfix/sbin/master'] },
+  ...IMAP_AND_POP3,
+  { package: 'dovecot-lmtpd', anyOf: ['/usr/lib/dovecot/lmtp'] },
+  { package: 'dovecot-sieve', anyOf: ['/usr/bin/sievec'] },
+  { package: 'rspamd', anyOf: ['/usr/bin/rspamd'] },
+  { package: 'libsasl2-modules', anyOf: ['/usr/share/doc/libsasl2-modules'] },
+  { package: 'swaks', anyOf: ['/usr/bin/swaks'] },
+  { package: 'libnet-ssleay-perl', anyOf: ['/usr/share/doc/libnet-ssleay-perl'] },
+  { package: 'libmail-dkim-perl', anyOf: ['/usr/share/perl5/Mail/DKIM.pm'] },
+  DNSMASQ,
+  MAIL_SERVER,
+];
+
 /** What the specs of database services need. */
 export const DATABASES = [
   { package: 'mariadb-server', anyOf: ['/usr/bin/mariadbd-safe'] },
@@ -153,10 +175,9 @@ export const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived
 const CHECKED = [
   { package: 'lighttpd', anyOf: ['/usr/sbin/lighttpd'] },
   MAIL_SERVER,
-  { package: 'dovecot-imapd', anyOf: ['/usr/lib/dovecot/imap'] },
-  { package: 'dovecot-pop3d', anyOf: ['/usr/lib/dovecot/pop3'] },
+  ...IMAP_AND_POP3,
   { package: 'python3-pyftpdlib', anyOf: ['/usr/lib/python3/dist-packages/pyftpdlib/__main__.py'] },
-  { package: 'dnsmasq-base', anyOf: ['/usr/sbin/dnsmasq'] },
+  DNSMASQ,
   DIRECTORY,
   { package: 'mariadb-server-core', anyOf: ['/usr/sbin/mariadbd'] },
   { package: 'freeradius', anyOf: ['/usr/sbin/freeradius'] },
@@ -183,6 +204,7 @@ export const LAB = [
   ...UPLOADS,
   ...DATABASES,
   ...DNS,
+  ...MAIL,
   PEBBLE,
   KEEPALIVED,
   ETCD,
@@ -197,6 +219,7 @@ export const MANUAL = [
   ...UPLOADS,
   ...DATABASES,
   ...DNS,
+  ...MAIL,
   ETCD,
   KEEPALIVED,
   FENCE,

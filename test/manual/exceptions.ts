@@ -19,7 +19,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     pattern: /: (apt install|systemctl|directorate-setup) /,
-    count: 40,
+    count: 42,
     reason: 'They need systemd. The installation test runs those of the first installation and of the hosting guides.',
   },
   {

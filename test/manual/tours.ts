@@ -1,8 +1,19 @@
 import type { Tour } from './fixture.js';
 import { LAYOUTS } from './tours/deployment.js';
 import { FAILOVER, TWO_NODES } from './tours/failover.js';
-import { DNS, SITES, STORAGE } from './tours/hosting.js';
+import { DNS, MAIL, SITES, STORAGE } from './tours/hosting.js';
 import { BALANCING, OPERATION } from './tours/load-balancing.js';
 import { SMS } from './tours/sms.js';
 
-export const TOURS: readonly Tour[] = [BALANCING, OPERATION, SMS, SITES, DNS, STORAGE, FAILOVER, TWO_NODES, ...LAYOUTS];
+export const TOURS: readonly Tour[] = [
+  BALANCING,
+  OPERATION,
+  SMS,
+  SITES,
+  DNS,
+  MAIL,
+  STORAGE,
+  FAILOVER,
+  TWO_NODES,
+  ...LAYOUTS,
+];

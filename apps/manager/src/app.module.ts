@@ -28,6 +28,7 @@ import { PoliciesModule } from './load-balancing/policies/policies.module.js';
 import { RedundancyGroupsModule } from './redundancy/groups/groups.module.js';
 import { RollingRunsModule } from './redundancy/rolling-runs/rolling-runs.module.js';
 import { SiteDatabasesModule } from './databases/databases.module.js';
+import { SiteMailModule } from './mail/mail.module.js';
 import { SmsPairsModule } from './redundancy/sms-pairs/sms-pairs.module.js';
 import { ProbesModule } from './monitoring/probes/probes.module.js';
 import { SiteBackupsModule } from './site-backups/site-backups.module.js';
@@ -64,6 +65,7 @@ export class AppModule {
         RedundancyGroupsModule,
         SmsPairsModule,
         SiteDatabasesModule,
+        SiteMailModule,
         SiteBackupsModule,
         FleetModule,
         ProbesModule,

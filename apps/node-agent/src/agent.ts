@@ -32,6 +32,7 @@ import type { SitesPart } from './sites/sites.part.js';
 import type { HostMonitorsPart } from './sms/host-monitors.part.js';
 import type { SmsPart } from './sms/sms.part.js';
 import type { DnsPart } from './dns/dns.part.js';
+import type { MailPart } from './mail/mail.part.js';
 import type { UploadsPart } from './uploads/uploads.part.js';
 import type { Storage } from './storage/compose-storage.js';
 import type { StatisticsCollector } from './statistics/statistics-collector.js';
@@ -55,6 +56,7 @@ export interface AgentParts {
   readonly sms: SmsPart;
   readonly uploads: UploadsPart;
   readonly dns: DnsPart;
+  readonly mail: MailPart;
   readonly storage: Storage;
   readonly databases: Databases;
   readonly addressWatch: AddressWatch;
@@ -186,6 +188,7 @@ export class Agent {
       parts.sms.load(),
       parts.uploads.load(),
       parts.dns.load(),
+      parts.mail.load(),
       parts.storage.load(),
       parts.databases.load(),
       parts.serviceRecords.load(),

@@ -33,6 +33,7 @@ import { readBoard } from './identity/hardware.js';
 import { IdentityStore } from './identity/identity.store.js';
 import { composeJoin } from './join/compose-join.js';
 import { systemLoad } from './load/load-reader.js';
+import { composeMail } from './mail/compose-mail.js';
 import { composeManagerWatchdog } from './manager-watchdog/compose-manager-watchdog.js';
 import { DocumentStore } from './machine-state/document.store.js';
 import { Reconciler } from './machine-state/reconciler.js';
@@ -271,6 +272,17 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     bootId: machine.bootId,
     onChange: reportServiceChange,
   });
+  const mail = composeMail({
+    host,
+    state: directory.pathOf('mail'),
+    importsDir: config.importsDir,
+    stores: storage.states,
+    clock,
+    log,
+    random,
+    bootId: machine.bootId,
+    onChange: reportServiceChange,
+  });
   const uploads = new UploadsPart({
     state: directory.pathOf('uploads'),
     run: '/run/directorate-uploads',
@@ -318,6 +330,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     document: () => documents.current(),
     storeDriver: storage.driver,
     databaseDriver: databases.part.driver,
+    mailDriver: mail.part.driver,
     member: () => identity.member(),
     onService: reportServiceChange,
     onChange: () => reporter.wake(),
@@ -339,6 +352,8 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       failover.part,
       ...storage.parts,
       databases.part,
+      // The role of the mail service needs its configuration, and deliveries to a paused site must have ended.
+      mail.part,
       ...redundancy.parts,
       // Logins must have stopped before the sites report that nothing writes to a paused site.
       uploads,
@@ -358,7 +373,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     },
   });
   const programUpdates = composeProgramUpdates({
-    parts: [failover.part, redundancy, databases.part, sms, uploads, dns],
+    parts: [failover.part, redundancy, databases.part, sms, uploads, dns, mail.part],
     services,
     clock,
     log,
@@ -414,6 +429,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     sites,
     uploads,
     dns,
+    mail: mail.part,
     hostMonitors,
     programUpdates,
     load: systemLoad(config.queueFile, clock),
@@ -470,6 +486,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       sites,
       databaseTransfers: databases.transfers,
       cpanel: databases.cpanel,
+      mail: mail.commands,
       databaseBackups: databases.backups,
       storeBackups: storage.backups,
       wordpress: new WordpressInstaller({
@@ -593,6 +610,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     hostMonitors,
     uploads,
     dns,
+    mail: mail.part,
     storage,
     databases,
     addressWatch,

@@ -10,6 +10,8 @@ const FOLDERS = [
   '/run/directorate-db',
   '/run/directorate-uploads',
   '/var/lib/directorate-dns',
+  '/run/directorate-mail',
+  '/var/lib/directorate-mail',
   '/run/own-etc',
 ];
 const COPY_ETC = `cp -a /etc/. /run/own-etc

@@ -2289,6 +2289,259 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/mail-services": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the mail services. */
+        get: operations["mailServices.list"];
+        put?: never;
+        /** Makes one of the nodes with the role mail run the mail servers. The others stand by. */
+        post: operations["mailServices.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-services/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a mail service. */
+        get: operations["mailServices.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a mail service. */
+        delete: operations["mailServices.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a mail service. */
+        patch: operations["mailServices.patch"];
+        trace?: never;
+    };
+    "/api/v1/mail-domains": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the mail domains. */
+        get: operations["mailDomains.list"];
+        put?: never;
+        /** Adds a domain of a site to the mail service. Its name is the domain. A grant is not enough for this. */
+        post: operations["mailDomains.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-domains/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a mail domain. */
+        get: operations["mailDomains.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a mail domain. */
+        delete: operations["mailDomains.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a mail domain. */
+        patch: operations["mailDomains.patch"];
+        trace?: never;
+    };
+    "/api/v1/mailboxes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the mailboxes. */
+        get: operations["mailboxes.list"];
+        put?: never;
+        /** Adds a mailbox. Its name is its address. */
+        post: operations["mailboxes.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mailboxes/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a mailbox. */
+        get: operations["mailboxes.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a mailbox. Its messages stay in the site's directory. */
+        delete: operations["mailboxes.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a mailbox. */
+        patch: operations["mailboxes.patch"];
+        trace?: never;
+    };
+    "/api/v1/mail-forwarders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the mail forwarders. */
+        get: operations["mailForwarders.list"];
+        put?: never;
+        /** Adds a mail forwarder. Its name is its address, or `*@DOMAIN` for a catch-all. */
+        post: operations["mailForwarders.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-forwarders/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a mail forwarder. */
+        get: operations["mailForwarders.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a mail forwarder. */
+        delete: operations["mailForwarders.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a mail forwarder. */
+        patch: operations["mailForwarders.patch"];
+        trace?: never;
+    };
+    "/api/v1/mail-services/{id}/queue/examine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lists the messages that wait for delivery. Changes nothing. */
+        post: operations["mailTools.examine"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-services/{id}/queue/retry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Starts another attempt to deliver one message or all. */
+        post: operations["mailTools.retry"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-services/{id}/queue/discard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Deletes a message from the queue. Its sender is not told. */
+        post: operations["mailTools.discard"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-services/{id}/trace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Searches the mail logs of all nodes for the messages that mention a text. Changes nothing. */
+        post: operations["mailTools.trace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/mail-domains/{id}/examine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Has the site send a message to a hidden mailbox of the domain, and checks that it arrives with a DKIM signature. */
+        post: operations["mailTests.examine"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/import/mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Gives the site the mail domains, mailboxes, messages and forwarders from a full backup of a cPanel account. The log of
+         *     the operation lists what was skipped.
+         */
+        post: operations["mailImports.begin"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backup-schedules": {
         parameters: {
             query?: never;
@@ -7765,7 +8018,7 @@ export interface components {
             state: components["schemas"]["ObservedState"];
             /** @description The name servers to enter at the domain's registrar. */
             nameServers: string[];
-            /** @description The records that follow from the site and the DNS service. */
+            /** @description The records that follow from the site, its mail domains and the DNS service. */
             derivedRecords: components["schemas"]["DnsRecordView"][];
             /** @description What to enter at the registrar for DNSSEC. Null while DNSSEC is off. */
             signingKey: components["schemas"]["DnsSigningKeyView"] | null;
@@ -9078,6 +9331,328 @@ export interface components {
             /** @description By default, the site's first domain. */
             title?: string;
         };
+        MailServiceStatusView: {
+            state: components["schemas"]["ObservedState"];
+            /** @description The names of the nodes with the role mail. */
+            nodes: string[];
+            /** @description The name of the node that runs the service. */
+            holder: string | null;
+            /** @description The messages in the queue, which are counted once a minute. */
+            queuedCount: number | null;
+            /** @description Until a CA has issued a certificate, the service uses a self-signed one. */
+            certificate: components["schemas"]["HttpsStatusView"];
+            /** @description Empty while the service is up. */
+            reason: string;
+        };
+        MailServiceView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["MailService"];
+            status: components["schemas"]["MailServiceStatusView"];
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateMailService: {
+            /** @example main */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["MailServiceSpec"];
+        };
+        PatchMailService: {
+            /** @example main */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["MailServiceSpec"];
+        };
+        MailRecordView: {
+            type: components["schemas"]["DnsRecordType"];
+            /** @description The full name, without a final dot. */
+            name: string;
+            value: string;
+        };
+        MailDomainStatusView: {
+            /** @description Whether the mail service accepts mail for it. */
+            state: components["schemas"]["ObservedState"];
+            /** @description The records that the domain needs. A DNS zone of the site gets them automatically. */
+            records: components["schemas"]["MailRecordView"][];
+            /** @description The server that mail clients connect to. */
+            hostName: string;
+            /** @description Empty if there is nothing to add. */
+            reason: string;
+        };
+        MailDomainView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["MailDomain"];
+            status: components["schemas"]["MailDomainStatusView"];
+            /**
+             * @description The name of the site.
+             * @example shop
+             */
+            site: string;
+            siteId: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateMailDomain: {
+            /** @example shop.example */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["MailDomainSpec"];
+            /**
+             * @description The name, id or a domain of the site.
+             * @example shop
+             */
+            site: string;
+        };
+        PatchMailDomain: {
+            /** @example shop.example */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["MailDomainSpec"];
+        };
+        MailAddressStatusView: {
+            /** @description Whether the mail service accepts mail for it. */
+            state: components["schemas"]["ObservedState"];
+            /** @description Empty if there is nothing to add. */
+            reason: string;
+        };
+        MailboxView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["Mailbox"];
+            status: components["schemas"]["MailAddressStatusView"];
+            /**
+             * @description The name of the site.
+             * @example shop
+             */
+            site: string;
+            siteId: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateMailbox: {
+            /** @example info@shop.example */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["MailboxSpec"];
+            /**
+             * @description The name, id or a domain of the site.
+             * @example shop
+             */
+            site: string;
+        };
+        PatchMailbox: {
+            /** @example info@shop.example */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["MailboxSpec"];
+        };
+        MailForwarderView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["MailForwarder"];
+            status: components["schemas"]["MailAddressStatusView"];
+            /**
+             * @description The name of the site.
+             * @example shop
+             */
+            site: string;
+            siteId: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateMailForwarder: {
+            /** @example sales@shop.example */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["MailForwarderSpec"];
+            /**
+             * @description The name, id or a domain of the site.
+             * @example shop
+             */
+            site: string;
+        };
+        PatchMailForwarder: {
+            /** @example sales@shop.example */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["MailForwarderSpec"];
+        };
+        QueuedMessageView: {
+            /**
+             * Format: date-time
+             * @description When the message arrived.
+             */
+            at: string;
+            sizeBytes: number;
+            /** @description Up to three of the recipients that have not been reached. */
+            recipients: string[];
+            queueId: string;
+            /** @description Empty for a bounce. */
+            sender: string;
+            /** @description Why the last attempt failed. Empty before the first attempt. */
+            reason: string;
+        };
+        MailQueueView: {
+            total: number;
+            /** @description At most 200. */
+            messages: components["schemas"]["QueuedMessageView"][];
+        };
+        RetryMessages: {
+            /**
+             * @description By default, all messages are retried.
+             * @example 4Zq8Xk2Jt9z1xyQ
+             */
+            queueId?: string;
+        };
+        DiscardMessage: {
+            /** @example 4Zq8Xk2Jt9z1xyQ */
+            queueId: string;
+        };
+        MailLogLineView: {
+            /** Format: date-time */
+            at: string;
+            /** @description The name of the node that has logged the line. */
+            node: string;
+            text: string;
+        };
+        MailTraceView: {
+            /** @description The newest 200 lines of each node, oldest first. */
+            lines: components["schemas"]["MailLogLineView"][];
+            /** @description Why the logs of some nodes are missing. */
+            gaps: string[];
+        };
+        TraceMessages: {
+            /**
+             * @description An address, a Message-ID, a queue id or a part of one of these.
+             * @example ada@example.org
+             */
+            text: string;
+        };
+        MailTestView: {
+            isDelivered: boolean;
+            reason: string;
+        };
+        ImportMail: {
+            /**
+             * @description The name of the backup in the import directory of the node that runs the mail service.
+             * @example cpmove-shop.tar.gz
+             */
+            source: string;
+        };
         BackupScheduleView: {
             /**
              * @description ULID
@@ -9229,7 +9804,7 @@ export interface components {
             reason: string | null;
         };
         /** @enum {string} */
-        ConfigurationType: "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        ConfigurationType: "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
         ConfigurationObjectView: {
             type: components["schemas"]["ConfigurationType"];
             /** @example shop */
@@ -9421,7 +9996,7 @@ export interface components {
         /** @enum {string} */
         ChangeSetAction: "create" | "update" | "delete";
         /** @enum {string} */
-        ChangeSetResource: "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        ChangeSetResource: "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
         ChangeSetItemView: {
             action: components["schemas"]["ChangeSetAction"];
             resource: components["schemas"]["ChangeSetResource"];
@@ -9957,7 +10532,7 @@ export interface components {
         };
         WriterRoleView: {
             /** @enum {string} */
-            kind: "manager" | "identity" | "store" | "database";
+            kind: "manager" | "identity" | "store" | "database" | "mail";
             addresses: string[];
             /** @enum {string} */
             fallback: "manual" | "automatic";
@@ -10418,7 +10993,7 @@ export interface components {
             subject: components["schemas"]["SubjectView"];
         };
         /** @enum {string} */
-        EventSubjectType: "node" | "manager" | "writer-role" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        EventSubjectType: "node" | "manager" | "writer-role" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
         /**
          * @description `ready`: the manager has an account with the CA. `failing`: the CA is unreachable or refuses the account.
          * @enum {string}
@@ -10991,7 +11566,7 @@ export interface components {
             spec: components["schemas"]["SmsSettingsSpec"];
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -11061,7 +11636,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -11157,7 +11732,7 @@ export interface components {
             reason: string;
             /**
              * @description The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
-             *     `storage`, `sites`, `databases`, `uploads`, `dns`, `sms` and `redundancy` if the cluster uses that part.
+             *     `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part.
              */
             parts: components["schemas"]["PartView"][];
             /** @description Everything that is not `up`, worst first. At most 100 problems are listed. */
@@ -11189,7 +11764,7 @@ export interface components {
             message: string;
         };
         /** @enum {string} */
-        MachineRole: "manager" | "director" | "app-server" | "sms" | "standby" | "storage" | "witness" | "dns";
+        MachineRole: "manager" | "director" | "app-server" | "sms" | "standby" | "storage" | "witness" | "dns" | "mail";
         SizedNodeView: {
             /** @example node-1 */
             name: string;
@@ -13968,6 +14543,57 @@ export interface components {
         KernelSettingsSpec: {
             [key: string]: string | null;
         };
+        Mailbox: {
+            /** @description Always null: a secret is never shown. */
+            password: string | null;
+            /** @description The size in MiB above which the mailbox refuses mail, or 0 for no limit. */
+            quotaMegabytes: number;
+            /** @description To how many recipients the mailbox may send in an hour. The site's limit also applies. */
+            recipientsPerHour: number;
+            /** @description While this is not empty, each sender gets it once a week. */
+            replyText: string;
+            /** @description By default, the reply repeats the subject of the message. */
+            replySubject: string;
+        };
+        MailboxSpec: {
+            /** @description The password, or its MD5, SHA-256, SHA-512 or bcrypt hash from the password file of another server. Required for a new object, and never shown. Omit it to keep the current value. */
+            password?: string | null;
+            /** @description The size in MiB above which the mailbox refuses mail, or 0 for no limit. The default is 1024. */
+            quotaMegabytes?: number;
+            /** @description To how many recipients the mailbox may send in an hour. The site's limit also applies. The default is 100. */
+            recipientsPerHour?: number;
+            /**
+             * @description While this is not empty, each sender gets it once a week. The default is "".
+             * @example I am back on Monday.
+             */
+            replyText?: string;
+            /**
+             * @description By default, the reply repeats the subject of the message. The default is "".
+             * @example Out of office
+             */
+            replySubject?: string;
+        };
+        MailDomain: {
+            /** @description Turn this off if another provider receives the domain's mail. Mail from the domain is signed in both cases. */
+            acceptsMail: boolean;
+        };
+        MailDomainSpec: {
+            /** @description Turn this off if another provider receives the domain's mail. Mail from the domain is signed in both cases. The default is true. */
+            acceptsMail?: boolean;
+        };
+        MailForwarder: {
+            /** @description The addresses that get the mail. A mailbox with the same address as the forwarder keeps a copy. */
+            destinations: string[];
+        };
+        MailForwarderSpec: {
+            /**
+             * @description The addresses that get the mail. A mailbox with the same address as the forwarder keeps a copy. Required for a new object.
+             * @example [
+             *       "info@shop.example"
+             *     ]
+             */
+            destinations?: string[];
+        };
         MailRelay: {
             /** @description The name or address of the SMTP server. */
             host: string;
@@ -14010,6 +14636,29 @@ export interface components {
              * @example bounces@example.net
              */
             sender?: string;
+        };
+        MailService: {
+            /** @description The name in MX records, in the certificate and in the settings of mail clients. */
+            hostName: string;
+            /** @description An unused IPv4 address in the network of the nodes with the role mail. It moves with the service. */
+            address: string;
+            /** @description The store that holds the queue. Mailboxes are on the stores of their sites. */
+            store: string;
+        };
+        MailServiceSpec: {
+            /**
+             * @description The name in MX records, in the certificate and in the settings of mail clients. Required for a new object.
+             * @example mail.hosting.example
+             */
+            hostName?: string;
+            /**
+             * Format: ipv4
+             * @description An unused IPv4 address in the network of the nodes with the role mail. It moves with the service. Required for a new object.
+             * @example 192.0.2.25
+             */
+            address?: string;
+            /** @description The store that holds the queue. Mailboxes are on the stores of their sites. Required for a new object. */
+            store?: string;
         };
         ObservedCheck: {
             name: string;
@@ -43411,6 +44060,4372 @@ export interface operations {
                 };
             };
             /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailServices.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["MailServiceView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailServices.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateMailService"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailServices.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailServiceView"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailServices.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailServices.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchMailService"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailServiceView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailDomains.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description The name, id or a domain of the site. By default, all sites that are not archived. */
+                site?: string;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["MailDomainView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailDomains.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateMailDomain"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailDomains.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailDomainView"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailDomains.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailDomains.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchMailDomain"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailDomainView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailboxes.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description The name, id or a domain of the site. By default, all sites that are not archived. */
+                site?: string;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["MailboxView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailboxes.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateMailbox"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailboxes.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailboxView"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailboxes.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailboxes.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchMailbox"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailboxView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailForwarders.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description The name, id or a domain of the site. By default, all sites that are not archived. */
+                site?: string;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["MailForwarderView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailForwarders.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateMailForwarder"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailForwarders.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailForwarderView"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailForwarders.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailForwarders.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchMailForwarder"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["MailForwarderView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `name-taken`: Another object has this name. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-failed`: The object has changed since it was read. */
+            412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `precondition-required`: This request needs an If-Match header. */
+            428: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailTools.examine": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The queue. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailQueueView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailTools.retry": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RetryMessages"];
+            };
+        };
+        responses: {
+            /** @description The queue, in which the attempts may still be under way. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailQueueView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailTools.discard": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DiscardMessage"];
+            };
+        };
+        responses: {
+            /** @description The queue without the message. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailQueueView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailTools.trace": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TraceMessages"];
+            };
+        };
+        responses: {
+            /** @description What happened to these messages. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailTraceView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailTests.examine": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Whether the message has arrived. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MailTestView"];
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `too-many-requests`: Too many requests. */
+            429: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    "Retry-After": components["headers"]["Retry-After"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `internal`: Something went wrong on our side. */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unavailable`: A service that this request needs is unavailable. */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mailImports.begin": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ImportMail"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description `invalid-input`: The request is not valid. `malformed-json`: The body is not valid JSON. */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unauthenticated`: Credentials are missing or not valid. */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `forbidden`: This token or user lacks the required permission. `password-change-required`: The one-time password must be replaced first. */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-found`: There is no such object. */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `not-acceptable`: None of the accepted media types can be served. */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `payload-too-large`: The body is too large. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `unsupported-media-type`: This media type is not supported. */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. */
             422: {
                 headers: {
                     [name: string]: unknown;

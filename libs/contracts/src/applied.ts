@@ -17,6 +17,7 @@ export const MACHINE_PARTS = [
   'sites',
   'sms',
   'dns',
+  'mail',
   'failover',
   'arbiter',
   'writer-roles',

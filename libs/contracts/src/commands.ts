@@ -5,6 +5,7 @@ import { cpanelImport, cpanelQuestion } from './cpanel.js';
 import { databaseDump, databaseImport } from './databases.js';
 import { nfsExportRequest } from './nfs-export.js';
 import { machineState } from './machine-state.js';
+import { cpanelMailImport, cpanelMailQuestion, mailQueueChange, mailSearch, mailTest } from './mail.js';
 import { listEdits } from './shared-lists.js';
 import { htaccessQuestion } from './htaccess.js';
 import { importQuestion, siteImport } from './site-import.js';
@@ -97,6 +98,18 @@ export const commandPayloads = {
   'cpanel.examine': cpanelQuestion,
   /** Load the dumps of a cPanel backup into the databases of the same names. Never repeated after an interruption. */
   'cpanel.import': cpanelImport,
+  /** List the messages in the mail queue. Repeatable. */
+  'mail.list-queue': z.strictObject({}),
+  /** Retry or delete messages in the mail queue. Repeatable. */
+  'mail.change-queue': mailQueueChange,
+  /** Search this node's mail log. Repeatable. */
+  'mail.trace': mailSearch,
+  /** Send a message as a domain's site to the domain's hidden test mailbox, and wait for it. Repeatable. */
+  'mail.test': mailTest,
+  /** Read the mailboxes and forwarders from a cPanel backup in the import directory. Repeatable. */
+  'mail.examine-cpanel': cpanelMailQuestion,
+  /** Add the messages of a cPanel backup to the mailboxes of the same addresses. Repeatable. */
+  'mail.import-cpanel': cpanelMailImport,
   /** List the backups of a site's files and databases. Repeatable. */
   'backup.list': siteParts,
   /** Back up a site's files and databases now. Repeatable. */

@@ -15,6 +15,7 @@ export * from './redundancy/writer-roles.js';
 export * from './storage.js';
 export * from './htaccess.js';
 export * from './mail-relay.js';
+export * from './mail.js';
 export * from './site-php.js';
 export * from './sites.js';
 export * from './challenges.js';

@@ -25,6 +25,8 @@ export const servedMailRelay = z.object({
   login: z.object({ user: mailLoginText, password: line(4096) }).nullable(),
   /** The envelope sender of all mail. If empty, each site uses an address in its own domain. */
   sender: mailSender,
+  /** Set if the relay is the cluster's own mail service, whose certificate may be self-signed. */
+  ownHostName: mailRelayHost.optional(),
 });
 
 export type ServedMailRelay = z.infer<typeof servedMailRelay>;

@@ -29,5 +29,6 @@ export function messagesVersionOf(agentVersion: string | null | undefined): numb
   return release?.messages ?? 1;
 }
 
-/** Earlier agents reject the role `dns`. No agent needs to know it, because the section `dns` says what to do. */
-export const rolesForAgent = (roles: readonly MachineRole[]): MachineRole[] => roles.filter((role) => role !== 'dns');
+/** Earlier agents reject these roles. No agent needs to know them, because the sections of the same names say what to do. */
+export const rolesForAgent = (roles: readonly MachineRole[]): MachineRole[] =>
+  roles.filter((role) => role !== 'dns' && role !== 'mail');

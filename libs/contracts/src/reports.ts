@@ -17,6 +17,7 @@ import { HOST_MONITORS_MAX, observedHostMonitor } from './sms/host-monitors.js';
 import { statisticsReport } from './statistics.js';
 import { observedCopy, observedMount, observedReplica, observedStore } from './storage.js';
 import { observedNameServer } from './dns.js';
+import { observedMailServer } from './mail.js';
 import { observedUploadServer } from './uploads.js';
 import {
   device,
@@ -250,6 +251,8 @@ export const machineReport = z.object({
   uploadServers: z.array(observedUploadServer).max(8).optional(),
   /** Sent only while the document has the section `dns`. */
   nameServer: observedNameServer.optional(),
+  /** Sent only while the document has the section `mail`. */
+  mailServer: observedMailServer.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
   /** `arbiter` and the next two fields are each sent only while the document has the section of the same name. */

@@ -4,6 +4,7 @@ import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
 import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
+import { mailSection } from './mail.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
@@ -46,6 +47,8 @@ export const documentSections = z.object({
   uploads: uploadsSection.optional(),
   /** The zones that this node's name server serves. */
   dns: dnsSection.optional(),
+  /** The mail service that this node may run. An agent that knows this section also knows the commands `mail.*`. */
+  mail: mailSection.optional(),
   /** The ACME challenges that this node answers for the panel and the SMS gateways. */
   challenges: challengesSection.optional(),
   /** The configuration of this node's SMS gateway. */
@@ -85,6 +88,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   outsideCopies: 'site moves to and from external NFS servers',
   uploads: 'SFTP',
   dns: 'DNS',
+  mail: 'mail service',
   challenges: 'certificates for service domains',
   sms: 'SMS gateway',
   hostMonitors: 'host monitors',

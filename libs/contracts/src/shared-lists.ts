@@ -15,6 +15,7 @@ const SHARED_LISTS: readonly (readonly string[])[] = [
   ['databaseServers', '*', 'databases'],
   ['databaseServers', '*', 'users'],
   ['dns', 'zones'],
+  ['mail', 'domains'],
   // These do not grow, but they would be almost half of each command to an app server.
   ['uploads', 'hostKeys'],
 ];

@@ -31,6 +31,8 @@ export const servedSite = z.object({
    * stopped.
    */
   state: z.enum(['active', 'suspended', 'paused']),
+  /** Set while a suspended site is paused for a move. It still gets mail at other times. */
+  isMoving: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
   /** Runs PHP files. */
@@ -59,6 +61,8 @@ export const servedSite = z.object({
   acmeThumbprint: acmeThumbprint.optional(),
   /** Agents before release 0.3 ignore this field. */
   cronJobs: z.array(servedCronJob).max(CRON_JOBS_PER_SITE).optional(),
+  /** The domains whose mail the cluster receives. Mail clients ask the site for their settings. */
+  mailDomains: z.array(domainName).max(200).optional(),
 });
 
 export const sitesSection = z.object({

@@ -1,7 +1,7 @@
 import { isIPv6 } from 'node:net';
 import type { ServedRecord } from '#libs/contracts';
 import { isInZone, toRelative } from './names.js';
-import { DEFAULT_TTL_SECONDS, type DnsRecord } from './records.js';
+import { DEFAULT_TTL_SECONDS, type DnsRecord, readTypedRecord, type TypedRecord } from './records.js';
 
 /** Short, so that visitors follow a site to another virtual IP within minutes. */
 const ADDRESS_TTL_SECONDS = 300;
@@ -16,11 +16,13 @@ export interface ZoneContext {
   readonly siteAddress: string;
   readonly nameServers: readonly string[];
   readonly nameServerAddresses: readonly string[];
+  /** What mail needs, with absolute names that have no final dot. Those outside the zone are ignored. */
+  readonly mailRecords?: readonly TypedRecord[];
 }
 
 const isAddress = ({ type }: DnsRecord): boolean => type === 'A' || type === 'AAAA';
 
-/** Lists the records that follow from the site and the DNS service. The owner's addresses, aliases and delegations win. */
+/** Lists the records that follow from the site and the services. The owner's records for the same purpose win. */
 export function deriveRecords(context: ZoneContext, own: readonly DnsRecord[]): DnsRecord[] {
   const { zone, siteNames, siteAddress, nameServers, nameServerAddresses } = context;
   const taken = new Set(own.filter((record) => isAddress(record) || record.type === 'CNAME').map(({ name }) => name));
@@ -41,7 +43,20 @@ export function deriveRecords(context: ZoneContext, own: readonly DnsRecord[]): 
     for (const value of addresses)
       records.push({ name, type: isIPv6(value) ? 'AAAA' : 'A', ttl: ADDRESS_TTL_SECONDS, value });
   }
-  return records;
+  const ofMail = (context.mailRecords ?? [])
+    .filter(({ name }) => isInZone(name, zone))
+    .map((record) => readTypedRecord({ ...record, name: `${record.name}.` }, zone))
+    .filter(({ name }) => !delegated.some((child) => isInZone(name, child)))
+    .filter((record) => !own.some((one) => replaces(one, record)));
+  const addressed = new Set(ofMail.filter(isAddress).map(({ name }) => name));
+  return [...records.filter((record) => !isAddress(record) || !addressed.has(record.name)), ...ofMail];
+}
+
+/** Only another SPF record replaces the SPF record, because a domain has texts for other purposes, too. */
+function replaces(own: DnsRecord, derived: DnsRecord): boolean {
+  if (own.name !== derived.name) return false;
+  if (own.type !== derived.type) return own.type === 'CNAME';
+  return derived.type !== 'TXT' || derived.value.startsWith('"v=spf1') === /^"v=spf1\b/i.test(own.value);
 }
 
 /** Drops the addresses that would be derived anyway, so that an imported zone goes on following its site. */

@@ -44,6 +44,7 @@ export const MACHINE_ROLES = [
   'storage',
   'witness',
   'dns',
+  'mail',
 ] as const;
 export type MachineRole = (typeof MACHINE_ROLES)[number];
 

@@ -28,7 +28,8 @@ export { type PackageUpgrade, type SystemPort, INSTALL_LOG, UPGRADE_LOG } from '
 export { syncDirectory, writeWhole } from './files/whole-file.js';
 export { isOutdated } from './processes/outdated.js';
 export { isSystemStopping } from './systemd/system-state.js';
-export { ProcessTree } from './processes/process-tree.js';
+export { type MemberStatus, ProcessTree } from './processes/process-tree.js';
+export { ADDRESS_GUARD_SCRIPT } from './processes/address-guard.js';
 export { killProftpdSession, listProftpdSessions, readProftpdSession } from './processes/proftpd-sessions.js';
 export { PostgresServer } from './postgres/postgres-server.js';
 export { isPostmasterOf, parsePostmasterFile, readPostmasterFile } from './postgres/postmaster-file.js';
@@ -43,6 +44,7 @@ export {
   SENDMAIL_SCRIPT,
 } from './sites/mail-submitter.js';
 export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
+export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
 export { LinuxSites } from './sites/linux-sites.js';
 export type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {

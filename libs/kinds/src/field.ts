@@ -13,6 +13,8 @@ export interface TextField extends FieldBase {
   readonly example: string;
   /** Certificates in PEM format, which have several lines. The flag names a file. */
   readonly isPem?: boolean;
+  /** Prose that may have line breaks. */
+  readonly hasLines?: boolean;
   /** Several texts without spaces or commas, such as host names. With the default `''`, the list may be empty. */
   readonly isList?: boolean;
   readonly default?: string;

@@ -6,6 +6,7 @@ import { dnsService, dnsZone } from './descriptors/dns.js';
 import { site, store } from './descriptors/hosting.js';
 import { address, directorSettings, policy, realServer, virtualService } from './descriptors/load-balancing.js';
 import { mailRelay } from './descriptors/mail-relay.js';
+import { mailbox, mailDomain, mailForwarder, mailService } from './descriptors/mail.js';
 import { redundancy, redundancyGroup, smsPair } from './descriptors/redundancy.js';
 import { serviceDomain } from './descriptors/service-domain.js';
 import {
@@ -44,6 +45,10 @@ const ALL = [
   dnsZone,
   backupSchedule,
   mailRelay,
+  mailService,
+  mailDomain,
+  mailbox,
+  mailForwarder,
   smsSettings,
   smsAccount,
   smsLink,

@@ -3,6 +3,7 @@ import { renderApacheProxy } from './nginx-apache.js';
 import { HIDDEN_PATH, PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
 import { type ChallengedDomains, renderChallenges } from './acme-challenges.js';
 import { ACCESS_LOG_FORMAT } from './log-lines.js';
+import { renderMailAutoconfig } from './mail-autoconfig.js';
 import { PAGES } from './pages.js';
 import { DEFAULT_UPLOAD_MEGABYTES, HEALTH_PATH, WEB_USER, type WebPlaces, type WebSite } from './site.js';
 import { domainWord, word } from './word.js';
@@ -115,6 +116,7 @@ export function renderNginx(
   const before = [...head(places, names.length), 'map $host $directorate_site {', '  hostnames;', '  default "";'];
   const challenges = renderChallenges(serviceDomains === undefined ? sites : [...sites, serviceDomains]);
   const apache = renderApacheProxy(sites, places);
+  const autoconfig = renderMailAutoconfig(sites);
   const text = [
     ...before,
     ...names.map(({ site, domain }) => `  ${domainWord(domain)} "${describe(site, domain)}";`),
@@ -134,8 +136,9 @@ export function renderNginx(
     // nginx accepts no variable here, so the largest limit applies, and PHP enforces the limit of each site.
     `client_max_body_size ${sites.reduce((most, site) => Math.max(most, site.uploadLimitMegabytes ?? 0), DEFAULT_UPLOAD_MEGABYTES)}m;`,
     ...challenges.maps,
+    ...autoconfig.maps,
     ...apache.maps,
-    ...server(places, challenges.rule, apache.rule),
+    ...server(places, [...challenges.rule, ...autoconfig.rule], apache.rule),
     '}',
     '',
   ].join('\n');
@@ -201,7 +204,7 @@ map_hash_max_size ${tableSize(names)};`.split('\n');
  * Renders the part that all sites share. `$directorate_site` is "user mode redirect", or empty for an unknown host
  * name.
  */
-function server(places: WebPlaces, challengeRule: readonly string[], apacheRule: readonly string[]): string[] {
+function server(places: WebPlaces, firstRules: readonly string[], apacheRule: readonly string[]): string[] {
   const [run, www] = [word(places.run), word(places.www)];
   const listen = [
     ...places.http.map((one) => `  listen ${listenWord(one)} default_server;`),
@@ -232,7 +235,7 @@ map "$status $upstream_status" $directorate_retry {
   "503 " 300;
 }
 server {
-${[...listen, ...challengeRule].join('\n')}
+${[...listen, ...firstRules].join('\n')}
   server_name _;
   ssl_certificate ${run}/tls/$directorate_certificate.pem;
   ssl_certificate_key ${run}/tls/$directorate_certificate.pem;

@@ -28,7 +28,9 @@ export const E2E_COVERS = {
     'libs/node-nfs',
     'libs/uploads',
     'libs/dns',
-    ...agent('uploads', 'dns'),
+    'libs/mail',
+    ...manager('mail'),
+    ...agent('uploads', 'dns', 'mail'),
   ],
   'test/e2e/load-balancing': [
     ...manager('load-balancing'),

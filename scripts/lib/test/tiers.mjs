@@ -9,6 +9,7 @@ import {
   INSTALL,
   KEEPALIVED,
   LAB,
+  MAIL,
   MANUAL,
   MODEMS,
   PEBBLE,
@@ -82,7 +83,7 @@ export const TIERS = [
     what: 'specs that need root or real programs',
     stage: 'system',
     lane: 'specs',
-    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
+    packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MAIL, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
     ...vitest('system'),
   },
   {

@@ -26,6 +26,7 @@ interface Route extends Operation {
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const PAIR = '01J9Z3N8Q4W7Y2T5R6V0X1B3PA';
 const DATABASE_SERVICE = '01J9Z3N8Q4W7Y2T5R6V0X1B3DB';
+const MAIL_SERVICE = '01J9Z3N8Q4W7Y2T5R6V0X1B3MA';
 const GROUP = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
 const NOBODY = '01J9Z3N8Q4W7Y2T5R6V0X1B3C9';
 const STALE = { 'if-match': '"999999"' };
@@ -151,6 +152,24 @@ beforeAll(async () => {
   ]);
   const siteDatabase = await idOf('/databases', { site, name: 'shop', spec: {} });
   const databaseUser = await idOf('/database-users', { site, name: 'shop', spec: { password: 'a password of its' } });
+  await database.rows(`INSERT INTO mail_service (id, revision, name, spec) VALUES ($1, 1, 'main', $2)`, [
+    MAIL_SERVICE,
+    {
+      hostName: 'mail.example.net',
+      address: '10.77.0.25',
+      prefixLength: 24,
+      store,
+      queueUid: 30_000,
+      sitesPassword: '',
+    },
+  ]);
+  const mailDomain = await idOf('/mail-domains', { site, name: 'shop.example', spec: {} });
+  const mailbox = await idOf('/mailboxes', { site, name: 'ada@shop.example', spec: { password: 'for tests only' } });
+  const forwarder = await idOf('/mail-forwarders', {
+    site,
+    name: '*@shop.example',
+    spec: { destinations: ['ada@shop.example'] },
+  });
   await eventually('the drain to begin', 15_000, async () => {
     const now = (await admin.get(`/drains/${drain}`)).body as { state: string };
     return now.state !== 'waiting';
@@ -238,6 +257,14 @@ beforeAll(async () => {
     'DELETE /dns-services/{id}': [`/dns-services/${dnsService}`],
     'PATCH /dns-zones/{id}': [`/dns-zones/${dnsZone}`, { tags: ['a'] }],
     'DELETE /dns-zones/{id}': [`/dns-zones/${dnsZone}`],
+    'PATCH /mail-services/{id}': [`/mail-services/${MAIL_SERVICE}`, { tags: ['a'] }],
+    'DELETE /mail-services/{id}': [`/mail-services/${MAIL_SERVICE}`],
+    'PATCH /mail-domains/{id}': [`/mail-domains/${mailDomain}`, { tags: ['a'] }],
+    'DELETE /mail-domains/{id}': [`/mail-domains/${mailDomain}`],
+    'PATCH /mailboxes/{id}': [`/mailboxes/${mailbox}`, { tags: ['a'] }],
+    'DELETE /mailboxes/{id}': [`/mailboxes/${mailbox}`],
+    'PATCH /mail-forwarders/{id}': [`/mail-forwarders/${forwarder}`, { tags: ['a'] }],
+    'DELETE /mail-forwarders/{id}': [`/mail-forwarders/${forwarder}`],
     'PATCH /cron-jobs/{id}': [`/cron-jobs/${cronJob}`, { tags: ['a'] }],
     'DELETE /cron-jobs/{id}': [`/cron-jobs/${cronJob}`],
     'PATCH /sms/accounts/{id}': [`/sms/accounts/${smsAccount}`, { tags: ['a'] }],

@@ -1,5 +1,5 @@
 import { writeCpanelSettings } from '../../scenarios/hosting/cpanel-backup.js';
-import { firstOf, PASSWORD, type Tour } from '../fixture.js';
+import { firstOf, PASSWORD, TOLERATE_SLOW_NODES, type Tour } from '../fixture.js';
 
 const INVITATION = '10.77.0.1:7443 --fingerprint 5f1c… --token dj_…';
 
@@ -60,6 +60,34 @@ export const DNS: Tour = {
         },
         'directorate sites dns show': { isRepeated: true, shows: /Every name server has the zone/ },
         'directorate sites dns-services update': { stdin: 'b25seSBmb3IgdGhlIHRvdXIgb2YgdGhlIGd1aWRlcw==\n' },
+      },
+    },
+  ],
+};
+
+export const MAIL: Tour = {
+  name: 'mail',
+  network: '192.0.2',
+  hosts: { 'node-1': ['app-server'], 'node-2': ['app-server'], 'node-3': ['director', 'storage'] },
+  pages: [
+    {
+      page: 'mail.md',
+      before: `${TOLERATE_SLOW_NODES}
+        directorate addresses add 192.0.2.80 --wait
+        directorate stores add main --node node-3 --size 100G --wait
+        directorate sites add shop.example --wait`,
+      steps: {
+        'directorate sites mail-services list': { isRepeated: true, shows: /^main .* up\b/m },
+        'directorate sites mail-domains records': { shows: /^shop\.example +MX +10 mail\.hosting\.example\.$/m },
+        'directorate sites mailboxes import': {
+          before: async (hosts) => {
+            await writeCpanelSettings('/srv/imports/cpmove-shop', {
+              'homedir/etc/shop.example/shadow': `ada:$1$salt$${'a'.repeat(22)}:19000::::::\n`,
+              'homedir/mail/shop.example/ada/new/1600000000.M1P1.old': 'Subject: Hello\n\nHello\n',
+            });
+            await hosts.mustRun(hosts.manager, 'tar -C /srv/imports -czf /srv/imports/cpmove-shop.tar.gz cpmove-shop');
+          },
+        },
       },
     },
   ],

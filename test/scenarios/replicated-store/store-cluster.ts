@@ -28,7 +28,7 @@ function leanMember(...of: Parameters<typeof member>): ScenarioMember {
 export const FIRST = leanMember('filer-1', 51, 'storage', 'own-guest');
 export const SECOND = leanMember('filer-2', 52, 'storage', 'own-guest');
 /** The node that mounts the store. It runs in its own guest, because few hosts have an NFS client. */
-const USER = leanMember('node', 31, 'app-server', 'own-guest');
+export const USER = leanMember('node', 31, 'app-server', 'own-guest');
 /** There are three witnesses, so that no emulated machine has to run etcd. */
 const WITNESSES = [1, 2, 3].map((n) => leanMember(`witness-${n}`, 60 + n, 'witness', 'host'));
 const ADDRESS = '10.86.0.200';
@@ -61,7 +61,7 @@ export class StoreCluster {
     return new StoreCluster(await RoleCluster.up(place, { name: 'ddrbd', members, shape }), user);
   }
 
-  async makeStore(): Promise<void> {
+  async makeStore(sizeBytes = 64 * MIB): Promise<void> {
     const { roles } = this;
     const answer = await roles.api.change('PATCH', '/redundancy', {
       spec: { outageToleranceSeconds: TOLERANCE_SECONDS },
@@ -70,7 +70,7 @@ export class StoreCluster {
     await this.create('/addresses', { spec: { address: VIRTUAL_IP } });
     const { id } = await this.create('/stores', {
       name: 'main',
-      spec: { nodeId: roles.nodeId(FIRST), sizeBytes: 64 * MIB },
+      spec: { nodeId: roles.nodeId(FIRST), sizeBytes },
     });
     this.path = `/stores/${id}`;
   }
@@ -207,7 +207,7 @@ export class StoreCluster {
     return `/writer-roles/${status.replica?.roleId ?? ''}`;
   }
 
-  private async create<T = { id: string }>(path: string, object: object): Promise<T> {
+  async create<T = { id: string }>(path: string, object: object): Promise<T> {
     const { status, body } = await this.roles.api.call<{ object: T }>('POST', path, object);
     expect(status < 300, `POST ${path}: ${JSON.stringify(body)}`);
     return body.object;

@@ -9,6 +9,7 @@ import { smsPairs } from '../redundancy/sms-suite.js';
 import { smsLocations } from '../redundancy/sms-two-locations.js';
 import { replicatedStore } from '../replicated-store/drbd-suite.js';
 import { storeFencing } from '../replicated-store/fencing-suite.js';
+import { mailStore } from '../replicated-store/mail-suite.js';
 import { servingStore } from '../replicated-store/serving-suite.js';
 import { balancing } from '../scenarios/balancing-suite.js';
 import type { Suite } from '../support/scenario.js';
@@ -24,6 +25,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   twoMachines,
   replicatedStore,
   servingStore,
+  mailStore,
   storeFencing,
   cronJobs,
   hosting,

@@ -17,3 +17,10 @@ export function fieldColumns(kind: Kind): Column<Listed>[] {
       })),
   ];
 }
+
+export const STATUS_COLUMNS: readonly Column<{
+  readonly status: { readonly state: string; readonly reason: string };
+}>[] = [
+  { heading: 'STATE', cell: ({ status }) => status.state },
+  { heading: 'REASON', cell: ({ status }) => status.reason },
+];

@@ -39,6 +39,19 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
     await rig.remove();
   });
 
+  it('restores the lost mail of a site beside the mail that has arrived since', async () => {
+    const maildir = 'mail/shop.example/ada/Maildir';
+    await rig.write('shop', `${maildir}/cur/old`, 'old');
+    await rig.backUp();
+    await rm(join(rig.root, 'shop/mail'), { recursive: true });
+    await rig.write('shop', `${maildir}/new/recent`, 'recent');
+    await rig.restore({ all: true });
+    expect([await rig.read('shop', `${maildir}/cur/old`), await rig.read('shop', `${maildir}/new/recent`)]).toEqual([
+      'old',
+      'recent',
+    ]);
+  });
+
   describe('sparse files', () => {
     it('skips and names a file above the quota, and backs up everything else', async () => {
       await addSparseFile('shop', 'hole', 64 * MIB);

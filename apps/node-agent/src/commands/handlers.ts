@@ -1,6 +1,7 @@
 import type { ProbeResult, ProbeTarget } from '#libs/checks';
 import type { HealthCheckSpec } from '#libs/contracts';
 import type { CpanelBackups } from '../databases/cpanel/cpanel-backups.js';
+import type { MailCommands } from '../mail/mail-commands.js';
 import type { Segment } from '../network/segment.js';
 import type { Director } from '../director/director.js';
 import type { FailoverWatch } from '../failover/failover-watch.js';
@@ -43,6 +44,7 @@ export interface HandlerParts extends BackupParts {
   readonly leaveCluster: LeaveCluster;
   readonly segment: Segment;
   readonly cpanel: CpanelBackups;
+  readonly mail: MailCommands;
   readonly imports: SiteImports;
   readonly wordpress: WordpressInstaller;
   readonly sites: Pick<SitesPart, 'examineHtaccess'>;
@@ -117,6 +119,7 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'cpanel.examine': (question) => parts.cpanel.examine(question),
     'cpanel.import': (order, context) =>
       parts.cpanel.importDatabases(order, (percent, line) => context.progress(percent, line)),
+    ...parts.mail,
     ...backupCommands(parts),
     'certificate.install': async (certificate) => {
       try {

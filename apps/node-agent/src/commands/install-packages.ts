@@ -13,9 +13,12 @@ export interface PackageParts {
 
 /** The services that Debian starts with these packages. They would occupy the ports of the agent's own servers. */
 const UNWANTED_UNITS: Readonly<Record<string, string>> = {
+  'dovecot-imapd': 'dovecot.service',
   knot: 'knot.service',
   'mariadb-server': 'mariadb.service',
   'proftpd-core': 'proftpd.service',
+  postfix: 'postfix.service',
+  rspamd: 'rspamd.service',
 };
 
 /** Installs only those of the packages that the agent itself finds missing, so the command cannot install any other. */

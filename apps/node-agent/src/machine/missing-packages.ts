@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { DocumentSections, SitesSection } from '#libs/contracts';
 import { missingPackagesOf, type SitePort } from '#libs/host';
 import { COPYING_PROGRAMS, KEEPING_PROGRAMS, USING_PROGRAMS } from '#libs/storage';
+import { listMailNeeds } from '../mail/mail-packages.js';
 
 /** Programs or absolute paths, with the Debian package of each. */
 type Needs = Readonly<Record<string, string>>;
@@ -19,6 +20,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     sites,
     uploads,
     dns,
+    mail,
   } = sections;
   return {
     ...when(stores.length > 0, KEEPING_PROGRAMS),
@@ -36,6 +38,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
     ...when(databaseSockets.length > 0, { socat: 'socat' }),
     ...when(uploads !== undefined, { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' }),
     ...when(dns !== undefined, { knotd: 'knot' }),
+    ...(mail === undefined ? {} : listMailNeeds(mail)),
     ...(sites === undefined ? {} : listNeedsOfSites(sites, newestPhp)),
   };
 }

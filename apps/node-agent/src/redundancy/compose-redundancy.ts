@@ -42,6 +42,7 @@ export interface RedundancyContext {
   readonly managerPair: ManagerPair;
   readonly storeDriver: RoleDriver;
   readonly databaseDriver: RoleDriver;
+  readonly mailDriver: RoleDriver;
   readonly services: ServiceSupervisor;
   readonly catalogue: ServiceCatalogue;
   readonly document: () => MachineState | null;
@@ -138,6 +139,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     manager: checks.around(managerPair.driver),
     store: checks.around(context.storeDriver),
     database: checks.around(context.databaseDriver),
+    mail: checks.around(context.mailDriver),
   };
   const roles: WriterRolesPart = new WriterRolesPart({
     folder,
@@ -154,7 +156,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
         store: arbiter.store,
         gate,
         drivers,
-        // The drivers of the manager, of stores and of databases limit their own stops.
+        // The drivers of the manager, of stores, of databases and of mail limit their own stops.
         killers: { identity: (role) => identities.kill(role) },
         clock,
         lacksWitness: () => partnership.lacksWitness(),

@@ -53,6 +53,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
     dns: { report: () => ({}) },
+    mail: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   reporter.start();
@@ -94,6 +95,7 @@ it.each([
     redundancy: NO_ROLES,
     uploads: { report: () => ({}) },
     dns: { report: () => ({}) },
+    mail: { report: () => ({}) },
     hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());

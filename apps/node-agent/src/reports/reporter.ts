@@ -33,6 +33,7 @@ import { oneLine } from '../shared/one-line.js';
 import type { HostMonitorsPart } from '../sms/host-monitors.part.js';
 import type { Storage } from '../storage/compose-storage.js';
 import type { DnsPart } from '../dns/dns.part.js';
+import type { MailPart } from '../mail/mail.part.js';
 import type { UploadsPart } from '../uploads/uploads.part.js';
 import { AGENT_VERSION } from '../version.js';
 import { reportedProgress } from './machine-report.js';
@@ -59,6 +60,7 @@ export interface ReporterOptions {
   readonly programUpdates: Pick<ProgramUpdates, 'report'>;
   readonly uploads: Pick<UploadsPart, 'report'>;
   readonly dns: Pick<DnsPart, 'report'>;
+  readonly mail: Pick<MailPart, 'report'>;
   readonly hostMonitors: Pick<HostMonitorsPart, 'report'>;
   readonly load: LoadReader;
   readonly resources: () => Promise<MachineResources>;
@@ -212,6 +214,7 @@ export class Reporter {
       ...this.options.hostMonitors.report(),
       ...this.options.uploads.report(),
       ...this.options.dns.report(),
+      ...this.options.mail.report(),
       load: ownLoad,
       schedulers: [...schedulers],
       ipvs,

@@ -1,5 +1,5 @@
 import { messageOf } from '#libs/errors';
-import { pipeProgram, wrapCommand, type PipedProgram } from '#libs/host';
+import { pipeProgram, REMOVE_MAILDIR_TWINS_SCRIPT, wrapCommand, type PipedProgram } from '#libs/host';
 
 export type RunAsSite = (program: string, args: readonly string[], rest?: Partial<PipedProgram>) => Promise<void>;
 
@@ -26,3 +26,7 @@ export async function replacePages(run: RunAsSite, home: string, fresh: string, 
     throw error;
   });
 }
+
+/** Call this after older messages were copied into the mailboxes below a directory. */
+export const removeDuplicateMessages = (run: RunAsSite, directory: string): Promise<void> =>
+  run('/usr/bin/env', ['-C', '/', '/usr/bin/perl', '-e', REMOVE_MAILDIR_TWINS_SCRIPT, directory]);

@@ -256,6 +256,7 @@ export class SitesPart implements MachinePart {
         usesApache === true && apache !== undefined ? { program: apache, key: this.apacheSecrets.deriveKey(id) } : null,
       faults,
       usesMailRelay: mailRelay !== undefined,
+      mailHostName: mailRelay?.ownHostName,
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),
       hasCertificate: (id) => this.certificates.has(id),

@@ -12,6 +12,8 @@ export interface SiteCircumstances {
   /** Returns null if the site does not use Apache, or if Apache is not installed. */
   readonly apacheOf: (site: ServedSite) => Pick<SiteApache, 'program' | 'key'> | null;
   readonly usesMailRelay: boolean;
+  /** The name of the cluster's own mail service, if it has one. */
+  readonly mailHostName?: string | undefined;
   readonly accessRulesOf: (siteId: string) => AccessRules | undefined;
   /** Whether the site's certificate file has been written. */
   readonly hasCertificate: (siteId: string) => boolean;
@@ -64,6 +66,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       ...(uploadLimitMegabytes === undefined ? {} : { uploadLimitMegabytes }),
       ...(accessRules === undefined ? {} : { accessRules }),
       ...(apache === null ? {} : { apache }),
+      ...planMailClients(site, circumstances),
     });
     // A site keeps its PHP pool while it is paused or its store is unavailable, so that the requests that wait for
     // it are not lost.
@@ -85,6 +88,11 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
   }
   return { sites, pools, apaches, waiting, doubles };
 }
+
+const planMailClients = (
+  { mailDomains: domains }: ServedSite,
+  { mailHostName: hostName }: SiteCircumstances,
+): Pick<WebSite, 'mail'> => (domains === undefined || hostName === undefined ? {} : { mail: { hostName, domains } });
 
 function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApache | null {
   const apache = apacheOf(site);

@@ -2,7 +2,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { type ProftpdPlaces, renderGroups, renderKeyFile, renderUsers, type UploadLogin } from '#libs/uploads';
 import { findRevoked } from './logins.js';
-import { makeDirectory, replaceFile, replaceLink } from './run-files.js';
+import { makeDirectory, replaceFile, replaceLink } from '../shared/run-files.js';
 
 /** The files from which one ProFTPD server reads its accounts at each login. */
 export class AccountFiles {

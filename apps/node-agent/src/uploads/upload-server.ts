@@ -12,7 +12,7 @@ import { ServiceSupervisor, type ServiceSupervisorOptions } from '../services/se
 import { StateDirectory } from '../shared/state-directory.js';
 import { AccountFiles } from './account-files.js';
 import { RevokedSessions } from './revoked-sessions.js';
-import { replaceFile } from './run-files.js';
+import { replaceFile } from '../shared/run-files.js';
 
 export interface UploadServerOptions extends Pick<
   ServiceSupervisorOptions,

@@ -7,13 +7,14 @@ import {
   type UploadsSection,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { readFailedLogins, renderBlockList } from '#libs/uploads';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../programs/running-program.js';
 import type { Log } from '../shared/log.js';
+import { LoginBrake } from '../shared/login-brake.js';
 import { oneLine } from '../shared/one-line.js';
-import { LoginBrake } from './login-brake.js';
 import { listLogins } from './logins.js';
-import { makeDirectory, removeDirectory } from './run-files.js';
+import { makeDirectory, removeDirectory } from '../shared/run-files.js';
 import { sharedPlaces, UploadServer, type UploadServerOptions } from './upload-server.js';
 
 export interface UploadsPartOptions extends UploadServerOptions {
@@ -21,6 +22,8 @@ export interface UploadsPartOptions extends UploadServerOptions {
   readonly stores: string;
   readonly log: Pick<Log, 'warn'>;
 }
+
+const LOGIN_LOG_BYTES = 1024 * 1024;
 
 /**
  * Serves the upload accounts of the sites. A server that cannot run is reported, but is no failure of the document:
@@ -91,7 +94,16 @@ export class UploadsPart implements MachinePart {
     if (this.brake === null) {
       await makeDirectory(run, 0o711);
       await makeDirectory(`${run}/private`, 0o700);
-      this.brake = new LoginBrake(sharedPlaces(run), clock, log);
+      // ProFTPD's mod_ban does not count guesses that each have their own connection, and every local user can write
+      // to its shared memory.
+      const server = {
+        ...sharedPlaces(run),
+        name: 'uploads',
+        readFailedLogins,
+        renderBlockList,
+        maxLogBytes: LOGIN_LOG_BYTES,
+      };
+      this.brake = new LoginBrake(server, clock, log);
     }
     await this.brake.check();
   }

@@ -5,6 +5,7 @@ import { defaultOf, type Field, fieldsOf, type ListedKind } from '#libs/kinds';
 import { texts } from '../texts/index.js';
 import { Choice } from '../ui/dialogs/choices.js';
 import { TextField } from '../ui/dialogs/field.js';
+import { LinesField } from '../ui/dialogs/lines-field.js';
 import { PemField } from '../ui/dialogs/pem-field.js';
 import { oneTimePassword } from '../ui/secret/one-time-password.js';
 import { SecretDialog } from '../ui/secret/secret-dialog.js';
@@ -29,6 +30,7 @@ export function FieldInput({ name, field, value, isNew, onChange }: InputProps):
   switch (field.type) {
     case 'text':
       if (field.isPem === true) return <PemField {...common} />;
+      if (field.hasLines === true) return <LinesField {...common} rows={4} />;
       if (field.isList === true)
         return <TextField {...common} help={`${help} ${t.commaSeparated}`} placeholder={field.example} />;
       return <TextField {...common} placeholder={field.default ?? field.example} />;
@@ -73,12 +75,14 @@ interface FieldsFormProps {
   readonly kind: ListedKind;
   /** The id of the site that will own a new object. */
   readonly siteId?: string;
+  /** The label and the help of the name, if it is something more specific, such as an address. */
+  readonly naming?: { readonly name: string; readonly nameHelp: string };
   readonly present: (NamedObject & { readonly spec: object }) | null;
   readonly onClose: () => void;
 }
 
 /** The default form of a kind, with an input for each of its fields. */
-export function FieldsForm({ onClose, ...form }: FieldsFormProps): ReactElement {
+export function FieldsForm({ onClose, naming, ...form }: FieldsFormProps): ReactElement {
   const { kind, present } = form;
   const [draft, setDraft] = useState<Draft>(() => draftOf(kind, present?.spec ?? null));
   const [spares] = useState(() => fieldsOf(kind).map(() => oneTimePassword()));
@@ -100,7 +104,7 @@ export function FieldsForm({ onClose, ...form }: FieldsFormProps): ReactElement 
   return (
     <KindForm
       {...form}
-      words={{ ...t.of(kind), name: t.name }}
+      words={{ ...t.of(kind), name: t.name, ...naming }}
       spec={{ ...specOf(kind, draft), ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])) }}
       onSaved={() => setSaved(true)}
       onClose={() => setClosed(true)}

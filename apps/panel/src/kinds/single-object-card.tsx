@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import type { NamedObject } from '#libs/api-client/browser';
 import type { ListedKind } from '#libs/kinds';
 import { kindQuery } from '../api/kinds.js';
@@ -14,7 +14,9 @@ interface SingleObjectCardProps<Row> {
   readonly title: string;
   /** What applies while there is no object. */
   readonly none: string;
-  readonly describe: (row: Row) => string;
+  readonly describe: (row: Row) => ReactNode;
+  /** What the card shows below the description. */
+  readonly more?: (row: Row) => ReactNode;
 }
 
 /** Shows and changes the object of a kind of which a cluster has at most one. */
@@ -23,6 +25,7 @@ export function SingleObjectCard<Row extends NamedObject & { readonly spec: obje
   title,
   none,
   describe,
+  more,
 }: SingleObjectCardProps<Row>): ReactElement {
   const rows = useQuery(kindQuery<Row>(kind));
   const actions = useKindActions<Row>({
@@ -50,6 +53,7 @@ export function SingleObjectCard<Row extends NamedObject & { readonly spec: obje
                     {actions.rowButtons(row)}
                   </div>
                 ))}
+                {items[0] !== undefined && more?.(items[0])}
               </>
             )
           }

@@ -48,6 +48,8 @@ interface SiteObjectsCardProps<Row> {
   /** Columns after those of the fields, such as a status. */
   readonly moreColumns?: readonly Column<Row>[];
   readonly moreButtons?: (row: Row) => ReactNode;
+  /** If true, a grant on the site is not enough to change the objects. */
+  readonly isForOperators?: boolean;
   /** Replaces the default form. */
   readonly form?: RenderForm<Row>;
 }
@@ -78,7 +80,8 @@ export function SiteObjectsCard<Row extends Owned>(props: SiteObjectsCardProps<R
   const form: RenderForm<Row> =
     props.form ??
     ((present, onClose) => <FieldsForm kind={kind} siteId={site.id} present={present} onClose={onClose} />);
-  const actions = useKindActions({ kind, words, rows, form, granted: grantedSite(site) });
+  const grant = props.isForOperators === true ? {} : { granted: grantedSite(site) };
+  const actions = useKindActions({ kind, words, rows, form, ...grant });
   const isArchived = site.spec.state === 'archived';
   const isSearched = find !== '' || q !== '' || list.isPlaceholderData;
   const buttons = (row: Row): ReactNode => (

@@ -30,6 +30,7 @@ import { SiteTest } from './sites/site-test.js';
 import { SiteChangeDialog, type SiteChange } from './sites/site-change.js';
 import { TrafficCard } from './sites/traffic-card.js';
 import { DnsZonesCard } from './sites/dns/dns-zones-card.js';
+import { MailCards } from './sites/mail/mail-cards.js';
 import { UploadAccountsCard } from './sites/uploads/upload-accounts-card.js';
 import { InstallWordpressButton } from './sites/wordpress.js';
 
@@ -178,6 +179,7 @@ function Content({ site }: { site: Site }): ReactElement {
       <DatabaseCards site={site} />
       <CronJobsCard site={site} />
       <DnsZonesCard site={site} />
+      <MailCards site={site} />
       {spec.state !== 'archived' && <BackupsCard site={site} />}
       {spec.state !== 'archived' && <LogsCard siteId={site.id} />}
       <TrafficCard siteId={site.id} />

@@ -32,6 +32,7 @@ import { sms } from './en/sms.js';
 import { trials } from './en/trials.js';
 import { siteLogs } from './en/site-logs.js';
 import { dns } from './en/dns.js';
+import { mail } from './en/mail.js';
 import { uploads } from './en/uploads.js';
 import { userSources } from './en/user-sources.js';
 import { wizard } from './en/wizard.js';
@@ -47,6 +48,7 @@ export const en = {
   ...siteLogs,
   ...uploads,
   ...dns,
+  ...mail,
   ...cron,
   ...databases,
   ...dashboard,

@@ -5,6 +5,7 @@ const PAGES = [
   ['service-https', '/service-domains'],
   ['store-', '/storage'],
   ['site-', '/sites'],
+  ['mail-', '/sites'],
   ['database-quota', '/sites'],
   ['database-', '/database-services'],
   ['sms-', '/sms/overview'],

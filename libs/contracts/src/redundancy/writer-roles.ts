@@ -5,9 +5,9 @@ import { LONE_GROUNDS } from './arbiter.js';
 
 /**
  * The roles that only one node may hold at a time: the manager with its database, the identity of a protected server,
- * the server of a replicated store, and the writer of a database service.
+ * the server of a replicated store, the writer of a database service, and the mail service.
  */
-export const WRITER_ROLE_KINDS = ['manager', 'identity', 'store', 'database'] as const;
+export const WRITER_ROLE_KINDS = ['manager', 'identity', 'store', 'database', 'mail'] as const;
 export const FALLBACKS = ['manual', 'automatic'] as const;
 export const SWITCH_CAUSES = ['start', 'failure', 'handover', 'fallback', 'preemption', 'lock'] as const;
 

@@ -1,4 +1,4 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type BackgroundProcess, type ProcessStat, statOf } from './background-processes.js';
 
@@ -7,6 +7,17 @@ const POLL_MS = 50;
 const KILL_WAIT_MS = 2000;
 
 type Member = ProcessStat & { readonly pid: number };
+
+export interface MemberStatus {
+  readonly pid: number;
+  readonly name: string;
+  /** The user that the process acts as, even if it could still become root again. */
+  readonly uid: number;
+  /** How often the process has waited and been woken. */
+  readonly wakeCount: number;
+}
+
+const STATUS_FIELDS = [/^Name:\s+(.*)/m, /^Uid:\s+\d+\s+(\d+)/m, /^voluntary_ctxt_switches:\s+(\d+)/m];
 
 const isRunning = ({ state }: ProcessStat): boolean => state !== 'Z' && state !== 'X';
 
@@ -52,14 +63,17 @@ export class ProcessTree {
     while ((await this.isAlive()) && performance.now() < untilMs) await sleep(POLL_MS);
   }
 
-  private async signal(signal: 'SIGSTOP' | 'SIGKILL'): Promise<void> {
+  /** Kills the members for which `isDoomed` returns true. */
+  async killMembers(isDoomed: (member: MemberStatus) => boolean): Promise<void> {
     for (const { pid } of await this.members()) {
-      try {
-        process.kill(pid, signal);
-      } catch {
-        // The process has just exited.
-      }
+      const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
+      const [name = '', uid, wakeCount] = STATUS_FIELDS.map((field) => field.exec(status)?.[1]);
+      if (isDoomed({ pid, name, uid: Number(uid), wakeCount: Number(wakeCount) })) sendSignal(pid, 'SIGKILL');
     }
+  }
+
+  private async signal(signal: 'SIGSTOP' | 'SIGKILL'): Promise<void> {
+    for (const { pid } of await this.members()) sendSignal(pid, signal);
   }
 
   private async members(): Promise<Member[]> {
@@ -78,6 +92,14 @@ export class ProcessTree {
       startTimes.set(pid, startTime);
       queue.push(...all.filter((one) => one.parentPid === pid && !queue.includes(one)));
     }
+  }
+}
+
+function sendSignal(pid: number, signal: 'SIGSTOP' | 'SIGKILL'): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // The process has just exited.
   }
 }
 

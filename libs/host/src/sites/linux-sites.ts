@@ -162,6 +162,8 @@ export class LinuxSites implements SitePort {
       const status = statusOf(pid, buffer);
       const uid = Number(/^Uid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? Number.NaN);
       if (!uids.has(uid) || /^State:\t[ZX]/m.test(status)) continue;
+      // Dovecot keeps delivering mail to a suspended site. Before a move, the mail service ends these processes itself.
+      if (/^Name:\t(lmtp|quota-status)$/m.test(status) && /^Uid:\t0\t/m.test(status)) continue;
       found.push({
         pid: Number(pid),
         uid,

@@ -24,7 +24,7 @@ export function renderSubmitterTable(
   relay: ServedMailRelay,
   sites: readonly MailingSite[],
 ): string {
-  const { host, port, encryption, login, sender } = relay;
+  const { host, port, encryption, login, sender, ownHostName } = relay;
   // With the script's digest in the table, an upgrade of the agent reloads the submitter.
   const digest = createHash('sha256').update(MAIL_SUBMITTER_SCRIPT).digest('hex').slice(0, 16);
   const rows = [
@@ -41,6 +41,7 @@ export function renderSubmitterTable(
     'timeout 20',
     `tls ${encryption === 'none' ? 'off' : 'on'}`,
     `tls_starttls ${encryption === 'tls' ? 'off' : 'on'}`,
+    ...(ownHostName === undefined ? [] : ['tls_certcheck off']),
     // msmtp removes the outer quotes, and knows no escapes.
     ...(login === null ? [] : ['auth on', `user "${login.user}"`, `password "${login.password}"`]),
     '',
@@ -193,7 +194,8 @@ sub submit {
     unlink "$directory/failure";
     return scalar @recipients;
   }
-  if ($status != $EX_DATAERR) {
+  # A refusal after the whole message was sent has the status of a relay that is unavailable.
+  if ($status != $EX_DATAERR && $words !~ /did not accept the mail.*server message: 5/) {
     add_to_count($site, -@recipients);
     open my $failure, '>', "$directory/failure";
     print $failure $words;

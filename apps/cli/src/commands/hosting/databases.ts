@@ -12,7 +12,7 @@ import {
   type ControlledOptions,
 } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
-import { fieldColumns } from '../../kinds/field-columns.js';
+import { fieldColumns, STATUS_COLUMNS } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
@@ -33,11 +33,6 @@ interface Transferred {
 }
 
 const [database, user] = [kindOf('database'), kindOf('database-user')];
-
-const STATUS_COLUMNS: readonly Column<Database | User>[] = [
-  { heading: 'STATE', cell: ({ status }) => status.state },
-  { heading: 'REASON', cell: ({ status }) => status.reason },
-];
 
 const DATABASE_COLUMNS: readonly Column<Database>[] = [
   ...fieldColumns(database),

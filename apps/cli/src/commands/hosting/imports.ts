@@ -6,6 +6,8 @@ import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
 import { siteOf } from './find-site.js';
+import { findMailService } from './mail-services.js';
+import { importMail } from './mail.js';
 
 interface ImportOptions extends ChangeOptions {
   readonly from?: string;
@@ -33,7 +35,7 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
   asChange(noun.command('import <site> [source]'))
     .description('import web files exported from another hosting panel; without a source, list the available sources')
     .option('--from <directory>', 'directory in the source that contains the web files (default: detected)')
-    .option('--cpanel', 'also import the databases, database users and cron jobs of a full cPanel backup')
+    .option('--cpanel', 'also import the databases, cron jobs, DNS zones and mail of a full cPanel backup')
     .addOption(
       new Option('--databases <names>', 'import only these databases of the cPanel backup, comma-separated').implies({
         cpanel: true,
@@ -54,7 +56,7 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
         const body = source === undefined ? {} : { source, ...pages };
         const answer = await session.api.POST('/api/v1/sites/{id}/import/examine', { params, body });
         printExamination(session, name, unwrap(answer).body);
-        if (options.cpanel === true) session.printer.note('This preview does not show the databases and cron jobs.');
+        if (options.cpanel === true) session.printer.note('This preview shows only the web files.');
         return;
       }
       if (options.cpanel === true) await importAccount(session, id, source, options);
@@ -64,6 +66,10 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
       if (leftOut.length > 0) session.printer.note(`Skipped: ${leftOut.map(({ path }) => path).join(', ')}.`);
       if (former !== undefined)
         session.printer.note(`The previous web files were moved to ${former}, next to the new ones.`);
+      if (options.cpanel !== true) return;
+      if ((await findMailService(session)) === undefined)
+        session.printer.note('The mail was skipped, because the cluster has no mail service.');
+      else await importMail(session, id, source);
     });
 }
 

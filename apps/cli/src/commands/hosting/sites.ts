@@ -20,6 +20,8 @@ import { addImports } from './imports.js';
 import { addLogs } from './logs.js';
 import { addDns } from './dns.js';
 import { addMailRelays } from './mail-relays.js';
+import { addMailServices } from './mail-services.js';
+import { addMail } from './mail.js';
 import { addMoves } from './moves.js';
 import { addSiteBackups } from './site-backups.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './site-php.js';
@@ -190,6 +192,8 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addDatabases(noun, sessionOf, prompt);
   addCronJobs(noun, sessionOf, prompt);
   addDns(noun, sessionOf, prompt);
+  addMailServices(noun, sessionOf, prompt);
+  addMail(noun, sessionOf, prompt);
 }
 
 const asSite = (command: Command): Command =>

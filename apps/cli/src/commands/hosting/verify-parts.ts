@@ -23,6 +23,7 @@ export async function verifyParts(session: Session, site: Site, domain: string):
     'upload accounts': await checkUploads(session, site),
     'cron jobs': await checkCronJobs(session, site),
     DNS: await checkZones(session, site),
+    mail: await checkMail(session, site),
   });
   for (const { text } of parts.flatMap(([, findings]) => findings)) session.printer.note(safeText(text));
   const failed = parts.filter(([, findings]) => findings.some(({ isFault }) => isFault)).map(([name]) => name);
@@ -87,9 +88,21 @@ async function checkZones(session: Session, site: Site): Promise<Finding[]> {
   return findings;
 }
 
+async function checkMail(session: Session, site: Site): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const { id, name, spec, status } of await listOwned<Schemas['MailDomainView']>(session, 'mail-domain', site)) {
+    if (status.state !== 'up')
+      findings.push({ text: `Mail domain ${name}: ${status.reason}`, isFault: status.state !== 'degraded' });
+    if (!spec.acceptsMail || status.state === 'down' || status.state === 'unknown') continue;
+    const { body } = unwrap(await session.api.POST('/api/v1/mail-domains/{id}/examine', { params: { path: { id } } }));
+    findings.push({ text: `Mail domain ${name}: ${body.reason}`, isFault: !body.isDelivered });
+  }
+  return findings;
+}
+
 async function listOwned<View>(
   { api }: Session,
-  type: 'database' | 'database-user' | 'upload-account' | 'cron-job' | 'dns-zone',
+  type: 'database' | 'database-user' | 'upload-account' | 'cron-job' | 'dns-zone' | 'mail-domain',
   { id: site }: Site,
 ): Promise<readonly View[]> {
   const client = objectClient<View>(api, kindOf(type).path);

@@ -5,7 +5,7 @@ import { hiddenSecret, writtenSecret } from '../../platform/schemas/written.js';
 import type { BodySchemas } from './kind-bodies.js';
 
 const TEXT_MAX_LENGTH = 1000;
-const PEM_MAX_LENGTH = 65_536;
+const LINES_MAX_LENGTH = 65_536;
 const LIST_MAX = 100;
 
 /**
@@ -38,7 +38,7 @@ function shownSchemaOf(field: Field): z.ZodType {
 function schemaOf(field: Field): z.ZodType {
   switch (field.type) {
     case 'text':
-      if (field.isPem === true) return z.string().max(PEM_MAX_LENGTH);
+      if (field.isPem === true || field.hasLines === true) return z.string().max(LINES_MAX_LENGTH);
       if (field.isList === true)
         return z
           .array(line(TEXT_MAX_LENGTH))

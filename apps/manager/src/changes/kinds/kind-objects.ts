@@ -188,6 +188,16 @@ export abstract class KindObjects<Row extends SpecEntity, Written extends object
     return Promise.resolve();
   }
 
+  /** For kinds of which a cluster has at most one object. `present` is null for a new object. */
+  protected async assertIsOnlyOne(tx: EntityManager, present: Row | null): Promise<void> {
+    const other = present === null ? (await this.readWhere(tx, 'true')).at(-1) : undefined;
+    if (other === undefined) return;
+    const { noun } = this.api.kind;
+    throw new DomainError('conflict', `The cluster already has the ${noun} ${other.name}.`, {
+      hint: `Change that ${noun} instead.`,
+    });
+  }
+
   /** The object in the audit log. Keys are sorted, because PostgreSQL does not keep the order of JSON keys. */
   protected audited({ name, tags, spec }: Row): object {
     return JSON.parse(canonicalJson({ name, tags, ...(hideSecrets(spec) as object) })) as object;

@@ -1,26 +1,11 @@
-import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ValidateBy } from 'class-validator';
-import type { z } from 'zod';
 import { dumpFileName, sqlName } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import { fieldSchemas } from '../../changes/kinds/field-schemas.js';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { IsLine, Optional } from '../../platform/http/bodies/text.js';
-
-/** Validates a text with the schema by which the nodes check it. */
-const IsText = (schema: z.ZodType, example: string): PropertyDecorator =>
-  applyDecorators(
-    ValidateBy({
-      name: 'isText',
-      validator: {
-        validate: (value: unknown) => schema.safeParse(value).success,
-        defaultMessage: (args) => schema.safeParse(args?.value).error?.issues[0]?.message ?? 'is not valid',
-      },
-    }),
-    ApiProperty({ type: String, example }),
-  );
+import { IsText } from '../../platform/schemas/is-text.js';
 
 const DATABASE_STATES = ['ready', 'over-quota', 'pending', 'failed', 'unavailable'] as const;
 const USER_STATES = ['ready', 'locked', 'failed', 'unavailable'] as const;

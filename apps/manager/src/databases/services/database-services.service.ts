@@ -13,6 +13,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { given } from '../../platform/schemas/written.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
+import { listAddressOwners } from '../../redundancy/sources/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { readClaims } from '../record/claims.js';
 import {
@@ -63,7 +64,7 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
     const port = external === null ? DATABASE_PORT : EXTERNAL_PORT;
     const merged = { ...DEFAULTS, port, ...present?.spec, acceptsDataLoss: false, ...given(written), external };
     const context = await this.cluster.context(tx);
-    const { machines, virtualIps, quorumIp } = context;
+    const { machines } = context;
     const address = merged.address && canonicalAddress(merged.address);
     const networks = machines.find(({ id }) => id === merged.nodeId)?.addresses ?? [];
     const prefixLength = address === null ? null : (networkOf(address, networks)?.prefixLength ?? null);
@@ -75,12 +76,7 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
         'conflict',
         `The cluster already has ${SERVICES_MAX} database services, which is the limit.`,
       );
-    const addressOwners = [
-      ...(await this.roles.read(tx, context)),
-      ...machines,
-      { name: 'the cluster', addresses: [...virtualIps, ...(quorumIp === null ? [] : [quorumIp])] },
-      { name: 'the manager', addresses: this.manager.list() },
-    ];
+    const addressOwners = listAddressOwners(await this.roles.read(tx, context), context, this.manager.list());
     const faults = findServiceFaults(spec, present?.spec ?? null, { machines, otherServices, addressOwners });
     if (faults.length > 0) throw invalidInput(faults);
     if (address !== null && address !== present?.spec.address) await this.voters.assertPossible(tx);

@@ -1,14 +1,13 @@
 import type { FieldFault } from '#libs/errors';
-import type { NetworkAddress, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
-import { networkOf, withPrefix } from '../../redundancy/groups/networks.js';
+import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import { type AddressOwner, describeAddressFault } from '../../redundancy/sources/role-addresses.js';
 import { type DatabaseServiceEntity, type DatabaseServiceSpec, nodeIdsOf } from '../record/database-service.entity.js';
 
 export interface Surroundings {
   readonly machines: readonly ViewedMachine[];
   readonly otherServices: readonly DatabaseServiceEntity[];
   /** Everything else that has addresses. */
-  readonly addressOwners: readonly { readonly name: string; readonly addresses: readonly NetworkAddress[] }[];
+  readonly addressOwners: readonly AddressOwner[];
 }
 
 type Spec = DatabaseServiceSpec;
@@ -69,24 +68,11 @@ function nodeFaults(
 }
 
 function addressFaults(spec: Spec, present: Spec | null, { machines, addressOwners }: Surroundings): FieldFault[] {
-  const { address, prefixLength } = spec;
+  const { address } = spec;
   if (address === null) return [];
   const nodes = machines.filter(({ id }) => nodeIdsOf(spec).includes(id));
-  const outside = nodes.find(({ addresses }) => networkOf(address, addresses) === undefined);
-  if (outside !== undefined)
-    return faultIf(
-      true,
-      'address',
-      `is in no network of ${outside.name} (${outside.addresses.map(withPrefix).join(', ')})`,
-    );
-  if (address === present?.address || prefixLength === null) return [];
-  const owner = addressOwners.find(({ addresses }) => addresses.some((one) => one.address === address));
-  const networks = nodes.flatMap(({ addresses }) => addresses);
-  const use =
-    owner === undefined
-      ? describeReservedAddress({ address, prefixLength }, networks)
-      : `is an address of ${owner.name} already`;
-  return faultIf(use !== null, 'address', use ?? '');
+  const fault = describeAddressFault(address, nodes, address === present?.address ? null : addressOwners);
+  return faultIf(fault !== null, 'address', fault ?? '');
 }
 
 /** Refuses the changes that would leave the data behind. */

@@ -26,6 +26,10 @@ const ASKED: readonly CommandType[] = [
   'database.dump',
   'database.import',
   'cpanel.examine',
+  'mail.list-queue',
+  'mail.trace',
+  'mail.test',
+  'mail.examine-cpanel',
   'backup.list',
 ];
 

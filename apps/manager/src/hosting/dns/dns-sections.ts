@@ -13,7 +13,7 @@ import { findObstacle, readZonesOfSites, toServedZone } from './dns-zone.js';
 /** Builds the section `dns` for the nodes with that role. */
 @Injectable()
 export class DnsSections {
-  /** A site is a new object after every change of the site, of its zones or of the DNS service. */
+  /** A site is a new object after every change of the site, of its objects, or of the DNS or mail service. */
   private readonly zonesBySite = new WeakMap<DocumentSite, readonly ServedZone[]>();
 
   constructor(private readonly snapshots: SiteSnapshots) {}

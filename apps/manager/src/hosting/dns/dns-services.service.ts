@@ -21,7 +21,7 @@ import { SiteObjectEntity } from '../site-objects/site-object.entity.js';
 import { DnsBalancing } from './dns-balancing.js';
 import { readField } from './dns-input.js';
 import { parseSecondary } from './dns-sections.js';
-import { DnsServiceEntity, type DnsServiceSpec, readDnsService } from './dns-service.entity.js';
+import { DnsServiceEntity, type DnsServiceSpec } from './dns-service.entity.js';
 
 const ADDRESSES_MAX = 4;
 const NAME_SERVERS_MAX = 13;
@@ -82,11 +82,7 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
     present: DnsServiceEntity | null,
     row: DnsServiceEntity,
   ): Promise<DnsServiceSpec> {
-    const other = present === null ? await readDnsService(tx) : undefined;
-    if (other !== undefined) {
-      const hint = 'Change that service instead.';
-      throw new DomainError('conflict', `The cluster already has the DNS service ${other.name}.`, { hint });
-    }
+    await this.assertIsOnlyOne(tx, present);
     const spec = await super.completeSpec(tx, written, present, row);
     if (spec.secondaries.length > 0 && spec.keySecret === '')
       throw invalidInput([{ pointer: '/spec/keySecret', message: 'is needed, because there are secondaries' }]);

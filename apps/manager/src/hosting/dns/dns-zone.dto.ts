@@ -48,7 +48,7 @@ export class DnsZoneStatusView {
   @ApiProperty({ type: [String] })
   nameServers!: string[];
 
-  /** The records that follow from the site and the DNS service. */
+  /** The records that follow from the site, its mail domains and the DNS service. */
   @ApiProperty({ type: [DnsRecordView] })
   derivedRecords!: DnsRecordView[];
 

@@ -1,8 +1,9 @@
 import type { EntityManager } from 'typeorm';
 import type { ServedZone } from '#libs/contracts';
-import { type DnsRecord, listAllRecords, type ZoneContext } from '#libs/dns';
+import { type DnsRecord, listAllRecords, type TypedRecord, type ZoneContext } from '#libs/dns';
 import { servedNames } from '#libs/sites';
 import { preparedRows } from '../../platform/database/prepared.js';
+import { readMailRecords } from '../mail-record/mail-records.js';
 import type { SiteObjectEntity } from '../site-objects/site-object.entity.js';
 import type { SiteEntity } from '../sites/site.entity.js';
 import type { DnsServiceSpec } from './dns-service.entity.js';
@@ -26,16 +27,20 @@ export interface DnsZone extends SiteObjectEntity {
 export interface PlacedZone
   extends Pick<DnsZone, 'id' | 'siteId' | 'spec' | 'runtime'>, Pick<SiteEntity, 'domains' | 'virtualIp' | 'state'> {
   readonly serial: number;
+  readonly mailRecords: readonly TypedRecord[];
 }
 
-export const readZonesOfSites = (tx: EntityManager, siteIds: readonly string[]): Promise<PlacedZone[]> =>
-  preparedRows<PlacedZone>(
+export async function readZonesOfSites(tx: EntityManager, siteIds: readonly string[]): Promise<PlacedZone[]> {
+  const zones = await preparedRows<Omit<PlacedZone, 'mailRecords'>>(
     tx,
     `SELECT z.id, z.site_id AS "siteId", z.spec, z.runtime, s.domains, s.virtual_ip AS "virtualIp", s.state, t.serial::float8
      FROM site_object z JOIN site s ON s.id = z.site_id JOIN site_stamp t ON t.site_id = s.id
      WHERE z.kind = 'dns-zone' AND z.site_id = ANY ($1) ORDER BY z.id`,
     [siteIds],
   );
+  const mailRecordsOf = await readMailRecords(tx, siteIds);
+  return zones.map((zone) => ({ ...zone, mailRecords: mailRecordsOf(zone.siteId, zone) }));
+}
 
 /**
  * Says why a zone is not served, or returns null. A domain that its site has given up can belong to another customer by
@@ -53,7 +58,11 @@ export function findObstacle(
 
 export const toZoneContext = (
   zone: string,
-  { domains, virtualIp }: Pick<SiteEntity, 'domains' | 'virtualIp'>,
+  {
+    domains,
+    virtualIp,
+    mailRecords = [],
+  }: Pick<SiteEntity, 'domains' | 'virtualIp'> & Pick<ZoneContext, 'mailRecords'>,
   service: DnsServiceSpec,
 ): ZoneContext => ({
   zone,
@@ -61,6 +70,7 @@ export const toZoneContext = (
   siteAddress: virtualIp,
   nameServers: service.nameServers,
   nameServerAddresses: service.addresses,
+  mailRecords,
 });
 
 /** The key stays encrypted until the document is sent. */

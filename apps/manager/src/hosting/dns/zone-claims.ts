@@ -6,6 +6,7 @@ import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { readServiceDomains } from '../https-record/service-certificates.js';
 import { ASK_AN_OPERATOR } from '../sites/granted-change.js';
 import { withParents } from '../sites/public-suffixes.js';
 import type { SiteEntity } from '../sites/site.entity.js';
@@ -49,7 +50,7 @@ export async function assertMayOwnZone(
   );
   if (related.some(({ siteId }) => !mayDo(actor, 'sites:write', objectName('site', siteId))))
     throw refuse('another site uses a domain above or below it');
-  const ofServices = await rowsOf<{ name: string }>(tx, `SELECT spec ->> 'domain' AS name FROM service_domain`);
-  if ([...service.nameServers, ...ofServices.map(({ name }) => name)].some((name) => isInZone(name, domain)))
+  const ofServices = (await readServiceDomains(tx)).flatMap(({ domains }) => domains);
+  if ([...service.nameServers, ...ofServices].some((name) => isInZone(name, domain)))
     throw refuse('the cluster itself uses a name in it');
 }

@@ -5,6 +5,7 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { SiteEntity } from '../sites/site.entity.js';
 import type { Replica } from '../stores/replica.js';
 import { StoreEntity } from '../stores/store.entity.js';
+import type { SiteMove } from '../move-record/site-move.js';
 import { hostingSections, type HostingView } from './hosting-sections.js';
 
 const idOf = (name: string): string =>
@@ -113,6 +114,25 @@ describe(hostingSections.name, () => {
     const sections = hostingSections({ ...VIEW, stores: [store(), other], machines, moving: { moves: [], copies } });
     const { stores = [] } = documentSections.parse(sections.get(FILER.id));
     expect(stores.map(({ folders }) => folders.map((folder) => folder.isCopy))).toEqual([[undefined], [isCopy]]);
+  });
+
+  it.each([
+    ['copying', undefined],
+    ['pausing', true],
+  ] as const)('stops the mail of a suspended site only for the end of its move (%s)', (phase, isMoving) => {
+    const suspended = site('shop', { state: 'suspended' });
+    const moves = [{ siteId: suspended.id, phase } as SiteMove];
+    const sections = hostingSections({ ...VIEW, sites: [suspended], moving: { moves, copies: [] } });
+    expect(sections.get(NODE.id)?.sites?.served.map((one) => [one.state, one.isMoving])).toEqual([
+      ['suspended', isMoving],
+    ]);
+  });
+
+  it('gives the mail queue a directory with a quota on its store', () => {
+    const sections = hostingSections({ ...VIEW, sites: [], mailQueue: { storeId: idOf('main'), uid: 30_002 } });
+    expect(documentSections.parse(sections.get(FILER.id)).stores?.[0]?.folders).toMatchObject([
+      { name: 'directorate-mail', uid: 30_002, quotaBytes: 4 * 2 ** 30 },
+    ]);
   });
 
   it('does not serve an archived site, and sets its directory aside', () => {

@@ -1,13 +1,14 @@
 import { isIPv6 } from 'node:net';
-import type {
-  DocumentSections,
-  KeptStore,
-  MountedStore,
-  OutsideCopy,
-  ServedMailRelay,
-  ServedSite,
-  SiteCopy,
-  StoreDirectory,
+import {
+  type DocumentSections,
+  type KeptStore,
+  MAIL_QUEUE_OWNER,
+  type MountedStore,
+  type OutsideCopy,
+  type ServedMailRelay,
+  type ServedSite,
+  type SiteCopy,
+  type StoreDirectory,
 } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import { servedNames } from '#libs/sites';
@@ -47,6 +48,7 @@ export interface HostingView {
   /** Absent if there are no moves or copies. */
   readonly moving?: MovesView;
   readonly mailRelay?: ServedMailRelay | undefined;
+  readonly mailQueue?: { readonly storeId: string; readonly uid: number } | undefined;
   /** Null or absent if no certificate authority is enabled. */
   readonly acmeThumbprint?: string | null;
 }
@@ -100,10 +102,22 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
     folders: [
       ...sites.filter(({ storeId }) => storeId === id).map(siteDirectory),
       ...copiedDirectories(store, host, view),
+      ...(view.mailQueue?.storeId === id ? [queueDirectory(view.mailQueue.uid)] : []),
     ],
     ...(gone.length === 0 ? {} : { purged: gone }),
   };
 }
+
+/** A flood of mail that cannot be delivered must not take the space of the sites. */
+const QUEUE_QUOTA_BYTES = 4 * 2 ** 30;
+
+const queueDirectory = (uid: number): StoreDirectory => ({
+  name: MAIL_QUEUE_OWNER,
+  uid,
+  quotaBytes: QUEUE_QUOTA_BYTES,
+  quotaFiles: 0,
+  state: 'present',
+});
 
 /** Lists the directories on this store that are copies of sites from other stores. */
 function copiedDirectories(
@@ -227,7 +241,10 @@ const servedSites = ({ sites, stores, moving = NO_MOVES, acmeThumbprint = null }
     const state = move !== undefined && site.state === 'active' && isPaused(move.phase) ? 'paused' : site.state;
     const store = storesById.get(move?.phase === 'switching' ? move.toStore : site.storeId);
     const entry = servedSite(site, state, store?.name ?? '', store?.kind === 'external');
-    served.push(acmeThumbprint !== null && usesAutomaticHttps(site) ? withThumbprint(entry, acmeThumbprint) : entry);
+    const whole = acmeThumbprint !== null && usesAutomaticHttps(site) ? withThumbprint(entry, acmeThumbprint) : entry;
+    served.push(
+      state === 'suspended' && move !== undefined && isPaused(move.phase) ? { ...whole, isMoving: true } : whole,
+    );
   }
   return served;
 };

@@ -3,6 +3,7 @@ import type { EntityManager } from 'typeorm';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { readMailRelay, toServedRelay } from '../mail/mail-relay.entity.js';
+import { readMailService, toOwnRelay } from '../mail-record/mail-service.entity.js';
 import { readThumbprint } from '../https-record/read-certificates.js';
 import { readCopies, readOpenMoves } from '../move-record/site-move.repository.js';
 import { StoreEntity } from '../stores/store.entity.js';
@@ -30,10 +31,11 @@ export async function readHosting(
   );
   const borrowed = listMovingAddresses({ machines, virtualIps, quorumIp });
   const moving = { moves: await readOpenMoves(tx), copies: await readCopies(tx) };
-  const relay = await readMailRelay(tx);
-  const mailRelay = relay && toServedRelay(relay);
+  const [relay, mail] = [await readMailRelay(tx), (await readMailService(tx))?.spec];
   return reuseOrBuildSections({
-    mailRelay,
+    // The mail service uses the relay in turn.
+    mailRelay: mail === undefined ? relay && toServedRelay(relay) : toOwnRelay(mail),
+    mailQueue: mail && { storeId: mail.store, uid: mail.queueUid },
     stores,
     sites,
     purged,

@@ -1,12 +1,17 @@
 import type { EntityManager } from 'typeorm';
 import type { KindOf, SpecOf } from '#libs/kinds';
 import { preparedRows } from '../../platform/database/prepared.js';
+import { NEWEST_MAIL_SERVICE } from '../mail-record/mail-service.entity.js';
 
 export type ServiceDomainSpec = SpecOf<KindOf<'service-domain'>>;
 /** Also the id of the service's row in `automatic_certificate`. */
-export type Service = ServiceDomainSpec['service'];
+export type Service = ServiceDomainSpec['service'] | 'mail';
 
-export const SERVICE_TITLES: Readonly<Record<Service, string>> = { panel: 'the panel', sms: 'the SMS gateways' };
+export const SERVICE_TITLES: Readonly<Record<Service, string>> = {
+  panel: 'the panel',
+  sms: 'the SMS gateways',
+  mail: 'the mail service',
+};
 
 export interface DomainsOfService {
   readonly service: Service;
@@ -15,7 +20,8 @@ export interface DomainsOfService {
 
 /** An SQL query with the columns of `DomainsOfService`, for each service that has domains. */
 export const DOMAINS_BY_SERVICE = `SELECT spec ->> 'service' AS service, array_agg(DISTINCT spec ->> 'domain') AS domains
-  FROM service_domain GROUP BY 1 ORDER BY 1`;
+  FROM service_domain GROUP BY 1
+  UNION ALL (SELECT 'mail', ARRAY[spec ->> 'hostName'] FROM mail_service ${NEWEST_MAIL_SERVICE}) ORDER BY 1`;
 
 export const readServiceDomains = (tx: EntityManager): Promise<DomainsOfService[]> =>
   preparedRows(tx, DOMAINS_BY_SERVICE);
@@ -28,7 +34,7 @@ export async function readServiceCertificate(
   const [row] = await preparedRows<{ chain: string; key: string }>(
     tx,
     `SELECT chain, encrypted_key AS key FROM automatic_certificate c WHERE id = $1 AND chain IS NOT NULL
-       AND EXISTS (SELECT FROM service_domain WHERE spec ->> 'service' = c.id)`,
+       AND EXISTS (SELECT FROM (${DOMAINS_BY_SERVICE}) s WHERE s.service = c.id)`,
     [service],
   );
   return row ?? null;

@@ -14,6 +14,7 @@ import {
   USES_AUTOMATIC_HTTPS,
 } from '../https-record/automatic-certificate.js';
 import { DOMAINS_BY_SERVICE, type Service } from '../https-record/service-certificates.js';
+import { NEWEST_MAIL_SERVICE } from '../mail-record/mail-service.entity.js';
 import { SiteServices } from '../sites/site-services.js';
 import type { Purpose } from './answering-nodes.js';
 import type { AttemptResult, StoredCertificate } from './certificate-attempt.js';
@@ -72,7 +73,8 @@ export class CertificateStore {
     const rows = await preparedRows<DueRow & { readonly id: Service }>(
       this.services.transactor.reader,
       `SELECT s.service AS id, s.domains, ${SERVICE_INPUTS} AS inputs, c.chain, c.issued, c.progress,
-         coalesce((SELECT address FROM address ORDER BY (purpose = 'quorum-ip') = (s.service = 'panel') DESC, id LIMIT 1), '') AS address
+         coalesce((SELECT spec ->> 'address' FROM mail_service WHERE s.service = 'mail' ${NEWEST_MAIL_SERVICE}),
+           (SELECT address FROM address ORDER BY (purpose = 'quorum-ip') = (s.service = 'panel') DESC, id LIMIT 1), '') AS address
        FROM (${DOMAINS_BY_SERVICE}) s LEFT JOIN automatic_certificate c ON c.id = s.service
        WHERE s.service <> ALL ($2) AND (c.id IS NULL OR c.due_at <= $3 OR c.inputs <> ${SERVICE_INPUTS})`,
       [authorities, exceptIds, this.services.clock.now()],

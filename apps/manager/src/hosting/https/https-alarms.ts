@@ -44,7 +44,8 @@ export function serviceHttpsAlarm(
   nowMs: number,
 ): NewAlarm | null {
   const fault = findFault(SERVICE_TITLES[service], record, hasAuthority, nowMs);
-  const hint = 'See the reason for each domain with "directorate service-domains list".';
+  const command = service === 'mail' ? 'sites mail-services list' : 'service-domains list';
+  const hint = `See the reason for each domain with "directorate ${command}".`;
   return (
     fault && { code: 'service-https', ...fault, subject: { type: 'service-domain', id: service, name: service }, hint }
   );

@@ -104,7 +104,9 @@ export class NameChecks {
    * directors also report that they do not balance the port, as in the first seconds after the first site was created.
    */
   async findUnreadyService(wanted: WantedNames, { validationPort: port }: AuthoritySpec): Promise<string | null> {
-    const { names, address, thumbprint, signal } = wanted;
+    const { names, address, purpose, thumbprint, signal } = wanted;
+    if (purpose === 'mail')
+      return (await this.isMailServed()) ? null : 'No node has the address of the mail service yet.';
     if (!(await this.machines.list()).some(({ roles }) => roles.includes('director'))) return null;
     const service = (await servicesAt(this.transactor.reader, [address])).find((one) => balances(one, port));
     if (service === undefined) return null;
@@ -112,6 +114,11 @@ export class NameChecks {
     if (state === 'up' || state === 'degraded') return null;
     const answer = await fetchChallenge(names[0] ?? '', address, { thumbprint, port, signal });
     return answer === null ? `The virtual service ${service.name} does not answer yet. ${reason}` : null;
+  }
+
+  private async isMailServed(): Promise<boolean> {
+    const nodes = await this.listNodes('mail');
+    return nodes.some(({ id }) => this.observations.getLatest(id)?.report.mailServer?.state === 'serving');
   }
 
   private async listNodes(purpose: Purpose): Promise<Machine[]> {

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { mailLoginText, mailRelayHost, mailSender } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { fieldSchemas } from '../../changes/kinds/field-schemas.js';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
@@ -9,7 +8,8 @@ import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../../changes/kinds/kind-objects.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
-import { MailRelayEntity, type MailRelaySpec, readMailRelay } from './mail-relay.entity.js';
+import { readMailService } from '../mail-record/mail-service.entity.js';
+import { MailRelayEntity, type MailRelaySpec } from './mail-relay.entity.js';
 
 const kind = kindOf('mail-relay');
 const rules = {
@@ -42,12 +42,12 @@ export class MailRelays extends KindObjects<MailRelayEntity, Partial<MailRelaySp
     present: MailRelayEntity | null,
     row: MailRelayEntity,
   ): Promise<MailRelaySpec> {
-    const other = present === null ? await readMailRelay(tx) : undefined;
-    if (other !== undefined)
-      throw new DomainError('conflict', `The cluster already has the mail relay ${other.name}.`, {
-        hint: 'Change that relay instead.',
-      });
+    await this.assertIsOnlyOne(tx, present);
     const spec = await super.completeSpec(tx, written, present, row);
+    if (spec.sender !== '' && (await readMailService(tx)) !== undefined)
+      throw invalidInput([
+        { pointer: '/spec/sender', message: 'must be empty, because the cluster has a mail service' },
+      ]);
     if (spec.login === '') return { ...spec, password: '' };
     if (spec.encryption === 'none')
       throw invalidInput([

@@ -313,7 +313,7 @@ export async function otherVirtualIp(tx: EntityManager, wanted: string): Promise
  * Picks uids at random, preferring those that were never used. A restored database does not know which uids were
  * assigned after its backup, although their files still exist.
  */
-async function freeUids(tx: EntityManager, count: number): Promise<number[]> {
+export async function freeUids(tx: EntityManager, count: number): Promise<number[]> {
   const [{ total } = { total: 0 }] = await rowsOf<{ total: number }>(tx, 'SELECT count(*)::int AS total FROM site');
   const rows = await rowsOf<{ uid: number }>(
     tx,

@@ -18,6 +18,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { livingReplica, type Replica } from './replica.js';
 import { STORE_HOST_ROLES } from './store.js';
+import { readMailService } from '../mail-record/mail-service.entity.js';
 import type { CreateStore, PatchStore, StoreReplicaSpec, StoresQuery, StoreSpecPatch } from './store.dto.js';
 import { StoreEntity } from './store.entity.js';
 import { shapeFaults } from './store-shape.js';
@@ -285,6 +286,10 @@ async function assertNoCopies(tx: EntityManager, { id, name }: Pick<StoreEntity,
 }
 
 async function assertEmpty(tx: EntityManager, { id, name }: StoreEntity): Promise<void> {
+  if ((await readMailService(tx))?.spec.store === id)
+    throw new DomainError('conflict', `The store ${name} holds the queue of the mail service.`, {
+      hint: 'Give the mail service another store first.',
+    });
   const sites = await rowsOf<{ name: string; state: string }>(
     tx,
     'SELECT name, state FROM site WHERE store_id = $1 ORDER BY state, name',

@@ -7,6 +7,7 @@ import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { Reports } from '../reports.js';
 import { raiseOrUpdateAlarm } from './raise-or-update-alarm.js';
 import { readMailRelay } from '../mail/mail-relay.entity.js';
+import { readMailService } from '../mail-record/mail-service.entity.js';
 
 const INTERVAL_MS = 15_000;
 /** Gives the nodes time to report after the manager has started. */
@@ -35,7 +36,8 @@ export class MailWatch extends BackgroundLoop {
   }
 
   private async readWanted(): Promise<NewAlarm | null> {
-    const relay = await readMailRelay(this.transactor.reader);
+    const service = await readMailService(this.transactor.reader);
+    const relay = service ?? (await readMailRelay(this.transactor.reader));
     if (relay === undefined) return null;
     const failing = (await this.reports.readAll()).filter(({ report }) => report?.php?.mailProblem !== undefined);
     const problem = failing[0]?.report?.php?.mailProblem;
@@ -43,9 +45,9 @@ export class MailWatch extends BackgroundLoop {
     return {
       code: CODE,
       severity: 'warning',
-      subject: { type: 'mail-relay', id: relay.id, name: relay.name },
+      subject: { type: service === undefined ? 'mail-relay' : 'mail-service', id: relay.id, name: relay.name },
       message: `Sites cannot send mail on ${namesIn(failing)}: ${problem}`,
-      hint: "Check the relay's settings on the Sites page, and that the app servers can reach it.",
+      hint: 'Check the mail relay or mail service on the Sites page, and that the app servers can reach it.',
     };
   }
 }

@@ -2,6 +2,15 @@ import type { Command } from '../../fleet/commands/command.js';
 import type { CommandView } from './command.dto.js';
 import { shownPayload } from '../../fleet/commands/payload-secrets.js';
 
+/** These results can contain passwords or mail addresses, and reading a command needs no permission on any site. */
+const PRIVATE_RESULTS: ReadonlySet<string> = new Set([
+  'htaccess.examine',
+  'cpanel.examine',
+  'mail.examine-cpanel',
+  'mail.list-queue',
+  'mail.trace',
+]);
+
 /**
  * Builds the API view of a command. The payload and the result are included only if `isWhole` is true; lists omit them.
  */
@@ -26,8 +35,7 @@ export function toCommandView(command: Command, isWhole: boolean): CommandView {
       finishedAt,
       outcome: outcome?.outcome ?? null,
       error: outcome?.error ?? null,
-      // These results can contain passwords, and reading a command needs no permission on any site.
-      result: isWhole && type !== 'htaccess.examine' && type !== 'cpanel.examine' ? (outcome?.result ?? null) : null,
+      result: isWhole && !PRIVATE_RESULTS.has(type) ? (outcome?.result ?? null) : null,
     },
   };
 }

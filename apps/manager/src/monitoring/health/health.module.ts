@@ -5,6 +5,7 @@ import { ObservationsModule } from '../../fleet/observations/observations.module
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { RedisModule } from '../../platform/redis/redis.module.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
+import { SiteMailModule } from '../../mail/mail.module.js';
 import { HostingModule } from '../../hosting/hosting.module.js';
 import { RoleStatusModule } from '../../redundancy/roles/status/role-status.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
@@ -21,6 +22,7 @@ import { WatchGaps } from './watch-gaps.js';
     RedisModule,
     HostingModule,
     SiteDatabasesModule,
+    SiteMailModule,
     SmsModule,
     RoleStatusModule,
   ],

@@ -25,6 +25,7 @@ import {
   judgeUploads,
   readHostingConditions,
 } from './hosting-conditions.js';
+import { MailConditions } from '../../mail/status/mail-conditions.js';
 import { findUnheldVirtualIps, judgeRole } from './redundancy-conditions.js';
 import { addOutageAlarms, type PartConditions, queuePart, rollUp, tallyOf, weighSilentNodes } from './roll-up.js';
 import { judgeSms } from './sms-conditions.js';
@@ -38,6 +39,7 @@ export class HealthService {
     private readonly machines: MachineRepository,
     private readonly reports: Reports,
     private readonly databases: ServiceConditions,
+    private readonly mail: MailConditions,
     private readonly sms: SmsStatus,
     private readonly roles: RoleStatus,
     private readonly alarms: AlarmRepository,
@@ -116,6 +118,7 @@ export class HealthService {
       ...(hasHosting ? await this.readHosting(machines) : {}),
       databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases() : [],
       dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
+      mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail() : [],
       sms: machines.some(isGateway) ? judgeSms(await this.sms.read()) : [],
       redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
     };
@@ -134,6 +137,13 @@ export class HealthService {
   private async readDatabases(): Promise<Condition[]> {
     const services = await this.databases.read();
     return [...services.values()].flatMap((service) => judgeDatabaseService(service, this.clock.now()) ?? []);
+  }
+
+  private async readMail(): Promise<Condition[]> {
+    const condition = await this.mail.read();
+    if (condition === null) return [];
+    const { service, state, reason } = condition;
+    return [{ state, reason: `The mail service ${service.name} is ${state}: ${reason}` }];
   }
 
   private async readRedundancy(): Promise<Condition[]> {

@@ -1,18 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { DatabaseMeasures } from '../../databases/status/database-measures.js';
-import type { Family, Sample } from './exposition.js';
-
-/** Leaves out the samples whose value is null. */
-const gauge = (
-  name: string,
-  help: string,
-  samples: readonly (readonly [Sample['labels'], number | null])[],
-): Family => ({
-  name: `directorate_${name}`,
-  help,
-  type: 'gauge',
-  samples: samples.flatMap(([labels, value]) => (value === null ? [] : { labels, value })),
-});
+import type { Family } from './exposition.js';
+import { gauge } from './gauge.js';
 
 /** Metrics for the database services and the databases of sites. */
 @Injectable()

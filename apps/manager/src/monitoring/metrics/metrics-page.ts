@@ -3,6 +3,7 @@ import { HealthService } from '../health/health.service.js';
 import { clusterFamilies } from './cluster-families.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { DatabaseFamilies } from './database-families.js';
+import { MailFamilies } from './mail-families.js';
 import { renderFamilies } from './exposition.js';
 import { healthFamilies } from './health-families.js';
 import { HostingFamilies } from './hosting-families.js';
@@ -22,6 +23,7 @@ export class MetricsPage {
     private readonly manager: ManagerFamilies,
     private readonly hosting: HostingFamilies,
     private readonly databases: DatabaseFamilies,
+    private readonly mail: MailFamilies,
     private readonly sms: SmsFamilies,
     private readonly redundancy: RedundancyFamilies,
     private readonly health: HealthService,
@@ -40,6 +42,7 @@ export class MetricsPage {
       ...clusterFamilies(await this.snapshots.collectSnapshot()),
       ...(await this.hosting.read()),
       ...(await this.databases.read()),
+      ...(await this.mail.read()),
       ...(await this.sms.read()),
       ...(await this.redundancy.read()),
       ...healthFamilies(await this.health.now()),

@@ -11,7 +11,9 @@ import { RoleStatusModule } from '../../redundancy/roles/status/role-status.modu
 import { HealthModule } from '../health/health.module.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
+import { SiteMailModule } from '../../mail/mail.module.js';
 import { DatabaseFamilies } from './database-families.js';
+import { MailFamilies } from './mail-families.js';
 import { HostingFamilies } from './hosting-families.js';
 import { ManagerFamilies } from './manager-families.js';
 import { MetricsController } from './metrics.controller.js';
@@ -33,6 +35,7 @@ import { ProcessMetrics } from './process-metrics.js';
     RedisModule,
     RoleStatusModule,
     SiteDatabasesModule,
+    SiteMailModule,
     StatisticsModule,
     SmsModule,
   ],
@@ -40,6 +43,7 @@ import { ProcessMetrics } from './process-metrics.js';
   providers: [
     ClusterSnapshots,
     DatabaseFamilies,
+    MailFamilies,
     HostingFamilies,
     ManagerFamilies,
     MetricsPage,

@@ -9,6 +9,7 @@ import type {
 } from '#libs/contracts';
 import { mapSecrets, secretsIn } from './check-secrets.js';
 import { inDns } from './dns-secrets.js';
+import { inMail, inRelay } from './mail-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
 import { inUploadAccounts, inUploads } from './upload-secrets.js';
@@ -37,6 +38,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   if (sections?.partnership?.fence) keys.push(sections.partnership.fence.password);
   if (sections?.lookout !== undefined) inLookout(sections.lookout, (secret) => (keys.push(secret), secret));
   if (sections?.dns !== undefined) inDns(sections.dns, (secret) => (keys.push(secret), secret));
+  if (sections?.mail !== undefined) inMail(sections.mail, (secret) => (keys.push(secret), secret));
   if (sections?.uploads !== undefined) inUploads(sections.uploads, (secret) => (keys.push(secret), secret));
   for (const site of sections?.sites?.served ?? []) inUploadAccounts(site, (secret) => (keys.push(secret), secret));
   for (const server of sections?.databaseServers ?? []) inDatabases(server, (secret) => (keys.push(secret), secret));
@@ -77,6 +79,7 @@ const inSections = (
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
   ...(sections.dns === undefined ? {} : { dns: inDns(sections.dns, change.password) }),
+  ...(sections.mail === undefined ? {} : { mail: inMail(sections.mail, change.password) }),
   ...(sections.uploads === undefined ? {} : { uploads: inUploads(sections.uploads, change.key) }),
   ...(sections.writerRoles === undefined ? {} : { writerRoles: inRoles(sections.writerRoles, change) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),
@@ -84,11 +87,8 @@ const inSections = (
   ...(sections.lookout === undefined ? {} : { lookout: inLookout(sections.lookout, change.password) }),
 });
 
-function inMailRelay({ mailRelay }: Sites, { password }: Change): Pick<Sites, 'mailRelay'> {
-  if (mailRelay === undefined) return {};
-  const { login } = mailRelay;
-  return { mailRelay: { ...mailRelay, login: login && { ...login, password: password(login.password) } } };
-}
+const inMailRelay = ({ mailRelay }: Sites, { password }: Change): Pick<Sites, 'mailRelay'> =>
+  mailRelay === undefined ? {} : { mailRelay: inRelay(mailRelay, password) };
 
 const inDatabases = ({ external, users, ...rest }: DatabaseServer, change: Change['password']): DatabaseServer => ({
   ...rest,

@@ -34,6 +34,7 @@ export const ALARM_CODES = [
   'site-cron',
   'site-limit',
   'mail-relay',
+  'mail-service',
   'site-https',
   'site-quota',
   'site-state',
@@ -61,6 +62,7 @@ export const OUTAGE_PARTS: Partial<Record<AlarmCode, string>> = {
   'store-state': 'storage',
   'site-state': 'sites',
   'database-service': 'databases',
+  'mail-service': 'mail',
   'sms-gateways': 'sms',
   'role-unserved': 'redundancy',
 };

@@ -322,6 +322,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'The alarm clears when a message from each affected node has been sent.',
     ],
   },
+  'mail-service': {
+    meaning: 'No node runs the mail service, or its queue is long or full.',
+    effect:
+      "While no node runs it, nobody can read or send mail, and PHP's mail() fails. Other servers keep their messages and try again.",
+    steps: [
+      'Read the reason with "directorate sites mail-services list". If it names missing packages, install them on that node.',
+      "If another program uses a mail port, stop that program. It is often Debian's own postfix or dovecot service.",
+      'For a long queue, run "directorate sites mail-services queue". If one mailbox sends spam, change its password.',
+    ],
+  },
   'site-limit': {
     meaning: 'A site has reached its limit on memory, processes or mail within the last hour.',
     effect: 'Some requests, cron jobs or messages of this site failed. Other sites are not affected.',

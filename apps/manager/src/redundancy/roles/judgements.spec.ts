@@ -298,6 +298,7 @@ describe('the planned shutdown of a node', () => {
     ['the other of two voters', TWO, 'b', [], null],
     ['the second of two voters', { ...TWO, a: { ...casting(true), ...RESTING } }, 'b', ALL, MAJORITY],
     ['the holder of an identity without a standby', { b: { trouble: 'full' } }, 'a', ['mail'], null],
+    ['the only mail node, which has no data', { kind: 'mail', b: { trouble: 'full' } }, 'a', ['mail'], null],
     [
       'a store whose other copy is behind',
       { kind: 'store', b: { trouble: 'behind' } },

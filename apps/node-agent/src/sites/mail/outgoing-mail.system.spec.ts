@@ -130,6 +130,16 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     expect([received.at(-1)?.from, await readProblem()]).toEqual(['all@example.net', undefined]);
   });
 
+  it("tells mail clients the name of the cluster's mail service, only for the domains whose mail it receives", async () => {
+    const path = '/.well-known/autoconfig/mail/config-v1.1.xml';
+    shop = { ...shop, mailDomains: ['shop.example'] };
+    await useRelay({ ...relay, ownHostName: 'mail.hosting.example' });
+    await expect
+      .poll(async () => (await rig.get(shop, path)).body, SOON)
+      .toContain('<hostname>mail.hosting.example</hostname><port>993');
+    expect((await rig.get(blog, path)).body).not.toContain('mail.hosting.example');
+  });
+
   it("uses the node's own sendmail again when the relay is removed", async () => {
     await useRelay(undefined);
     await expect.poll(async () => (await rig.get(shop, '/path.php')).body, SOON).toMatch(/^\/usr\/sbin\/sendmail/);

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { lstat, statfs } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { DomainError, messageOf } from '#libs/errors';
-import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
+import { asSiteUser, removeDuplicateMessages, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import { formatLocalDay, parseEndOfLocalDay } from './local-time.js';
 import type { Restic } from './restic.js';
 import { coversDirectory, type Snapshot } from './snapshots.js';
@@ -25,7 +25,7 @@ export interface SiteRestore {
   readonly day: string | undefined;
   /**
    * Which restored files replace the site's current files. The replaced files are kept. `pages` replaces the `html`
-   * directory. `home` also restores the entries next to `html` that the site no longer has.
+   * directory. `home` also restores the entries next to `html` that the site no longer has, and its mail.
    */
   readonly replaces: 'nothing' | 'pages' | 'home';
 }
@@ -74,6 +74,11 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     // An entry that cannot be moved stays in `folder`, which the result names.
     const move = ['-exec', '/usr/bin/mv', '-n', '-t', home, '{}', ';'];
     await run('/usr/bin/find', [folder, '-mindepth', '1', '-maxdepth', '1', ...move]);
+    // If mail has arrived since the loss, the site has that directory again, and only the old messages are missing.
+    if ((await lstat(`${folder}/mail`).catch(() => null))?.isDirectory() === true) {
+      await run('/usr/bin/cp', ['-a', '-l', '-u', `${folder}/mail`, home]);
+      await removeDuplicateMessages(run, `${home}/mail`);
+    }
   }
   return { at, folder: await keepUnlessEmpty(run, folder), replaced: await keepUnlessEmpty(run, replaced) };
 }

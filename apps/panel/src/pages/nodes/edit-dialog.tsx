@@ -13,7 +13,7 @@ type Role = Schemas['MachineRole'];
 const t = texts.node;
 
 /** The roles, with the most common one first. */
-const ROLES = ['app-server', 'director', 'dns', 'manager', 'sms', 'standby', 'storage', 'witness'] as const;
+const ROLES = ['app-server', 'director', 'dns', 'mail', 'manager', 'sms', 'standby', 'storage', 'witness'] as const;
 
 interface RoleChoiceProps {
   readonly roles: readonly Role[];

@@ -61,17 +61,17 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
   const { id, title } = site;
   const [source, setSource] = useState('');
   const [from, setFrom] = useState('');
-  const [isAccount, setAccount] = useState(false);
+  const [part, setPart] = useState<'files' | 'cpanel' | 'mail'>('files');
   const ready = useExamination(id, {});
-  const examined = useExamination(id, { source, ...(from === '' ? {} : { from }) }, source !== '' && !isAccount);
+  const examined = useExamination(id, { source, ...(from === '' ? {} : { from }) }, source !== '' && part === 'files');
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
-  const plan = isAccount ? null : (examined.data?.plan ?? null);
+  const plan = part === 'files' ? (examined.data?.plan ?? null) : null;
   const freeBytes = examined.data?.roomBytes ?? null;
   const isFitting = plan === null || (plan.from !== null && (freeBytes === null || plan.bytes <= freeBytes));
   const send = () => {
-    if (isAccount)
-      return answerOf(api.POST('/api/v1/sites/{id}/import/cpanel', { params: { path: { id } }, body: { source } }));
+    if (part !== 'files')
+      return answerOf(api.POST(`/api/v1/sites/{id}/import/${part}`, { params: { path: { id } }, body: { source } }));
     const body = { source, ...(from === '' ? {} : { from }) };
     return answerOf(api.POST('/api/v1/sites/{id}/import', { params: { path: { id } }, body }));
   };
@@ -123,8 +123,15 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
         id="import-account"
         label={t.account}
         description={t.accountHelp}
-        isChecked={isAccount}
-        onChange={(_, isOn) => setAccount(isOn)}
+        isChecked={part === 'cpanel'}
+        onChange={(_, isOn) => setPart(isOn ? 'cpanel' : 'files')}
+      />
+      <Checkbox
+        id="import-mail"
+        label={t.mail}
+        description={t.mailHelp}
+        isChecked={part === 'mail'}
+        onChange={(_, isOn) => setPart(isOn ? 'mail' : 'files')}
       />
       {plan !== null && plan.choices.length > 1 && (
         <Field label={t.pages} help={t.pagesHelp} pointer="/from" isRequired>
@@ -143,7 +150,7 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
           )}
         </Field>
       )}
-      {source !== '' && !isAccount && (
+      {source !== '' && part === 'files' && (
         <Loaded query={examined}>
           {(known) =>
             known.plan !== null && known.plan.from !== null && <Plan plan={known.plan} roomBytes={freeBytes} />

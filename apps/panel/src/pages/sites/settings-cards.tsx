@@ -3,6 +3,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { SingleObjectCard } from '../../kinds/single-object-card.js';
 import { texts } from '../../texts/index.js';
+import { MailServiceCard } from './mail/mail-service-card.js';
 
 const { mailRelay, backupSchedule, dns } = texts;
 
@@ -28,6 +29,7 @@ export function SettingsCards(): ReactElement {
         none={dns.noService}
         describe={({ spec }) => dns.serviceSummary(spec.nameServers, spec.addresses)}
       />
+      <MailServiceCard />
     </>
   );
 }

@@ -6,7 +6,6 @@ export const dns = {
     serviceSummary: (nameServers: readonly string[], addresses: readonly string[]) =>
       `${nameServers.join(', ')} at ${addresses.join(', ')}`,
     about: "With a zone, the cluster's name servers answer for one of the site's domains.",
-    state: 'State',
     domain: 'Domain',
     dnssec: 'DNSSEC',
     on: 'On',

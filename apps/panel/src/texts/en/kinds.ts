@@ -4,6 +4,7 @@ import { capitalize, type Kind, withArticle } from '#libs/kinds';
 export const kinds = {
   kinds: {
     name: 'Name',
+    state: 'State',
     save: 'Save',
     edit: 'Edit',
     remove: 'Delete',
@@ -12,7 +13,7 @@ export const kinds = {
     keepSecret: 'Leave this empty to keep the current value.',
     generateSecret: 'Leave this empty to have one generated.',
     secretWhy: 'It is stored in a form that cannot be shown again.',
-    commaSeparated: 'Separate names with commas.',
+    commaSeparated: 'Separate entries with commas.',
     inSeconds: (label: string) => `${label} in seconds`,
     more: 'Show more',
     noMatch: 'No name contains this text.',

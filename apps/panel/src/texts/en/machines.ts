@@ -91,6 +91,7 @@ export const machines = {
       storage: 'Storage',
       witness: 'Witness',
       dns: 'DNS',
+      mail: 'Mail',
     },
   },
   removal: {

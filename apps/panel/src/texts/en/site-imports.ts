@@ -16,6 +16,8 @@ export const siteImports = {
     option: (name: string, size: string | null) => (size === null ? `${name} (directory)` : `${name} (${size})`),
     account: 'Import the databases and cron jobs of a cPanel backup instead of its files',
     accountHelp: 'Do this before you import the files. The backup must also be on the node that serves the databases.',
+    mail: 'Import the mail of a cPanel backup instead of its files',
+    mailHelp: 'The backup must also be on the node that runs the mail service.',
     pages: 'Document root',
     pagesHelp: 'The source contains several candidates. Choose the one to import.',
     all: 'Everything',

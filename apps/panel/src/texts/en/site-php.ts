@@ -94,7 +94,7 @@ export const sitePhp = {
   },
   mailRelay: {
     title: 'Outgoing mail',
-    none: "PHP's mail() needs a mail relay, which is an SMTP server that passes the mail on.",
+    none: "PHP's mail() needs a mail service, or a mail relay: an SMTP server that passes the mail on.",
     through: (host: string, port: number) => `Sites send mail through ${host}, port ${port}.`,
   },
 } as const;

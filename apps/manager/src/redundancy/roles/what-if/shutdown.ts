@@ -92,7 +92,8 @@ function describeLastCopy(
   { absentCandidateIds }: Assumptions,
 ): string[] {
   const own = candidates.find((one) => one.nodeId === nodeId);
-  if (kind === 'identity' || own === undefined || !(own.isReady || holder?.nodeId === nodeId)) return [];
+  if (kind === 'identity' || kind === 'mail' || own === undefined || !(own.isReady || holder?.nodeId === nodeId))
+    return [];
   const absences = candidates.filter((one) => one !== own).map((one) => explainAbsence(one, absentCandidateIds));
   if (absences.some(({ length }) => length === 0)) return [];
   const data = kind === 'manager' ? "the manager's database" : name;

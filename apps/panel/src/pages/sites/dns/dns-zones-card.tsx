@@ -4,8 +4,8 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { SiteObjectsCard } from '../../../kinds/site-objects-card.js';
 import { texts } from '../../../texts/index.js';
-import { StateLabel } from '../../../ui/state-label.js';
 import type { Column } from '../../../ui/table/columns.js';
+import { STATE_COLUMN } from '../../../ui/table/state-column.js';
 import { RecordsCard } from './records-card.js';
 import { ZoneForm } from './zone-form.js';
 
@@ -14,15 +14,7 @@ const t = texts.dns;
 
 const COLUMNS: readonly Column<Zone>[] = [
   { heading: t.dnssec, cell: ({ spec }) => (spec.dnssec ? t.on : t.off) },
-  {
-    heading: t.state,
-    isProse: true,
-    cell: ({ status: { state, reason } }) => (
-      <span>
-        <StateLabel state={state} /> {state !== 'up' && reason}
-      </span>
-    ),
-  },
+  STATE_COLUMN,
 ];
 
 /** The DNS zones on the page of a site, and below them the records of the zone that the user has opened. */

@@ -2,15 +2,13 @@ import { createReadStream } from 'node:fs';
 import { stat, truncate } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import ipaddr from 'ipaddr.js';
-import { type ProftpdPlaces, readFailedLogins, renderBlockList } from '#libs/uploads';
-import type { Clock } from '../shared/clock.js';
-import type { Log } from '../shared/log.js';
+import type { Clock } from './clock.js';
+import type { Log } from './log.js';
 import { replaceFile } from './run-files.js';
 
 const MAX_FAILURES = 10;
 /** Both the time in which failures add up, and the duration of a block. */
 const PERIOD_MS = 10 * 60_000;
-const LOG_MAX_BYTES = 1024 * 1024;
 const IPV6_NETWORK_PARTS = 4;
 
 interface Source {
@@ -18,10 +16,19 @@ interface Source {
   readonly untilMs: number;
 }
 
-/**
- * Blocks addresses from which passwords are being guessed. ProFTPD's mod_ban is not used, because it does not count
- * guesses that each have their own connection, and because every local user can write to its shared memory.
- */
+/** A server that logs wrong passwords, and reads a list of blocked addresses at each login. */
+export interface BrakedServer {
+  readonly name: string;
+  readonly loginLog: string;
+  readonly blockList: string;
+  /** Returns the client's address for each failed login in a part of the log. */
+  readonly readFailedLogins: (text: string) => readonly string[];
+  readonly renderBlockList: (sources: readonly string[]) => string;
+  /** The size above which the log is emptied. */
+  readonly maxLogBytes: number;
+}
+
+/** Blocks addresses from which passwords are being guessed. */
 export class LoginBrake {
   private readonly sources = new Map<string, Source>();
   /** Null until the first check, which skips the earlier failures, because their times are unknown. */
@@ -29,7 +36,7 @@ export class LoginBrake {
   private written: string | null = null;
 
   constructor(
-    private readonly places: Pick<ProftpdPlaces, 'loginLog' | 'blockList'>,
+    private readonly server: BrakedServer,
     private readonly clock: Pick<Clock, 'monotonicMs'>,
     private readonly log: Pick<Log, 'warn'>,
   ) {}
@@ -37,12 +44,12 @@ export class LoginBrake {
   async check(): Promise<void> {
     const nowMs = this.clock.monotonicMs();
     for (const [source, { untilMs }] of this.sources) if (untilMs <= nowMs) this.sources.delete(source);
-    for (const address of readFailedLogins(await this.readNewLines())) {
+    for (const address of this.server.readFailedLogins(await this.readNewLines())) {
       if (ipaddr.isValid(address)) this.countFailure(sourceOf(address), nowMs);
     }
     const blocked = [...this.sources].filter(([, { failures }]) => failures >= MAX_FAILURES);
-    const list = renderBlockList(blocked.map(([source]) => source));
-    if (list !== this.written) await replaceFile(this.places.blockList, list, 0o644);
+    const list = this.server.renderBlockList(blocked.map(([source]) => source));
+    if (list !== this.written) await replaceFile(this.server.blockList, list, 0o644);
     this.written = list;
   }
 
@@ -54,16 +61,18 @@ export class LoginBrake {
       failures,
       untilMs: known === undefined || isNewlyBlocked ? nowMs + PERIOD_MS : known.untilMs,
     });
-    if (isNewlyBlocked) this.log.warn('blocking uploads from an address after wrong passwords', { source });
+    if (isNewlyBlocked)
+      this.log.warn('blocking an address after wrong passwords', { server: this.server.name, source });
   }
 
   private async readNewLines(): Promise<string> {
-    const { loginLog } = this.places;
+    const { loginLog, maxLogBytes } = this.server;
     const size = await stat(loginLog).then((found) => found.size, () => 0); // prettier-ignore
-    const start = Math.min(this.offset ?? size, size);
+    const known = this.offset ?? size;
+    const start = known > size ? 0 : known;
     const lines = start === size ? '' : await text(createReadStream(loginLog, { start, end: size - 1 }));
-    if (size > LOG_MAX_BYTES) await truncate(loginLog);
-    this.offset = size > LOG_MAX_BYTES ? 0 : size;
+    if (size > maxLogBytes) await truncate(loginLog);
+    this.offset = size > maxLogBytes ? 0 : size;
     return lines;
   }
 }

@@ -2,6 +2,7 @@ import { appendFile, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readFailedLogins, renderBlockList } from '#libs/uploads';
 import { LoginBrake } from './login-brake.js';
 
 describe('the brake on guessing', () => {
@@ -21,7 +22,8 @@ describe('the brake on guessing', () => {
     directory = await mkdtemp(join(tmpdir(), 'directorate-brake-'));
     nowMs = 0;
     const places = { loginLog: join(directory, 'log'), blockList: join(directory, 'blocked') };
-    brake = new LoginBrake(places, { monotonicMs: () => nowMs }, { warn: () => undefined });
+    const server = { ...places, name: 'uploads', readFailedLogins, renderBlockList, maxLogBytes: 2 ** 20 };
+    brake = new LoginBrake(server, { monotonicMs: () => nowMs }, { warn: () => undefined });
     await brake.check();
   });
   afterEach(() => rm(directory, { recursive: true }));

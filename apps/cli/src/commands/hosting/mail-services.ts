@@ -1,0 +1,98 @@
+import type { Command } from 'commander';
+import { type Schemas, unwrap } from '#libs/api-client';
+import { DomainError } from '#libs/errors';
+import { kindOf } from '#libs/kinds';
+import type { SessionOf } from '../../cli.js';
+import { fieldColumns, STATUS_COLUMNS } from '../../kinds/field-columns.js';
+import { fieldFlags } from '../../kinds/field-flags.js';
+import { addKindCommands } from '../../kinds/kind-commands.js';
+import { KindRequests } from '../../kinds/kind-requests.js';
+import { sizeText } from '../../output/sizes.js';
+import { type Column, safeText } from '../../output/table.js';
+import type { Prompt } from '../../prompt.js';
+import type { Session } from '../../session.js';
+
+type Service = Schemas['MailServiceView'];
+
+const kind = kindOf('mail-service');
+
+const COLUMNS: readonly Column<Service>[] = [
+  ...fieldColumns(kind),
+  { heading: 'NODE', cell: ({ status }) => status.holder },
+  { heading: 'QUEUED', cell: ({ status }) => status.queuedCount },
+  { heading: 'CERTIFICATE', cell: ({ status }) => status.certificate.state },
+  ...STATUS_COLUMNS,
+];
+
+const QUEUE_COLUMNS: readonly Column<Schemas['QueuedMessageView']>[] = [
+  { heading: 'ID', cell: ({ queueId }) => queueId },
+  { heading: 'ARRIVED', cell: ({ at }) => at },
+  { heading: 'SIZE', cell: ({ sizeBytes }) => sizeText(sizeBytes) },
+  { heading: 'SENDER', cell: ({ sender }) => sender },
+  { heading: 'RECIPIENTS', cell: ({ recipients }) => recipients },
+  { heading: 'REASON', cell: ({ reason }) => reason },
+];
+
+/** Adds `sites mail-services`. */
+export function addMailServices(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const noun = sites.command('mail-services').description("manage the cluster's mail servers and their queue");
+  addKindCommands(noun, sessionOf, { kind, columns: COLUMNS, flags: fieldFlags(kind, prompt) });
+  const addVerb = (
+    usage: string,
+    description: string,
+    action: (session: Session, params: { path: { id: string } }, word: string | undefined) => Promise<void>,
+  ): void => {
+    const verb = noun.command(usage).description(description);
+    verb.action(async () => {
+      const session = sessionOf(verb);
+      const service = await findMailService(session);
+      if (service === undefined) throw new DomainError('not-found', 'The cluster has no mail service.');
+      await action(session, { path: { id: service.id } }, verb.args[0]);
+    });
+  };
+  addVerb('queue', 'list the messages that wait for delivery', async (session, params) => {
+    printQueue(session, unwrap(await session.api.POST('/api/v1/mail-services/{id}/queue/examine', { params })).body);
+  });
+  addVerb(
+    'retry [id]',
+    'try again now to deliver one message of the queue, or all',
+    async (session, params, queueId) => {
+      const body = queueId === undefined ? {} : { queueId };
+      printQueue(
+        session,
+        unwrap(await session.api.POST('/api/v1/mail-services/{id}/queue/retry', { params, body })).body,
+      );
+    },
+  );
+  addVerb(
+    'discard <id>',
+    'delete a message from the queue, without telling its sender',
+    async (session, params, queueId = '') => {
+      const body = { queueId };
+      printQueue(
+        session,
+        unwrap(await session.api.POST('/api/v1/mail-services/{id}/queue/discard', { params, body })).body,
+      );
+    },
+  );
+  addVerb(
+    'trace <text>',
+    'show what happened to the messages with this address, Message-ID or queue id',
+    async ({ api, printer }, params, text = '') => {
+      const { body } = unwrap(await api.POST('/api/v1/mail-services/{id}/trace', { params, body: { text } }));
+      const lines = body.lines.map((line) => safeText(`${line.at} ${line.node} ${line.text}`));
+      printer.text(lines.length === 0 ? 'No message in the logs mentions this.' : lines.join('\n'), body);
+      for (const gap of body.gaps) printer.note(safeText(`A log is missing: ${gap}`));
+    },
+  );
+}
+
+export async function findMailService(session: Session): Promise<Service | undefined> {
+  return (await new KindRequests<Service>(session, kind).list({})).items[0];
+}
+
+function printQueue({ printer }: Session, queue: Schemas['MailQueueView']): void {
+  printer.table(queue, queue.messages, QUEUE_COLUMNS);
+  if (queue.total === 0) printer.note('The queue is empty.');
+  else if (queue.total > queue.messages.length) printer.note(`The queue has ${queue.total} messages in all.`);
+}

@@ -1,0 +1,40 @@
+import { Entity, type EntityManager } from 'typeorm';
+import { MAIL_PORTS, type ServedMailRelay, SITES_LOGIN } from '#libs/contracts';
+import { SpecEntity } from '../../changes/kinds/spec.entity.js';
+import { readEntities } from '../../platform/database/prepared.js';
+
+export interface MailServiceSpec {
+  readonly hostName: string;
+  readonly address: string;
+  /** The id of the store that has the queue. The manager adds the fields below. */
+  readonly store: string;
+  readonly prefixLength: number;
+  readonly queueUid: number;
+  /** Self-signed, for use until a CA has issued one. The key is encrypted. */
+  readonly certificate: { readonly certificatePem: string; readonly keyPem: string };
+  /** Encrypted. The app servers log in with it. */
+  readonly sitesPassword: string;
+}
+
+@Entity('mail_service')
+export class MailServiceEntity extends SpecEntity {
+  declare spec: MailServiceSpec;
+}
+
+/** An undo can bring back a second service. The newest one then counts. */
+export const NEWEST_MAIL_SERVICE = 'ORDER BY id DESC LIMIT 1';
+
+export async function readMailService(tx: EntityManager): Promise<MailServiceEntity | undefined> {
+  const [service] = await readEntities(tx, MailServiceEntity, NEWEST_MAIL_SERVICE);
+  return service;
+}
+
+/** Describes the service as the relay through which the sites send mail. */
+export const toOwnRelay = ({ address, hostName, sitesPassword }: MailServiceSpec): ServedMailRelay => ({
+  host: address,
+  port: MAIL_PORTS.submission,
+  encryption: 'starttls',
+  login: { user: SITES_LOGIN, password: sitesPassword },
+  sender: '',
+  ownHostName: hostName,
+});

@@ -1,0 +1,107 @@
+import { Injectable } from '@nestjs/common';
+import { isIPv4 } from 'node:net';
+import type { EntityManager } from 'typeorm';
+import type { DocumentSections, MailSection, ServedMailbox, ServedMailDomain, ServedSite } from '#libs/contracts';
+import { domainOf } from '#libs/mail';
+import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import type { DocumentSite } from '../../hosting/documents/hosting-sections.js';
+import { SiteSnapshots } from '../../hosting/documents/site-snapshots.js';
+import { readServiceCertificate } from '../../hosting/https-record/service-certificates.js';
+import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
+import { findMailObstacle, type Mailbox, readMailObjects } from '../../hosting/mail-record/site-mail.js';
+import { readMailRelay, toServedRelay } from '../../hosting/mail/mail-relay.entity.js';
+import type { SiteEntity } from '../../hosting/sites/site.entity.js';
+import { StoreEntity } from '../../hosting/stores/store.entity.js';
+import { listMailNodes } from '../service/mail-nodes.js';
+
+/** Builds the section `mail` for the nodes that may run the service. Secrets stay encrypted until it is sent. */
+@Injectable()
+export class MailSections {
+  /** A site is a new object after every change of the site or of its objects. */
+  private readonly domainsBySite = new WeakMap<DocumentSite, readonly ServedMailDomain[]>();
+
+  constructor(private readonly snapshots: SiteSnapshots) {}
+
+  async read(tx: EntityManager, { machines }: SectionContext): Promise<Map<string, DocumentSections>> {
+    const nodes = listMailNodes(machines);
+    const service = nodes.length === 0 ? undefined : await readMailService(tx);
+    const store = service && (await tx.findOneBy(StoreEntity, { id: service.spec.store }));
+    if (service === undefined || !store) return new Map();
+    const { hostName, address, queueUid, certificate, sitesPassword } = service.spec;
+    const [relay, issued] = [await readMailRelay(tx), await readServiceCertificate(tx, 'mail')];
+    const appServers = machines.filter(({ roles }) => roles.includes('app-server'));
+    const mail: MailSection = {
+      id: service.id,
+      hostName,
+      address,
+      store: { name: store.name, isOutside: store.kind === 'external' },
+      queueUid,
+      certificate: issued === null ? certificate : { certificatePem: issued.chain, keyPem: issued.key },
+      sitesPassword,
+      // On the holder, sites connect from the service's own address.
+      appServerAddresses: [
+        address,
+        ...appServers.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter(isIPv4),
+      ],
+      relay: relay === undefined ? null : toServedRelay(relay),
+      domains: await this.readDomains(tx),
+    };
+    return new Map(nodes.map(({ id }) => [id, { mail }]));
+  }
+
+  private async readDomains(tx: EntityManager): Promise<ServedMailDomain[]> {
+    const sites = await this.snapshots.read(tx);
+    const changed = sites.filter((site) => !this.domainsBySite.has(site));
+    const ids = changed.map(({ id }) => id);
+    const domainsOf = await readMailObjects(tx, 'mail-domain', ids);
+    const mailboxesOf = await readMailObjects(tx, 'mailbox', ids);
+    const forwardersOf = await readMailObjects(tx, 'mail-forwarder', ids);
+    for (const site of changed) {
+      const served = domainsOf(site.id).filter(({ name }) => findMailObstacle(name, site) === null);
+      const domains = served.map(({ id, name: domain, spec }): ServedMailDomain => {
+        const isOwn = ({ name }: { readonly name: string }): boolean => domainOf(name) === domain;
+        return {
+          id,
+          siteId: site.id,
+          domain,
+          acceptsMail: spec.acceptsMail,
+          dkimKeyPem: spec.dkimKey.privateKeyPem,
+          mailboxes: mailboxesOf(site.id).filter(isOwn).map(toServedMailbox),
+          forwarders: forwardersOf(site.id)
+            .filter(isOwn)
+            .map((one) => ({ address: one.name, destinations: [...one.spec.destinations] })),
+        };
+      });
+      this.domainsBySite.set(site, domains);
+    }
+    return sites.flatMap((site) => this.domainsBySite.get(site) ?? []);
+  }
+}
+
+const toServedMailbox = ({ name, spec }: Mailbox): ServedMailbox => ({
+  address: name,
+  passwordHash: spec.password,
+  quotaMegabytes: spec.quotaMegabytes,
+  recipientsPerHour: spec.recipientsPerHour,
+  reply: spec.replyText.trim() === '' ? null : { subject: spec.replySubject, text: spec.replyText },
+});
+
+/** Tells the web servers of each site for which domains they answer the questions of mail clients. */
+export async function readSiteMailDomains(
+  tx: EntityManager,
+  sites: readonly SiteEntity[],
+): Promise<Map<string, Pick<ServedSite, 'mailDomains'>>> {
+  const domainsOf = await readMailObjects(
+    tx,
+    'mail-domain',
+    sites.map(({ id }) => id),
+  );
+  return new Map(
+    sites.flatMap((site) => {
+      const accepted = domainsOf(site.id).filter(
+        ({ name, spec }) => spec.acceptsMail && findMailObstacle(name, site) === null,
+      );
+      return accepted.length === 0 ? [] : [[site.id, { mailDomains: accepted.map(({ name }) => name) }] as const];
+    }),
+  );
+}

@@ -1,0 +1,82 @@
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { kindController } from '../changes/kinds/kind-api.js';
+import { ClusterModule } from '../fleet/cluster/cluster.module.js';
+import { OutboxModule } from '../fleet/commands/outbox.module.js';
+import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
+import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
+import { SiteSnapshots } from '../hosting/documents/site-snapshots.js';
+import { HostingModule } from '../hosting/hosting.module.js';
+import { MailServiceEntity } from '../hosting/mail-record/mail-service.entity.js';
+import { siteObjectsController } from '../hosting/site-objects/site-objects.js';
+import { SiteObjectsModule } from '../hosting/site-objects/site-objects.module.js';
+import { SecretsModule } from '../platform/secrets/secrets.module.js';
+import { AlarmsModule } from '../records/alarms/alarms.module.js';
+import { OperationsModule } from '../records/operations/operations.module.js';
+import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
+import { RoleSources } from '../redundancy/sources/role-sources.js';
+import { RoleSourcesModule } from '../redundancy/sources/role-sources.module.js';
+import { MailSections, readSiteMailDomains } from './documents/mail-sections.js';
+import { MAIL_STEPS } from './documents/mail-steps.js';
+import { MailImportsController } from './imports/mail-imports.controller.js';
+import { MailImports } from './imports/mail-imports.service.js';
+import { MailDomains } from './objects/mail-domains.service.js';
+import { MailForwarders } from './objects/mail-forwarders.service.js';
+import { mailboxApi, mailDomainApi, mailForwarderApi } from './objects/mail-objects.dto.js';
+import { MailTestsController } from './objects/mail-tests.controller.js';
+import { Mailboxes } from './objects/mailboxes.service.js';
+import { readMailRoles } from './service/mail-nodes.js';
+import { mailServiceApi } from './service/mail-service.dto.js';
+import { MailServices } from './service/mail-services.service.js';
+import { MailToolsController } from './service/mail-tools.controller.js';
+import { MailTools } from './service/mail-tools.js';
+import { MailConditions } from './status/mail-conditions.js';
+import { MailServiceWatch } from './status/mail-service-watch.js';
+import { MailStatuses } from './status/mail-statuses.js';
+
+/** The mail service, and the mail domains, mailboxes and forwarders that sites own. */
+@Module({
+  imports: [
+    SiteObjectsModule,
+    HostingModule,
+    ClusterModule,
+    MachineStatesModule,
+    OutboxModule,
+    OperationsModule,
+    AlarmsModule,
+    ArbiterModule,
+    RoleSourcesModule,
+    SecretsModule,
+    TypeOrmModule.forFeature([MailServiceEntity]),
+  ],
+  controllers: [
+    kindController(mailServiceApi, MailServices),
+    siteObjectsController(mailDomainApi, MailDomains),
+    siteObjectsController(mailboxApi, Mailboxes),
+    siteObjectsController(mailForwarderApi, MailForwarders),
+    MailToolsController,
+    MailTestsController,
+    MailImportsController,
+  ],
+  providers: [
+    MailServices,
+    MailDomains,
+    Mailboxes,
+    MailForwarders,
+    MailTools,
+    MailImports,
+    MailSections,
+    MailConditions,
+    MailStatuses,
+    MailServiceWatch,
+  ],
+  exports: [MailConditions],
+})
+export class SiteMailModule {
+  constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, sections: MailSections) {
+    view.contributeSections((tx, context) => sections.read(tx, context));
+    view.contributeSteps(MAIL_STEPS);
+    snapshots.contribute({ table: 'site_object', read: readSiteMailDomains });
+    roles.register(readMailRoles);
+  }
+}

@@ -1,0 +1,97 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { DomainError } from '#libs/errors';
+import { createDkimKey, domainOf } from '#libs/mail';
+import type { NewObject } from '../../changes/kinds/kind-bodies.js';
+import { KindServices } from '../../changes/kinds/kind-services.js';
+import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
+import { type MailDomain, readMailObjects } from '../../hosting/mail-record/site-mail.js';
+import { ASK_AN_OPERATOR } from '../../hosting/sites/granted-change.js';
+import { withParents } from '../../hosting/sites/public-suffixes.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { namesIn } from '../../platform/common/names-in.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import type { Precondition } from '../../platform/http/headers/etag.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { noMailService } from '../status/mail-conditions.js';
+import { MailStatuses } from '../status/mail-statuses.js';
+import { mailDomainApi, type MailDomainStatusView } from './mail-objects.dto.js';
+import { NamedByAddress } from './named-by-address.js';
+
+/** Manages the mail domains of sites. */
+@Injectable()
+export class MailDomains extends NamedByAddress<MailDomain> {
+  constructor(
+    services: KindServices,
+    private readonly statuses: MailStatuses,
+  ) {
+    super(services, mailDomainApi);
+  }
+
+  override hint({ name }: MailDomain): string {
+    return `Unless the site has a DNS zone for ${name}, publish the records that the mail domain lists.`;
+  }
+
+  protected override newRow(tx: EntityManager, actor: Actor, input: NewObject): Promise<MailDomain> {
+    assertIsOperator(actor);
+    return super.newRow(tx, actor, input);
+  }
+
+  protected override lock(
+    tx: EntityManager,
+    actor: Actor,
+    id: string,
+    precondition: Precondition,
+  ): Promise<MailDomain> {
+    assertIsOperator(actor);
+    return super.lock(tx, actor, id, precondition);
+  }
+
+  protected override async assertMayHaveDomain(tx: EntityManager, siteId: string, domain: string): Promise<void> {
+    if ((await readMailService(tx)) === undefined) throw noMailService();
+    const related = await rowsOf<{ domain: string; siteId: string }>(
+      tx,
+      `SELECT domain, site_id AS "siteId" FROM site_domain WHERE ltrim(domain, '*.') = ANY ($1)`,
+      [withParents(domain)],
+    );
+    if (!related.some((one) => one.siteId === siteId && one.domain === domain))
+      throw invalidInput([{ pointer: '/name', message: `${domain} is not a domain of the site` }]);
+    const foreign = related.find((one) => one.siteId !== siteId);
+    if (foreign !== undefined)
+      throw new DomainError('conflict', `${domain} is below ${foreign.domain}, which belongs to another site.`);
+  }
+
+  protected override async completeSpec(
+    tx: EntityManager,
+    written: Partial<MailDomain['spec']>,
+    present: MailDomain | null,
+    row: MailDomain,
+  ): Promise<MailDomain['spec']> {
+    const fields = await super.completeSpec(tx, written, present, row);
+    if (present !== null) return { ...fields, dkimKey: present.spec.dkimKey };
+    const { privateKeyPem, publicKey } = await createDkimKey();
+    return { ...fields, dkimKey: { privateKeyPem: await this.services.encryptSecret(privateKeyPem), publicKey } };
+  }
+
+  protected override async assertUnused(tx: EntityManager, { siteId, name }: MailDomain): Promise<void> {
+    for (const kind of ['mailbox', 'mail-forwarder'] as const) {
+      const addresses = (await readMailObjects(tx, kind, [siteId]))(siteId).filter(
+        (one) => domainOf(one.name) === name,
+      );
+      if (addresses.length > 0)
+        throw new DomainError('conflict', `The mail domain ${name} still has ${namesIn(addresses)}.`, {
+          hint: 'Delete its mailboxes and forwarders first.',
+        });
+    }
+  }
+
+  protected override readStatuses(rows: readonly MailDomain[]): Promise<(row: MailDomain) => MailDomainStatusView> {
+    return this.statuses.readOfDomains(rows);
+  }
+}
+
+/** A customer could otherwise enter any domain, and would get the mail that other customers send to it. */
+function assertIsOperator({ scopes }: Actor): void {
+  if (!scopes.has('sites:write'))
+    throw new DomainError('forbidden', 'A grant cannot add, change or delete mail domains.', ASK_AN_OPERATOR);
+}

@@ -1,0 +1,23 @@
+import { Injectable } from '@nestjs/common';
+import { KindServices } from '../../changes/kinds/kind-services.js';
+import type { MailForwarder } from '../../hosting/mail-record/site-mail.js';
+import { MailStatuses } from '../status/mail-statuses.js';
+import { type MailAddressStatusView, mailForwarderApi } from './mail-objects.dto.js';
+import { NamedByAddress } from './named-by-address.js';
+
+/** Manages the mail forwarders of sites. */
+@Injectable()
+export class MailForwarders extends NamedByAddress<MailForwarder> {
+  constructor(
+    services: KindServices,
+    private readonly statuses: MailStatuses,
+  ) {
+    super(services, mailForwarderApi);
+  }
+
+  protected override readStatuses(
+    rows: readonly MailForwarder[],
+  ): Promise<(row: MailForwarder) => MailAddressStatusView> {
+    return this.statuses.readOfAddresses(rows);
+  }
+}

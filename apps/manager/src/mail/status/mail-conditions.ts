@@ -1,0 +1,79 @@
+import { Injectable } from '@nestjs/common';
+import { DomainError } from '#libs/errors';
+import type { ServerCondition } from '../../hosting/combine-conditions.js';
+import { type MailServiceEntity, readMailService } from '../../hosting/mail-record/mail-service.entity.js';
+import { type ReportingNode, Reports, supportsSection } from '../../hosting/reports.js';
+import { Transactor } from '../../platform/database/transactor.js';
+
+export interface MailCondition extends ServerCondition {
+  readonly service: MailServiceEntity;
+  /** The nodes with the role `mail`. */
+  readonly nodes: readonly ReportingNode[];
+  /** Null if no node serves mail. */
+  readonly holder: ReportingNode | null;
+  readonly queuedCount: number | null;
+}
+
+/** Judges the mail service by what its nodes report. */
+@Injectable()
+export class MailConditions {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly reports: Reports,
+  ) {}
+
+  /** Returns null if the cluster has no mail service. */
+  async read(): Promise<MailCondition | null> {
+    const service = await readMailService(this.transactor.reader);
+    return service === undefined ? null : this.judge(service);
+  }
+
+  async judge(service: MailServiceEntity): Promise<MailCondition> {
+    return judgeMailService(service, await this.reports.readAll());
+  }
+
+  async requireHolder(): Promise<ReportingNode> {
+    const condition = await this.read();
+    if (condition === null) throw noMailService();
+    if (condition.holder === null) throw new DomainError('node-unreachable', condition.reason);
+    return condition.holder;
+  }
+}
+
+export const noMailService = (): DomainError =>
+  new DomainError('conflict', 'The cluster has no mail service.', {
+    hint: 'An operator can add one on the Sites page, or with "directorate sites mail-services add".',
+  });
+
+export function judgeMailService(service: MailServiceEntity, all: readonly ReportingNode[]): MailCondition {
+  const nodes = all.filter(({ roles }) => roles.includes('mail'));
+  const roleOn = ({ report }: ReportingNode): { readonly epoch: number; readonly state: string } | undefined =>
+    report?.writerRoles?.find(({ id }) => id === service.id);
+  // For a few seconds after a failover, the last report of the previous holder is still recent.
+  const [holder = null] = nodes
+    .filter((node) => node.report?.mailServer?.state === 'serving' && roleOn(node)?.state === 'active')
+    .toSorted((one, other) => (roleOn(other)?.epoch ?? 0) - (roleOn(one)?.epoch ?? 0));
+  const troubles = nodes.flatMap(
+    (node) => (node === holder ? node.report?.mailServer?.detail : describeTrouble(node, service)) || [],
+  );
+  const common = { service, nodes, holder, queuedCount: holder?.report?.mailServer?.queuedCount ?? null };
+  if (holder !== null)
+    return { ...common, state: troubles.length === 0 ? 'up' : 'degraded', reason: troubles.join(' ') };
+  if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
+  if (nodes.every(({ report }) => report === null)) return { ...common, state: 'unknown', reason: troubles.join(' ') };
+  return { ...common, state: 'down', reason: ['No node serves mail.', ...troubles].join(' ') };
+}
+
+/** Says why a node could not take over, or returns null. */
+function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity): string | null {
+  const { name, roles, report, silence } = node;
+  if (report === null) return silence;
+  if (!roles.includes('app-server')) return `${name} also needs the role app-server.`;
+  if (!supportsSection(node, 'mail')) return `The agent on ${name} is too old for mail: update it.`;
+  const { state, detail } = report.mailServer ?? { state: 'starting', detail: 'It has no mail configuration yet.' };
+  if (state === 'failed' || state === 'starting') return `${name}: ${detail}`;
+  const role = report.writerRoles?.find((one) => one.id === id);
+  if (role === undefined)
+    return `${name} is not a candidate yet. It needs an address in the network of ${spec.address}.`;
+  return role.trouble === null ? null : `${name}: ${role.trouble}`;
+}

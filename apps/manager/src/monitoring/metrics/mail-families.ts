@@ -1,0 +1,19 @@
+import { Injectable } from '@nestjs/common';
+import { MailConditions } from '../../mail/status/mail-conditions.js';
+import type { Family } from './exposition.js';
+import { gauge } from './gauge.js';
+
+/** Metrics for the mail service. */
+@Injectable()
+export class MailFamilies {
+  constructor(private readonly conditions: MailConditions) {}
+
+  async read(): Promise<Family[]> {
+    const condition = await this.conditions.read();
+    if (condition === null) return [];
+    return [
+      gauge('mail_service_up', 'Whether a node runs the mail service.', [[{}, Number(condition.holder !== null)]]),
+      gauge('mail_queue_messages', 'Messages that wait for delivery.', [[{}, condition.queuedCount]]),
+    ];
+  }
+}

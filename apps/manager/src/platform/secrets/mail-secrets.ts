@@ -1,0 +1,21 @@
+import type { MailSection, ServedMailRelay } from '#libs/contracts';
+
+type Change = (secret: string) => string;
+
+export const inRelay = ({ login, ...relay }: ServedMailRelay, change: Change): ServedMailRelay => ({
+  ...relay,
+  login: login && { ...login, password: change(login.password) },
+});
+
+/** Returns the section with each key, password and hash replaced by the result of `change`. */
+export const inMail = (section: MailSection, change: Change): MailSection => ({
+  ...section,
+  certificate: { ...section.certificate, keyPem: change(section.certificate.keyPem) },
+  sitesPassword: change(section.sitesPassword),
+  relay: section.relay && inRelay(section.relay, change),
+  domains: section.domains.map((domain) => ({
+    ...domain,
+    dkimKeyPem: change(domain.dkimKeyPem),
+    mailboxes: domain.mailboxes.map((mailbox) => ({ ...mailbox, passwordHash: change(mailbox.passwordHash) })),
+  })),
+});

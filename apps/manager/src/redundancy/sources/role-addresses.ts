@@ -1,0 +1,67 @@
+import { DomainError } from '#libs/errors';
+import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
+import { networkOf, withPrefix } from '../groups/networks.js';
+import type { RoleDefinition } from './role-sources.js';
+
+export interface AddressOwner {
+  readonly name: string;
+  readonly addresses: readonly NetworkAddress[];
+}
+
+export const listAddressOwners = (
+  roles: readonly RoleDefinition[],
+  { machines, virtualIps, quorumIp }: SectionContext,
+  managerAddresses: readonly NetworkAddress[],
+): AddressOwner[] => [
+  ...roles,
+  ...machines,
+  { name: 'the cluster', addresses: [...virtualIps, ...(quorumIp === null ? [] : [quorumIp])] },
+  { name: 'the manager', addresses: managerAddresses },
+];
+
+/** Says why a service on these nodes cannot have an address, or returns null. `owners` is null if it has it already. */
+export function describeAddressFault(
+  address: string,
+  nodes: readonly ViewedMachine[],
+  owners: readonly AddressOwner[] | null,
+): string | null {
+  const outside = nodes.find(({ addresses }) => networkOf(address, addresses) === undefined);
+  if (outside !== undefined)
+    return `is in no network of ${outside.name} (${outside.addresses.map(withPrefix).join(', ')})`;
+  const networks = nodes.flatMap(({ addresses }) => addresses);
+  const prefixLength = networkOf(address, networks)?.prefixLength;
+  if (owners === null || prefixLength === undefined) return null;
+  const owner = owners.find(({ addresses }) => addresses.some((one) => one.address === address));
+  if (owner !== undefined) return `is an address of ${owner.name} already`;
+  return describeReservedAddress({ address, prefixLength }, networks);
+}
+
+interface Service extends NetworkAddress, Pick<RoleDefinition, 'id' | 'name' | 'kind'> {
+  /** The first node is preferred when the service starts. */
+  readonly nodeIds: readonly string[];
+}
+
+/**
+ * Defines the writer role of a database or mail service. Its fallback is manual, because every move ends the clients'
+ * connections. This runs for every change, so it also refuses a new virtual IP at the service's address.
+ */
+export function defineServiceRole(service: Service, { virtualIps, quorumIp }: SectionContext): RoleDefinition {
+  const { id, name, kind, address, prefixLength, nodeIds } = service;
+  if ([...virtualIps, quorumIp].some((one) => one?.address === address))
+    throw new DomainError('address-in-use', `${address} is the address of the ${kind} service ${name}.`);
+  return {
+    id,
+    name: `${kind}-${name}`.slice(0, 63).replace(/[._-]+$/, ''),
+    kind,
+    groupId: id,
+    priority: 0,
+    minimumHoldSeconds: 0,
+    addresses: [{ address, prefixLength }],
+    services: [],
+    isPreloaded: false,
+    fallback: 'manual',
+    stableSeconds: 0,
+    candidates: nodeIds.map((machineId, place) => ({ machineId, rank: place === 0 ? 'regular' : 'standby' })),
+  };
+}

@@ -1,0 +1,87 @@
+import { type CommandPayload, type CpanelMail, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
+import { CPANEL_MAIL_FILE, domainOf, type MailSite, readCpanelMail } from '#libs/mail';
+import { oneLine } from '../shared/one-line.js';
+import { asSiteUser, removeDuplicateMessages } from '../shared/site-user.js';
+import type { ImportDirectory } from '../sites/import/import-directory.js';
+import { type Entry, listSource, readTexts } from '../sites/import/source-files.js';
+
+const NOTES_MAX = 100;
+/** The directory of a mailbox in a backup, as its top directory, its domain and its name. */
+const MAILDIR = /^((?!homedir\/)[^/]+\/)?homedir\/mail\/([^/]+)\/([^/]+)\//;
+/** These files would be outdated here, and Dovecot creates them again. */
+const CACHES = ['dovecot.index*', 'dovecot.list.index*', 'dovecot.mailbox.log*', 'dovecot-quota', 'maildirsize'];
+
+/** Reads the mailboxes and forwarders of these domains from the full backup of a cPanel account. */
+export async function examineCpanelMail(
+  imports: ImportDirectory,
+  { source, domains }: CommandPayload<'mail.examine-cpanel'>,
+): Promise<CpanelMail> {
+  const entries: Entry[] = [];
+  const packedHomes: Entry[] = [];
+  const mdboxes = new Set<string>();
+  const files = await listSource(await imports.pathOf(source), (entry) => {
+    if (entry.isRegularFile && CPANEL_MAIL_FILE.test(entry.path)) entries.push(entry);
+    if (/^([^/]+\/)?homedir\.tar(\.gz)?$/.test(entry.path)) packedHomes.push(entry);
+    const [directory, , domain = '', name] = MAILDIR.exec(entry.path) ?? [];
+    if (domains.includes(domain) && entry.path.startsWith(`${directory}storage/m.`)) mdboxes.add(`${name}@${domain}`);
+  });
+  const [mdbox] = mdboxes;
+  if (mdbox !== undefined)
+    throw new DomainError(
+      'invalid-input',
+      `The mailbox ${mdbox} has the format mdbox. Convert it to maildir in WHM, and make a new backup.`,
+    );
+  if (packedHomes.length > 0 && !entries.some(({ path }) => path.includes('homedir/')))
+    throw new DomainError('invalid-input', `The mailboxes of ${source} are in an inner archive, homedir.tar.`, {
+      hint: 'Unpack the backup, unpack homedir.tar into its directory homedir, and import the directory.',
+    });
+  const texts = [...(await readTexts(files, entries))];
+  const mail = readCpanelMail(
+    new Map(texts.map(([path, text]) => [CPANEL_MAIL_FILE.exec(path)?.[1] ?? '', text])),
+    domains,
+  );
+  if (mail.mailboxes.length > MAILBOXES_PER_SITE || mail.forwarders.length > MAIL_FORWARDERS_PER_SITE)
+    throw new DomainError('invalid-input', `${source} has more than ${MAILBOXES_PER_SITE} mailboxes or forwarders.`);
+  return { ...mail, notes: mail.notes.slice(0, NOTES_MAX).map((note) => oneLine(note, 300)) };
+}
+
+/**
+ * Adds the messages and folders of a backup to the site's mailboxes, as the site's user. Existing files are kept, so a
+ * newer backup can be imported after the MX record has changed. Returns the number of mailboxes that the backup has.
+ */
+export async function importCpanelMail(
+  imports: ImportDirectory,
+  { source, addresses }: CommandPayload<'mail.import-cpanel'>,
+  site: MailSite,
+): Promise<number> {
+  const wanted = new Set(addresses);
+  const found = new Map<string, string>();
+  const files = await listSource(await imports.pathOf(source), ({ path }) => {
+    const [directory = '', , domain, name] = MAILDIR.exec(path) ?? [];
+    if (wanted.has(`${name}@${domain}`)) found.set(`${name}@${domain}`, directory.slice(0, -1));
+  });
+  if (found.size === 0) return 0;
+  const run = asSiteUser(site.uid);
+  const root = `${site.directory}/mail`;
+  const domains = new Set([...found.keys()].map((address) => `${root}/${domainOf(address)}`));
+  await run('/usr/bin/mkdir', ['-p', '-m', '0700', root, ...domains]);
+  const args = [
+    '-x',
+    ...files.tarOptions,
+    '-f',
+    '-',
+    '-C',
+    root,
+    '--no-same-owner',
+    '--skip-old-files',
+    ...CACHES.map((pattern) => `--exclude=${pattern}`),
+    // This turns TOP/homedir/mail/DOMAIN/NAME into DOMAIN/NAME/Maildir.
+    String.raw`--transform=s,^(\./)?([^/]+/)?homedir/mail/([^/]+/[^/]+),\3/Maildir,xS`,
+    '--',
+    ...[...found.values()].map((directory) => files.memberPrefix + directory),
+  ];
+  await files.openTar((input) => run('/usr/bin/tar', args, { input }));
+  await removeDuplicateMessages(run, root);
+  return found.size;
+}

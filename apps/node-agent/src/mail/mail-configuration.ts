@@ -1,0 +1,109 @@
+import { mkdir } from 'node:fs/promises';
+import type { MailSection, ServedSite } from '#libs/contracts';
+import type { CommandRunner } from '#libs/host';
+import {
+  type DovecotVersion,
+  listFailedLogins,
+  type MailPlan,
+  mailPathsOf,
+  type MailProgram,
+  planMail,
+  renderBlockedAddresses,
+  renderMailFiles,
+} from '#libs/mail';
+import type { Log } from '../shared/log.js';
+import { LoginBrake } from '../shared/login-brake.js';
+import { ConfigFiles } from './config-files.js';
+import {
+  type MailGroups,
+  type MailHost,
+  linkSiteSockets,
+  prepareMailDirectories,
+  removeMailDirectories,
+} from './mail-directories.js';
+import { assertMailPackages } from './mail-packages.js';
+import type { MailServers, MailServersOptions } from './mail-servers.js';
+import { findRevokedSites, toMailSites } from './mail-sites.js';
+
+export interface MailConfigurationOptions extends Pick<MailServersOptions, 'state' | 'places' | 'clock'> {
+  readonly host: MailHost;
+  readonly runner: CommandRunner;
+  readonly log: Pick<Log, 'warn'>;
+}
+
+/** Dovecot checks its files of accounts for changes at most once a second. */
+const ACCOUNTS_MS = 1100;
+
+/** Keeps the configuration of the mail servers current, on the holder and on the standbys. */
+export class MailConfiguration {
+  /** What the files say. Null until they have been written. */
+  plan: MailPlan | null = null;
+  private readonly files: ConfigFiles;
+  private readonly pendingReloads = new Set<MailProgram>();
+  private inputs: readonly unknown[] = [];
+  private prepared: { readonly groups: MailGroups; readonly brake: LoginBrake } | null = null;
+
+  constructor(
+    private readonly options: MailConfigurationOptions,
+    private readonly servers: MailServers,
+  ) {
+    this.files = new ConfigFiles(mailPathsOf(options.places));
+  }
+
+  /** Returns true if a file has changed. */
+  async apply(section: MailSection, served: readonly ServedSite[], failedStores: readonly string[]): Promise<boolean> {
+    const { state, places, host } = this.options;
+    assertMailPackages(section);
+    // This directory shows a later agent that there is something to remove.
+    if (this.prepared === null) await mkdir(state, { recursive: true, mode: 0o700 });
+    this.prepared ??= {
+      groups: await prepareMailDirectories(places, host, section.queueUid),
+      brake: this.createBrake(),
+    };
+    await this.prepared.brake.check();
+    const inputs = [section, served, failedStores.join()];
+    if (inputs.every((input, index) => input === this.inputs[index])) return false;
+    const plan = planMail(section, toMailSites(served, places.stores, failedStores));
+    const hasChanged = await this.write(plan, this.prepared.groups);
+    [this.plan, this.inputs] = [plan, inputs];
+    return hasChanged;
+  }
+
+  async remove(): Promise<void> {
+    [this.plan, this.inputs, this.prepared] = [null, [], null];
+    this.files.forget();
+    await removeMailDirectories(this.options.places, this.options.host);
+  }
+
+  private async write(plan: MailPlan, groups: MailGroups): Promise<boolean> {
+    const { servers, pendingReloads } = this;
+    let hasChanged = false;
+    await linkSiteSockets(this.options.places, new Set(plan.domains.map(({ site }) => site.name)));
+    await this.files.write(renderMailFiles(plan, this.options.places, await this.readVersion()), groups, (reloads) => {
+      hasChanged = true;
+      for (const program of reloads) pendingReloads.add(program);
+    });
+    for (const program of pendingReloads) await servers.reload(program);
+    pendingReloads.clear();
+    const revoked = findRevokedSites(this.plan, plan);
+    if (revoked.size > 0 && (await servers.isRunning('dovecot'))) {
+      await this.options.clock.sleep(ACCOUNTS_MS);
+      await servers.endSessionsOf(revoked);
+    }
+    return hasChanged;
+  }
+
+  private async readVersion(): Promise<DovecotVersion> {
+    const { stdout } = await this.options.runner.run({ program: 'dovecot', args: ['--version'] });
+    return stdout.startsWith('2.3.') ? '2.3' : '2.4';
+  }
+
+  private createBrake(): LoginBrake {
+    const { places, clock, log } = this.options;
+    const { dovecotLog: loginLog, blockList } = mailPathsOf(places);
+    const readFailedLogins = (text: string): string[] =>
+      listFailedLogins(text).filter((address) => this.plan?.service.appServerAddresses.includes(address) !== true);
+    const formats = { readFailedLogins, renderBlockList: renderBlockedAddresses };
+    return new LoginBrake({ name: 'mail', loginLog, blockList, maxLogBytes: Infinity, ...formats }, clock, log);
+  }
+}

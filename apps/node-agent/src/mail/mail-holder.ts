@@ -1,0 +1,98 @@
+import { readFile } from 'node:fs/promises';
+import type { MailPlaces, MailPlan } from '#libs/mail';
+import type { Clock } from '../shared/clock.js';
+import { replaceFile } from '../shared/run-files.js';
+import { until } from '../sites/until.js';
+import type { MailQueue } from './mail-queue.js';
+import { type MailServers, PROGRAM_TITLES } from './mail-servers.js';
+import type { ServerChecks } from './server-checks.js';
+
+const PROGRAMS = ['dovecot', 'postfix'] as const;
+const START_SECONDS = 60;
+/**
+ * When the queue is flushed after a start. The second time is for the messages that a dead holder had locked, which the
+ * NFS server releases only when that node's lease has ended.
+ */
+const FLUSH_AFTER_MS = [0, 30_000];
+const COUNT_MS = 60_000;
+
+export interface MailHolderParts {
+  readonly servers: MailServers;
+  readonly checks: ServerChecks;
+  readonly queue: MailQueue;
+  readonly places: MailPlaces;
+  readonly clock: Clock;
+}
+
+/** Runs Postfix and Dovecot while this node holds the role of the mail service. */
+export class MailHolder {
+  /** Null until the queue has been counted. */
+  queuedCount: number | null = null;
+  isActive = false;
+  /** Moving the role would not help with this, because every node uses the same store. */
+  isQueueFull = false;
+  private flushesAtMs: number[] = [];
+  private countAtMs = 0;
+
+  constructor(private readonly parts: MailHolderParts) {}
+
+  /** Resolves when the programs answer. Programs that an earlier agent has started are not interrupted. */
+  async activate(service: MailPlan['service'], signal: AbortSignal): Promise<void> {
+    const { checks, clock } = this.parts;
+    const trouble = await this.keepRunning(service);
+    if (trouble !== null) throw new Error(trouble);
+    for (const program of PROGRAMS) {
+      const isAnswering = (): Promise<boolean> => (signal.throwIfAborted(), checks.isAnswering(program));
+      if (!(await until(isAnswering, START_SECONDS, clock)))
+        throw new Error(`${PROGRAM_TITLES[program]} does not answer.`);
+      checks.noteAnswer(program);
+    }
+    this.isActive = true;
+    this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
+  }
+
+  /** Returns why mail is not being served, or null. */
+  async serve(service: MailPlan['service']): Promise<string | null> {
+    const trouble = await this.keepRunning(service);
+    const [silence] = PROGRAMS.flatMap((program) => this.parts.checks.check(program) ?? []);
+    this.tendQueue(service);
+    return trouble ?? silence?.reason ?? null;
+  }
+
+  async deactivate(): Promise<void> {
+    [this.isActive, this.isQueueFull, this.queuedCount, this.countAtMs] = [false, false, null, 0];
+    for (const program of PROGRAMS) this.parts.checks.forget(program);
+    await this.parts.servers.stopServing();
+  }
+
+  /** The programs can change neither their address nor their queue while they run. */
+  private async keepRunning(service: MailPlan['service']): Promise<string | null> {
+    const { address, store } = service;
+    const { servers, queue, places } = this.parts;
+    const [record, placement] = [`${places.run}/placement`, `${address} ${store.name}`];
+    const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
+    if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
+      await servers.stopServing();
+      await queue.attach(service);
+      await replaceFile(record, placement);
+    }
+    return servers.serveAt(address);
+  }
+
+  /** This runs in the background. If it fails, Postfix still retries its messages every minute. */
+  private tendQueue(service: MailPlan['service']): void {
+    const { servers, queue, clock } = this.parts;
+    const nowMs = clock.monotonicMs();
+    if ((this.flushesAtMs[0] ?? Infinity) <= nowMs) {
+      this.flushesAtMs.shift();
+      queue.change({ action: 'retry', queueId: null }).catch(() => undefined);
+    }
+    if (this.countAtMs > nowMs) return;
+    this.countAtMs = nowMs + COUNT_MS;
+    void Promise.allSettled([
+      queue.list().then(({ total }) => (this.queuedCount = total)),
+      queue.hasSpace(service).then((hasSpace) => (this.isQueueFull = !hasSpace)),
+      servers.endStuckDeliveries(),
+    ]);
+  }
+}

@@ -1,0 +1,101 @@
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import {
+  type CommandPayload,
+  MAIL_ANSWER_MAX,
+  MAIL_QUEUE_OWNER,
+  type MailQueueAnswer,
+  type MailSection,
+  MESSAGE_MAX_MEGABYTES,
+  type QueuedMessage,
+} from '#libs/contracts';
+import { DomainError } from '#libs/errors';
+import { type CommandRunner, pipeProgram } from '#libs/host';
+import { type MailPlaces, mailPathsOf, QUEUE_DIRECTORIES, readQueueLine } from '#libs/mail';
+import { oneLine } from '../shared/one-line.js';
+import { replaceLink } from '../shared/run-files.js';
+import { asSiteUser } from '../shared/site-user.js';
+import type { MailHost } from './mail-directories.js';
+
+/** The store may be in a failover of its own. */
+const STORE_MS = 120_000;
+const LIST_MS = 25_000;
+
+/** Postfix's queue, whose messages are on a store, so that the next holder of the role delivers them. */
+export class MailQueue {
+  private readonly configuration: readonly string[];
+
+  constructor(
+    private readonly places: MailPlaces,
+    private readonly host: MailHost,
+    private readonly runner: CommandRunner,
+  ) {
+    this.configuration = ['-c', mailPathsOf(places).postfix];
+  }
+
+  /** Links this node's Postfix to the queue, and removes what the last holder has left half-written. */
+  async attach({ store, queueUid: uid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<void> {
+    const home = this.homeOn(store);
+    if (store.isOutside) await this.host.makeExternalDirectory(uid, home);
+    const directories = QUEUE_DIRECTORIES.map((part) => `${home}/${part}`);
+    await asSiteUser(uid)('/usr/bin/mkdir', ['-p', '-m', '0700', ...directories], {
+      signal: AbortSignal.timeout(STORE_MS),
+    });
+    for (const part of QUEUE_DIRECTORIES)
+      await replaceLink(`${mailPathsOf(this.places).spool}/${part}`, `${home}/${part}`);
+    await this.runner.run({ program: 'postsuper', args: this.configuration, timeoutMs: STORE_MS });
+  }
+
+  /** Lists the first messages, and counts as many as it can in the time. */
+  async list(): Promise<MailQueueAnswer> {
+    const answer: MailQueueAnswer = { total: 0, messages: [] };
+    const output = async (lines: Readable): Promise<void> => {
+      for await (const line of createInterface({ input: lines })) {
+        answer.total += 1;
+        if (answer.total <= MAIL_ANSWER_MAX) answer.messages.push(toSafeMessage(readQueueLine(line)));
+      }
+    };
+    const args = [...this.configuration, '-j'];
+    const signal = AbortSignal.timeout(LIST_MS);
+    await pipeProgram({ program: '/usr/sbin/postqueue', args, output, signal }).catch((error: unknown) => {
+      if (!signal.aborted || answer.total <= MAIL_ANSWER_MAX) throw error;
+    });
+    return answer;
+  }
+
+  /** Asks another process, because a store that hangs would block a thread of the agent. */
+  async hasSpace({ store, queueUid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<boolean> {
+    let printed = '';
+    await asSiteUser(queueUid)('/usr/bin/stat', ['-f', '-c', '%a %S', this.homeOn(store)], {
+      output: async (stream) => void (printed = await text(stream)),
+      signal: AbortSignal.timeout(LIST_MS),
+    });
+    const [blocks = 0, blockBytes = 0] = printed.split(' ').map(Number);
+    return blocks * blockBytes >= MESSAGE_MAX_MEGABYTES * 2 ** 20;
+  }
+
+  async change({ action, queueId }: CommandPayload<'mail.change-queue'>): Promise<void> {
+    const run = (program: string, ...args: string[]): Promise<{ readonly stderr: string }> =>
+      this.runner.run({ program, args: [...this.configuration, ...args], timeoutMs: LIST_MS });
+    if (action === 'retry') await run('postqueue', ...(queueId === null ? ['-f'] : ['-i', queueId]));
+    else {
+      const before = await this.list();
+      const isListed = before.messages.some((message) => message.queueId === queueId);
+      if (!isListed && before.total === before.messages.length)
+        throw new DomainError('not-found', `The queue has no message ${queueId}.`);
+      await run('postsuper', '-d', queueId);
+    }
+  }
+
+  private homeOn(store: MailSection['store']): string {
+    return `${this.places.stores}/${store.name}/${MAIL_QUEUE_OWNER}`;
+  }
+}
+
+const toSafeMessage = ({ sender, recipients, reason, ...message }: QueuedMessage): QueuedMessage => ({
+  ...message,
+  sender: oneLine(sender, 100),
+  recipients: recipients.map((address) => oneLine(address, 100)),
+  reason: oneLine(reason, 300),
+});

@@ -1,0 +1,182 @@
+import { existsSync } from 'node:fs';
+import { rm, statfs } from 'node:fs/promises';
+import {
+  type MachineReport,
+  type MachineState,
+  type MailSection,
+  MESSAGE_MAX_MEGABYTES,
+  type ObservedMailServer,
+  type ServedSite,
+} from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import { type MailPlan, mailPathsOf } from '#libs/mail';
+import type { RoleDriver } from '#libs/redundancy';
+import type { MachinePart, PartResult } from '../machine-state/part.js';
+import type { RunningProgram } from '../programs/running-program.js';
+import { oneLine } from '../shared/one-line.js';
+import type { StoreStates } from '../storage/store-states.js';
+import { MailConfiguration, type MailConfigurationOptions } from './mail-configuration.js';
+import { MailHolder } from './mail-holder.js';
+import { rotateMailLogs } from './mail-logs.js';
+import { MailQueue } from './mail-queue.js';
+import { MailServers, type MailServersOptions } from './mail-servers.js';
+import { ServerChecks } from './server-checks.js';
+
+export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {
+  readonly stores: StoreStates;
+  /** Names a program that has one of the mail ports, or returns null. */
+  readonly findPortConflict: () => Promise<string | null>;
+}
+
+interface Trouble {
+  readonly isStarting: boolean;
+  readonly reason: string;
+}
+
+const NOT_CONFIGURED = 'This node is not part of the mail service.';
+/** With less free space on the node's own disk, Postfix refuses all mail. */
+const SPOOL_MIN_BYTES = 1.5 * MESSAGE_MAX_MEGABYTES * 2 ** 20;
+
+/**
+ * Keeps this node ready to run the mail service, and runs it while the node holds the service's writer role. A fault is
+ * reported, but is no failure of the document, so that it does not hold up the node's other changes.
+ */
+export class MailPart implements MachinePart {
+  readonly id = 'mail';
+  readonly name = 'mail service';
+  readonly queue: MailQueue;
+  readonly driver: RoleDriver = {
+    standBy: async () => {
+      await this.deactivate();
+      return this.findTrouble()?.reason ?? null;
+    },
+    activate: async (_role, { signal }) => {
+      this.isHolder = true;
+      await this.holder.activate(this.requirePlan().service, signal);
+    },
+    serve: async () => {
+      this.holderTrouble = await this.holder.serve(this.requirePlan().service).catch(messageOf);
+      const trouble = this.findTrouble();
+      // After a restart of the agent, rspamd counts as starting until it was asked.
+      return this.holderTrouble ?? (trouble === null || trouble.isStarting ? null : trouble.reason);
+    },
+    deactivate: () => this.deactivate(),
+    forget: () => this.deactivate(),
+  };
+  private readonly servers: MailServers;
+  private readonly configuration: MailConfiguration;
+  private readonly checks: ServerChecks;
+  private readonly holder: MailHolder;
+  private section: MailSection | undefined;
+  private fault: string | null = null;
+  private isHolder = false;
+  private holderTrouble: string | null = null;
+
+  constructor(private readonly options: MailPartOptions) {
+    const { places, host, runner, clock } = options;
+    const servers = new MailServers(options);
+    this.servers = servers;
+    this.configuration = new MailConfiguration(options, servers);
+    this.checks = new ServerChecks(mailPathsOf(places), clock, (program) => servers.kill(program));
+    this.queue = new MailQueue(places, host, runner);
+    this.holder = new MailHolder({ servers, checks: this.checks, queue: this.queue, places, clock });
+  }
+
+  load(): Promise<void> {
+    return this.servers.load();
+  }
+
+  programs(): Promise<RunningProgram[]> {
+    return this.servers.programs();
+  }
+
+  /** Returns what the servers are configured with. Throws unless they run on this node. */
+  requireServedPlan(): MailPlan {
+    if (!this.holder.isActive) throw new Error('This node does not run the mail service at the moment.');
+    return this.requirePlan();
+  }
+
+  report(): Pick<MachineReport, 'mailServer'> {
+    if (this.section === undefined) return {};
+    const { state, detail } = this.describeState();
+    return { mailServer: { state, detail: oneLine(detail, 500), queuedCount: this.holder.queuedCount } };
+  }
+
+  async reconcile(document: MachineState | null): Promise<PartResult> {
+    const { mail: section, sites } = document?.sections ?? {};
+    const served = sites?.served ?? [];
+    const failedStores = section === undefined ? [] : this.listFailedStores(served);
+    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${failedStores.join()}`;
+    this.section = section;
+    if (section === undefined) return { aim, steps: await this.remove(), failures: [] };
+    const steps: string[] = [];
+    try {
+      if (await this.configuration.apply(section, served, failedStores)) steps.push('update the mail configuration');
+      await rotateMailLogs(mailPathsOf(this.options.places));
+      this.fault =
+        (await this.servers.setFiltering(true)) ??
+        (await this.options.findPortConflict()) ??
+        (await this.findFullDisk());
+    } catch (error) {
+      this.fault = messageOf(error);
+      // Dovecot may still deliver to a site that is about to move, so the move has to wait.
+      const isSiteMoving = served.some(({ state, isMoving }) => state === 'paused' || isMoving === true);
+      if (this.isHolder && isSiteMoving) return { aim, steps, failures: [{ subject: this.name, message: this.fault }] };
+    }
+    return { aim, steps, failures: [] };
+  }
+
+  private async findFullDisk(): Promise<string | null> {
+    const { data } = this.options.places;
+    const { bavail, bsize } = await statfs(data);
+    return bavail * bsize < SPOOL_MIN_BYTES ? `The disk of ${data} is full.` : null;
+  }
+
+  private requirePlan(): MailPlan {
+    const { plan } = this.configuration;
+    if (plan === null) throw new Error(this.fault ?? NOT_CONFIGURED);
+    return plan;
+  }
+
+  /** Says why this node could not serve mail, whether or not it holds the role. */
+  private findTrouble(): Trouble | null {
+    if (this.section === undefined) return { isStarting: false, reason: NOT_CONFIGURED };
+    const reason = this.fault ?? this.describeFailedStore(this.section.store.name);
+    return reason === null ? this.checks.check('rspamd') : { isStarting: false, reason };
+  }
+
+  private describeState(): Pick<ObservedMailServer, 'state' | 'detail'> {
+    const trouble = this.findTrouble();
+    if (this.holderTrouble !== null) return { state: 'failed', detail: this.holderTrouble };
+    if (trouble !== null) return { state: trouble.isStarting ? 'starting' : 'failed', detail: trouble.reason };
+    if (!this.isHolder) return { state: 'standby', detail: '' };
+    if (!this.holder.isActive) return { state: 'starting', detail: 'Postfix is starting.' };
+    const detail = this.holder.isQueueFull ? 'The queue has almost no free space, so mail is being refused.' : '';
+    return { state: 'serving', detail };
+  }
+
+  /** The programs wait for a store that is in a failover, as they would on any other node. */
+  private describeFailedStore(store: string): string | null {
+    const { stores } = this.options;
+    return stores.isAwaited(store) ? null : stores.troubleWith(store);
+  }
+
+  private listFailedStores(served: readonly ServedSite[]): string[] {
+    return [...new Set(served.map(({ store }) => store))].filter((store) => this.describeFailedStore(store) !== null);
+  }
+
+  private async deactivate(): Promise<void> {
+    [this.isHolder, this.holderTrouble] = [false, null];
+    await this.holder.deactivate();
+  }
+
+  private async remove(): Promise<string[]> {
+    if (!existsSync(this.options.state)) return [];
+    await this.deactivate();
+    await this.servers.setFiltering(false);
+    this.checks.forget('rspamd');
+    await this.configuration.remove();
+    await rm(this.options.state, { recursive: true });
+    return ['stop the mail service'];
+  }
+}

@@ -1,0 +1,488 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { ulid } from 'ulid';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import {
+  mailQueueAnswer,
+  type MailSection,
+  mailSection,
+  mailTraceAnswer,
+  type ServedMailbox,
+  type ServedMailDomain,
+  type ServedSite,
+} from '#libs/contracts';
+import { LinuxSites, SpawnRunner } from '#libs/host';
+import { createDkimKey, listMailRecords, mailPathsOf } from '#libs/mail';
+import { createSelfSigned } from '#libs/pki';
+import { hashPassword } from '#libs/uploads';
+import { MailRig, QUEUE_UID } from '../testing/mail-rig.js';
+import { ADDRESSES } from '../../../../libs/host/src/testing/mail-world.js';
+
+const SOON = { timeout: 120_000, interval: 250 };
+const PASSWORD = 'correct horse';
+const ACCEPTED = /250 2\.0\.0 Ok: queued as/;
+const HOST_NAME = 'mail.hosting.example';
+/** The test pattern of SpamAssassin and rspamd. */
+const GTUBE = 'XJS*C4JDBQADN1.NSBN3*2IDNEN*GTUBE-STANDARD-ANTI-UBE-TEST-EMAIL*C.34X';
+
+const hashOf = (scheme: string) => execFileSync('openssl', ['passwd', scheme, PASSWORD], { encoding: 'utf8' }).trim();
+const passwordHash = await hashPassword(PASSWORD);
+const key = await createDkimKey();
+
+const siteOf = (user: string, uid: number, domains: string[]): ServedSite => ({
+  id: ulid(),
+  user,
+  uid,
+  store: 'main',
+  domains,
+  state: 'active',
+  php: true,
+  tls: null,
+});
+const mailboxOf = (address: string, rest: Partial<ServedMailbox> = {}): ServedMailbox => ({
+  address,
+  passwordHash,
+  quotaMegabytes: 0,
+  recipientsPerHour: 100,
+  reply: null,
+  ...rest,
+});
+const domainOf = (
+  site: ServedSite,
+  domain: string,
+  mailboxes: ServedMailbox[],
+  forwarders: Record<string, string[]> = {},
+): ServedMailDomain => ({
+  id: ulid(),
+  siteId: site.id,
+  domain,
+  acceptsMail: true,
+  dkimKeyPem: key.privateKeyPem,
+  mailboxes,
+  forwarders: Object.entries(forwarders).map(([address, destinations]) => ({ address, destinations })),
+});
+
+const shop = siteOf('shop', 58_401, ['shop.example', 'news.shop.example', 'outsourced.example']);
+const blog = { ...siteOf('blog', 58_402, ['blog.example']), limits: { mailsPerHour: 4 } };
+const REPLY = { subject: 'Away "today"', text: 'Back on Monday.\n"Quoted"; a \\ too.\n.\nGrüße' };
+const DOMAINS = [
+  domainOf(
+    shop,
+    'shop.example',
+    [
+      mailboxOf('ada@shop.example'),
+      mailboxOf('small@shop.example', { quotaMegabytes: 1 }),
+      mailboxOf('away@shop.example', { reply: REPLY }),
+      mailboxOf('limited@shop.example', { recipientsPerHour: 2 }),
+      mailboxOf('md5@shop.example', { passwordHash: hashOf('-1') }),
+      mailboxOf('sha512@shop.example', { passwordHash: hashOf('-6') }),
+    ],
+    {
+      'sales@shop.example': ['ada@shop.example'],
+      'tiny@shop.example': ['small@shop.example'],
+      'holiday@shop.example': ['away@shop.example'],
+      'both@shop.example': ['ada+lists@shop.example', 'friend+shop@remote.example'],
+      'dangling@shop.example': ['gone@shop.example'],
+    },
+  ),
+  domainOf(shop, 'news.shop.example', [mailboxOf('editor@news.shop.example')], {
+    '*@news.shop.example': ['ada@shop.example'],
+  }),
+  { ...domainOf(shop, 'outsourced.example', []), acceptsMail: false },
+  domainOf(blog, 'blog.example', [
+    mailboxOf('bob@blog.example'),
+    mailboxOf('eve@blog.example'),
+    mailboxOf('ada@blog.example', { quotaMegabytes: 10 }),
+  ]),
+];
+
+describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', { timeout: 240_000 }, () => {
+  let rig: MailRig;
+  let section: MailSection;
+
+  /** Returns the SMTP dialogue. */
+  const send = (from: string, to: string, subject: string, ...options: string[]) =>
+    rig.world.runClient([
+      'swaks',
+      '-s',
+      ADDRESSES.mail,
+      '--helo',
+      'mx.remote.example',
+      '-f',
+      from,
+      '-t',
+      to,
+      '--h-Subject',
+      subject,
+      '--suppress-data',
+      ...options,
+    ]);
+  const receive = (to: string, subject: string, ...options: string[]) =>
+    send('friend@remote.example', to, subject, ...options);
+  const submit = (login: string, to: string, subject: string, ...options: string[]) =>
+    send(login, to, subject, '-p', '587', '-tls', '-a', 'PLAIN', '-au', login, '-ap', PASSWORD, ...options);
+  const curl = (url: string, login: string, ...options: string[]) =>
+    rig.world.runClient([
+      'curl',
+      '-sSk',
+      '-m',
+      '60',
+      '-u',
+      `${login}:${PASSWORD}`,
+      url.replace('HOST', ADDRESSES.mail),
+      ...options,
+    ]);
+  const count = async (login: string, subject: string, folder = 'INBOX') => {
+    const answer = await curl(`imaps://HOST/${folder}`, login, '-X', `SEARCH SUBJECT "${subject}"`);
+    return answer.startsWith('* SEARCH') ? (answer.match(/\d+/g) ?? []).length : answer;
+  };
+  const expectIn = (login: string, subject: string, folder?: string) =>
+    expect.poll(() => count(login, subject, folder), SOON).toBe(1);
+  const awaitRemote = async (subject: string) => {
+    await expect.poll(() => rig.world.findReceived(subject), SOON).toHaveLength(1);
+    return (await rig.world.findReceived(subject)).join('');
+  };
+  const verifySignature = async (message: string) => {
+    const script = String.raw`use Mail::DKIM::Verifier; my $dkim = Mail::DKIM::Verifier->new;
+      $dkim->PRINT($ARGV[0] =~ s/\r?\n/\r\n/gr); $dkim->CLOSE; print $dkim->result, ' ', $dkim->signature->domain;`;
+    return rig.world.runClient(['perl', '-e', script, message]);
+  };
+  const changeMailbox = (address: string, change: Partial<ServedMailbox>): MailSection => ({
+    ...section,
+    domains: DOMAINS.map((domain) => ({
+      ...domain,
+      mailboxes: domain.mailboxes.map((one) => (one.address === address ? { ...one, ...change } : one)),
+    })),
+  });
+  const listQueue = async () => mailQueueAnswer.parse(await rig.commands['mail.list-queue']({}));
+  const awaitStandby = () =>
+    expect.poll(() => rig.reconcile(), SOON).toEqual({ state: 'standby', detail: '', queuedCount: null });
+  const listPids = async () => Object.fromEntries((await rig.part.programs()).map(({ name, pid }) => [name, pid]));
+
+  beforeAll(async () => {
+    const records = DOMAINS.flatMap(({ domain, acceptsMail }) =>
+      listMailRecords(domain, { acceptsMail, dkimKey: key }, HOST_NAME),
+    );
+    const texts = records
+      .filter(({ type }) => type === 'TXT')
+      .map(({ name, value }) => `--txt-record=${name},${value.replace(/^.{200}/, '$&,')}`);
+    rig = await MailRig.create([shop, blog], [...texts, '--mx-host=outsourced.example,mx.remote.example']);
+    section = mailSection.parse({
+      id: ulid(),
+      hostName: HOST_NAME,
+      address: ADDRESSES.mail,
+      store: { name: 'main', isOutside: false },
+      queueUid: QUEUE_UID,
+      certificate: await createSelfSigned({ commonName: HOST_NAME, now: new Date(), days: 2 }),
+      sitesPassword: 'password-of-the-sites',
+      appServerAddresses: [ADDRESSES.node],
+      relay: null,
+      domains: DOMAINS,
+    });
+    await rig.startSubmitter(section, [shop, blog]);
+    await rig.apply(section, [shop, blog]);
+  });
+  afterAll(() => rig.close());
+
+  it('listens only while the node holds the role', async () => {
+    await awaitStandby();
+    expect(await receive('ada@shop.example', 'early')).toMatch(/Connection refused/);
+    await rig.activate();
+    expect([await rig.serve(), (await rig.reconcile())?.state]).toEqual([null, 'serving']);
+  });
+
+  it('delivers to a mailbox, which IMAP and POP3 show only with TLS', async () => {
+    expect(await receive('Ada+Tag@Shop.Example', 'first', '-tls')).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'first');
+    expect(await curl('pop3s://HOST/1', 'ADA@shop.example')).toContain('Subject: first');
+    expect(await curl('imap://HOST/', 'ada@shop.example', '--ssl-reqd')).toMatch(/\\Junk.*Junk/);
+    expect(await curl('imap://HOST/', 'ada@shop.example')).toMatch(/^curl: /);
+  });
+
+  it.each(['md5', 'sha512'])('accepts a password that another server has hashed with %s', async (name) => {
+    expect(await curl('imaps://HOST/', `${name}@shop.example`)).toContain('INBOX');
+  });
+
+  it.each(['nobody@shop.example', 'dangling@shop.example', 'directorate-test@shop.example', 'sites@shop.example'])(
+    'refuses the unknown recipient %s in the dialogue',
+    async (to) => {
+      expect(await receive(to, 'unknown')).toMatch(/RCPT TO.*\n<\*\* 550 5\.1\.1/);
+    },
+  );
+
+  it('forwards, and gives the catch-all only what no mailbox takes', async () => {
+    for (const to of ['both@shop.example', 'anyone@news.shop.example', 'editor@news.shop.example'])
+      expect(await receive(to, `for ${to}`)).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'for both@');
+    await expectIn('ada@shop.example', 'for anyone@');
+    await expectIn('editor@news.shop.example', 'for editor@');
+    expect(await awaitRemote('for both@')).toContain('X-RcptTo: friend+shop@remote.example');
+    expect(await count('ada@shop.example', 'for editor@')).toBe(0);
+  });
+
+  it('refuses mail for a full mailbox in the dialogue, also through its forwarder', async () => {
+    await writeFile(`${rig.root}/large`, `${'a long line of text '.repeat(3)}\n`.repeat(20_000));
+    expect(await receive('small@shop.example', 'large', '--body', `@${rig.root}/large`)).toMatch(ACCEPTED);
+    await expectIn('small@shop.example', 'large');
+    for (const to of ['small@shop.example', 'small+tag@shop.example', 'tiny@shop.example'])
+      expect(await receive(to, 'more')).toMatch(/RCPT TO.*\n<\*\* 552 5\.2\.2/);
+    await rig.apply(changeMailbox('small@shop.example', { quotaMegabytes: 5 }), [shop, blog]);
+    await expect.poll(() => receive('small@shop.example', 'more'), SOON).toMatch(ACCEPTED);
+    await rig.apply(section, [shop, blog]);
+    await expect.poll(() => receive('small@shop.example', 'too much'), SOON).toMatch(/552 5\.2\.2/);
+  });
+
+  it.each([
+    ['another domain', 'friend@remote.example'],
+    ['a domain whose mail another provider receives', 'info@outsourced.example'],
+    ['a routed address', 'friend%remote.example@shop.example'],
+  ])('does not relay to %s, not even for the node itself', async (_what, to) => {
+    expect(await send('ada@shop.example', to, 'relayed')).toMatch(/RCPT TO.*\n<\*\* 55\d/);
+    expect(await send('ada@shop.example', to, 'relayed', '-p', '587', '-tls')).toMatch(/RCPT TO.*\n<~\* 55\d/);
+    const fromNode = await rig.world.runClient(
+      ['swaks', '-s', ADDRESSES.mail, '-f', 'ada@shop.example', '-t', to],
+      rig.world.node,
+    );
+    expect(fromNode).toMatch(/RCPT TO.*\n<\*\* 55\d/);
+  });
+
+  it.each([
+    ['ada@shop.example', 'ada@shop.example', 'shop.example'],
+    ['ada@shop.example', 'sales@shop.example', 'shop.example'],
+    ['ada@shop.example', 'ada+lists@shop.example', 'shop.example'],
+    ['ada@shop.example', 'caught@news.shop.example', 'news.shop.example'],
+    ['editor@news.shop.example', 'editor@news.shop.example', 'news.shop.example'],
+  ])('lets %s send as %s, with a valid signature', async (login, from, domain) => {
+    expect(await submit(login, 'friend@remote.example', `signed by ${from}`, '-f', from)).toMatch(ACCEPTED);
+    expect(await verifySignature(await awaitRemote(`signed by ${from}`))).toBe(`pass ${domain}`);
+  });
+
+  it.each([
+    [['-f', 'bob@blog.example'], /553 5\.7\.1/],
+    [['-f', 'away@shop.example'], /553 5\.7\.1/],
+    [['-f', 'editor@news.shop.example'], /553 5\.7\.1/],
+    [['-f', 'someone@remote.example'], /553 5\.7\.1/],
+    [['--h-From', 'Bob <BOB@Blog.Example>'], /domain of another site/],
+    [['--h-From', 'ada@shop.example, bob@blog.example'], /domain of another site/],
+    [['--add-header', 'From: bob@blog.example'], /several From headers/],
+  ])('refuses the forged sender %j', async (options, refusal) => {
+    expect(await submit('ada@shop.example', 'friend@remote.example', 'forged', ...options)).toMatch(refusal);
+  });
+
+  it('limits the recipients of a mailbox, and those of all mailboxes of a site', async () => {
+    const three = 'a@remote.example,b@remote.example,c@remote.example';
+    expect(await submit('limited@shop.example', three, 'many')).toMatch(
+      /451 4\.7\.1 limited@shop.example may send to 2 recipients/,
+    );
+    expect(await submit('limited@shop.example', 'a@remote.example', 'few')).toMatch(ACCEPTED);
+    expect(await submit('bob@blog.example', three, 'many')).toMatch(ACCEPTED);
+    expect(await submit('eve@blog.example', three, 'many')).toMatch(/451 4\.7\.1 The site blog may send to 4/);
+  });
+
+  it("signs what a site's PHP sends, and refuses a From header of another site", async () => {
+    await rig.sendAsSite(
+      shop,
+      'From: orders@outsourced.example\nTo: info@outsourced.example\nSubject: by PHP\n\nHello\n',
+    );
+    expect(await verifySignature(await awaitRemote('by PHP'))).toBe('pass outsourced.example');
+    const forged = 'X-Directorate-Site: shop\nFrom: ada@shop.example\nTo: friend@remote.example\n\nHello\n';
+    await expect(rig.sendAsSite(blog, forged)).rejects.toThrow('domain of another site');
+    expect(existsSync(`${rig.root}/submit/failure`), 'the reason for an alarm').toBe(false);
+    expect(await rig.commands['mail.test']({ domain: 'shop.example' })).toMatchObject({ isDelivered: true });
+  });
+
+  it('answers once while the user is out of office, also for a forwarder', async () => {
+    for (const subject of ['question one', 'question two']) {
+      expect(await receive('holiday@shop.example', subject)).toMatch(ACCEPTED);
+      await expectIn('away@shop.example', subject);
+    }
+    const reply = await awaitRemote('Auto-Submitted: auto-replied');
+    expect(reply).toContain(`Subject: ${REPLY.subject}`);
+    expect(reply.replaceAll('\r', '')).toContain(REPLY.text);
+  });
+
+  it('refuses certain spam, and files likely spam as Junk', async () => {
+    expect(await receive('ada@shop.example', 'spam', '--body', GTUBE)).toMatch(/554 5\.7\.1/);
+    const message =
+      'From: BANK\nTo: ada@shop.example\nContent-Type: text/html\n\n<a href="http://remote.example">http://bank.example</a>';
+    await writeFile(`${rig.root}/spam`, message);
+    expect(await receive('ada@shop.example', 'URGENT WINNER', '--data', `@${rig.root}/spam`)).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'URGENT WINNER', 'Junk');
+  });
+
+  it('blocks an address that guesses passwords, and no other', async () => {
+    const login = (password: string) =>
+      curl('imaps://HOST/', '', '-u', `bob@blog.example:${password}`, '--interface', ADDRESSES.guesser);
+    expect(await login(PASSWORD)).toContain('INBOX');
+    await Promise.all(Array.from({ length: 10 }, (_, n) => login(`guess-${n}`)));
+    await expect.poll(() => rig.reconcile().then(() => login(PASSWORD)), SOON).toMatch(/Login denied/);
+    expect(await curl('imaps://HOST/', 'bob@blog.example')).toContain('INBOX');
+    expect(await readFile(mailPathsOf(rig.places).blockList, 'utf8')).toBe(`${ADDRESSES.guesser}:\n`);
+  });
+
+  it('lets a suspended site receive, but not send', async () => {
+    await rig.apply(section, [{ ...shop, state: 'suspended' }, blog]);
+    expect(await receive('both@shop.example', 'while suspended')).toMatch(ACCEPTED);
+    await expect.poll(listQueue, SOON).toMatchObject({ total: 0 });
+    // The agent would wait for these processes to end, and then report the site as failed.
+    expect(await new LinuxSites(new SpawnRunner()).processesOf(new Set([shop.uid]))).toEqual([]);
+    expect(await submit('ada@shop.example', 'friend@remote.example', 'suspended')).toMatch(/535 5\.7\.8/);
+    await rig.apply(section, [shop, blog]);
+    await expectIn('ada@shop.example', 'while suspended');
+    expect(await rig.world.findReceived('while suspended')).toEqual([]);
+  });
+
+  it.each([{ state: 'paused' }, { state: 'suspended', isMoving: true }] as const)(
+    'takes no mail for a site that moves: %j',
+    async (change) => {
+      await rig.apply(section, [{ ...shop, ...change }, blog]);
+      expect(await receive('ada@shop.example', 'while moving')).toMatch(/RCPT TO.*\n<\*\* 45\d/);
+      expect(await count('ada@shop.example', 'first')).toMatch(/^curl: /);
+      expect(await receive('bob@blog.example', 'of another site')).toMatch(ACCEPTED);
+      await rig.apply(section, [shop, blog]);
+      await expectIn('ada@shop.example', 'first');
+    },
+  );
+
+  it("keeps a site away from the other sites' mail, the queue, the keys and the servers' sockets", async () => {
+    const { run, data, stores } = rig.places;
+    const asBlog = ['setpriv', `--reuid=${blog.uid}`, `--regid=${blog.uid}`, '--clear-groups'];
+    const found = await rig.world.runClient(
+      [...asBlog, 'grep', '-rlsE', String.raw`PRIVATE KEY|\$7\$|ada@shop`, run, data, stores],
+      rig.world.node,
+    );
+    expect(found.split('\n').filter((path) => !path.startsWith(`${stores}/main/blog/`))).toEqual(['']);
+    const writable = await rig.world.runClient(
+      [...asBlog, 'find', run, data, '-type', 's', '-writable', '-printf', '%f\n'],
+      rig.world.node,
+    );
+    expect(writable.split('\n').filter((line) => !line.startsWith('find: '))).toEqual(['']);
+  });
+
+  it('delivers to other sites while a mailbox hangs, and frees the processes that wait for it', async () => {
+    const home = `${rig.places.stores}/main/blog/mail/blog.example/ada`;
+    await mkdir(`${home}/Maildir/tmp`, { recursive: true });
+    execFileSync('mkfifo', [`${home}/Maildir/dovecot-uidlist`, `${home}/Maildir/dovecot.index.log`]);
+    execFileSync('chown', ['-R', `${blog.uid}:${blog.uid}`, `${rig.places.stores}/main/blog`]);
+    const dialogues = await Promise.all(Array.from({ length: 25 }, () => receive('ada@blog.example', 'stuck')));
+    expect(dialogues.filter((one) => !ACCEPTED.test(one))).toEqual([]);
+    expect(await receive('ada@shop.example', 'beside the stuck')).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'beside the stuck');
+    expect((await listQueue()).total).toBeGreaterThanOrEqual(25);
+    await rm(home, { recursive: true });
+    const retry = async () => {
+      rig.passedMs += 60_000;
+      await rig.serve();
+      await rig.commands['mail.change-queue']({ action: 'retry', queueId: null });
+      return listQueue();
+    };
+    await expect.poll(retry, { ...SOON, interval: 2000 }).toMatchObject({ total: 0 });
+  });
+
+  it('says that mail is being refused while the store of the queue is full', async () => {
+    const home = `${rig.places.stores}/main/directorate-mail`;
+    const readDetail = async () => ((rig.passedMs += 60_000), await rig.serve(), rig.part.report().mailServer?.detail);
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'queue', home]);
+    try {
+      await expect.poll(readDetail, SOON).toContain('no free space');
+    } finally {
+      execFileSync('umount', ['--lazy', home]);
+    }
+    await expect.poll(readDetail, SOON).toBe('');
+  });
+
+  it('sends through a relay if there is one', async () => {
+    const relay = { host: ADDRESSES.client, port: 25, encryption: 'none', login: null, sender: '' } as const;
+    await rig.apply({ ...section, relay }, [shop, blog]);
+    expect(await submit('ada@shop.example', 'friend@without-dns.example', 'by the relay')).toMatch(ACCEPTED);
+    await awaitRemote('by the relay');
+    await rig.apply(section, [shop, blog]);
+  });
+
+  it('keeps the servers running through a restart of the agent', async () => {
+    const before = await listPids();
+    await rig.restartAgent();
+    await rig.activate();
+    expect([Object.keys(before), await listPids()]).toEqual([['Postfix', 'Dovecot', 'rspamd'], before]);
+  });
+
+  it('shows and traces the queue, which a node without any local data delivers', async () => {
+    await rig.world.stopReceiver();
+    for (const name of ['kept', 'dropped'])
+      expect(await submit('ada@shop.example', `${name}@remote.example`, `queued and ${name}`)).toMatch(ACCEPTED);
+    const waiting = { sender: 'ada@shop.example', reason: expect.stringContaining('Connection refused') as string };
+    await expect.poll(listQueue, SOON).toMatchObject({ total: 2, messages: [waiting, waiting] });
+    const { lines } = mailTraceAnswer.parse(await rig.commands['mail.trace']({ text: 'KEPT@remote.example' }));
+    expect(lines.map(({ text }) => text).join('\n')).toMatch(
+      /sasl_username=ada@shop.example[^]*to=<kept@.*status=deferred/,
+    );
+    expect(await rig.commands['mail.change-queue']({ action: 'retry', queueId: null })).toEqual({});
+    const dropped = (await listQueue()).messages.find(({ recipients }) =>
+      recipients.includes('dropped@remote.example'),
+    );
+    await rig.commands['mail.change-queue']({ action: 'delete', queueId: dropped?.queueId ?? '' });
+    await rig.remove();
+    expect(existsSync(rig.places.data)).toBe(false);
+    rig.world.startReceiver();
+    await awaitStandby();
+    await rig.activate();
+    await rig.serve();
+    await awaitRemote('queued and kept');
+    await expect.poll(listQueue, SOON).toMatchObject({ total: 0 });
+    expect(await rig.world.findReceived('queued and dropped')).toEqual([]);
+  });
+
+  it('imports the messages of a cPanel backup beside those that have arrived', async () => {
+    const foreignHash = hashOf('-6');
+    const files = {
+      'homedir/etc/shop.example/shadow': `ada:${foreignHash}:19000::::::\n`,
+      'homedir/mail/shop.example/ada/cur/1600000000.M1P1.old,S=22:2,S': 'Subject: old one\n\nHi\n',
+      'homedir/mail/shop.example/ada/.Projects/cur/1600000001.M1P1.old:2,S': 'Subject: old two\n\nHi\n',
+    };
+    const top = `${rig.root}/cpmove-shop`;
+    for (const [path, text] of Object.entries(files)) {
+      await mkdir(dirname(`${top}/${path}`), { recursive: true });
+      await writeFile(`${top}/${path}`, text);
+    }
+    const source = 'cpmove-shop.tar.gz';
+    execFileSync('tar', ['-czf', `${rig.root}/imports/${source}`, '-C', rig.root, 'cpmove-shop']);
+    await rm(top, { recursive: true });
+    expect(await rig.commands['mail.examine-cpanel']({ source, domains: ['shop.example'] })).toMatchObject({
+      mailboxes: [{ address: 'ada@shop.example', passwordHash: foreignHash }],
+    });
+    const order = { source, siteId: shop.id, addresses: ['ada@shop.example'] };
+    expect(await rig.commands['mail.import-cpanel'](order)).toEqual({ mailboxCount: 1 });
+    // This renames the message's file.
+    await curl('imaps://HOST/Projects', 'ada@shop.example', '-X', String.raw`STORE 1 +FLAGS \Flagged`);
+    await rig.commands['mail.import-cpanel'](order);
+    expect(await readdir(`${rig.places.stores}/main/shop/mail/shop.example/ada/Maildir/.Projects/cur`)).toEqual([
+      '1600000001.M1P1.old:2,FS',
+    ]);
+    await expectIn('ada@shop.example', 'old one');
+    await expectIn('ada@shop.example', 'old two', 'Projects');
+    await expectIn('ada@shop.example', 'first');
+  });
+
+  it('refuses a cPanel backup whose messages it could not read', async () => {
+    await mkdir(`${rig.root}/imports/mdbox/homedir/mail/shop.example/ada/storage`, { recursive: true });
+    await writeFile(`${rig.root}/imports/mdbox/homedir/mail/shop.example/ada/storage/m.1`, '');
+    await expect(rig.commands['mail.examine-cpanel']({ source: 'mdbox', domains: ['shop.example'] })).rejects.toThrow(
+      'format mdbox',
+    );
+  });
+
+  it('reports a frozen server, so that the role moves', async () => {
+    const { Postfix: pid = 0 } = await listPids();
+    process.kill(-pid, 'SIGSTOP');
+    await expect.poll(() => ((rig.passedMs += 5000), rig.serve()), SOON).toBe('Postfix does not answer.');
+    process.kill(-pid, 'SIGCONT');
+    await expect.poll(() => rig.serve(), SOON).toBeNull();
+  });
+
+  it('ends the servers without the agent when the address is gone', async () => {
+    await rig.world.changeAddress('del', ADDRESSES.mail);
+    await expect.poll(async () => Object.keys(await listPids()), SOON).toEqual(['rspamd']);
+  });
+});

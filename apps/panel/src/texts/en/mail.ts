@@ -1,0 +1,51 @@
+/** English texts for the mail service, and for the mail domains, mailboxes and forwarders of sites. */
+export const mail = {
+  mail: {
+    service: 'Mail service',
+    noService: 'The cluster does not receive mail. With a mail service, sites can have mailboxes.',
+    summary: (hostName: string, address: string, node: string | null) =>
+      `${hostName} at ${address}${node === null ? '' : `, on ${node}`}.`,
+    selfSigned: (reason: string) => `Mail clients do not trust its certificate yet. ${reason}`,
+    showQueue: 'Show the queue',
+    retryAll: 'Retry all now',
+    queue: 'Mail queue',
+    queued: (total: number) => (total === 0 ? 'The queue is empty.' : `Messages in the queue: ${total}`),
+    arrived: 'Arrived',
+    sender: 'Sender',
+    recipients: 'Recipients',
+    reason: 'Reason',
+    bounce: 'Bounce',
+    discard: 'Discard',
+    discardOne: (queueId: string) => `Discard ${queueId}`,
+    discardTitle: 'Discard this message?',
+    discardWhy: (recipients: string) =>
+      `It will not reach ${recipients}, and its sender is not told. This cannot be undone.`,
+    traceText: 'Address, Message-ID or queue id',
+    trace: 'Trace',
+    traced: 'Mail log',
+    noTrace: 'No message in the logs mentions this.',
+    missingLog: (reason: string) => `A log is missing: ${reason}`,
+    time: 'Time',
+    node: 'Node',
+    line: 'Event',
+    aboutDomains: "An operator can add one of the site's domains to the cluster's mail service.",
+    aboutMailboxes: 'Mail clients log in with the address of a mailbox and its password.',
+    aboutForwarders: 'A forwarder passes the mail for an address on to other addresses.',
+    naming: {
+      'mail-domain': { name: 'Domain', nameHelp: "One of the site's domains, in lower case. It cannot be changed." },
+      mailbox: { name: 'Address', nameHelp: 'Such as info@shop.example, in lower case. It cannot be changed.' },
+      'mail-forwarder': {
+        name: 'Address',
+        nameHelp: 'Such as sales@shop.example. Use *@shop.example for all addresses that do not exist.',
+      },
+    },
+    settings: 'Settings',
+    settingsOf: (domain: string) => `Mail settings of ${domain}`,
+    clients: (hostName: string) =>
+      `Mail clients connect to ${hostName} with TLS: IMAP on port 993, POP3 on port 995 and SMTP on port 465.`,
+    records: 'DNS records',
+    recordsHelp: 'A DNS zone of this site gets these records automatically. Otherwise enter them at your DNS provider.',
+    test: 'Send a test message',
+    away: 'Out of office',
+  },
+} as const;

@@ -1,0 +1,182 @@
+import { z } from 'zod';
+import { servedMailRelay } from './mail-relay.js';
+import { siteImport } from './site-import.js';
+import { directoryName, siteUid } from './storage.js';
+import { id, instant, line } from './values.js';
+
+export const MAIL_PORTS = { smtp: 25, pop3: 110, imap: 143, submissions: 465, submission: 587, imaps: 993, pop3s: 995 } as const; // prettier-ignore
+export const MESSAGE_MAX_MEGABYTES = 50;
+export const MAILBOXES_PER_SITE = 500;
+export const MAIL_FORWARDERS_PER_SITE = 500;
+export const DESTINATIONS_PER_FORWARDER = 20;
+export const REPLY_MAX_LENGTH = 4000;
+/** The most messages of the queue, or lines of the log, in one answer of a node. */
+export const MAIL_ANSWER_MAX = 200;
+
+/** Postfix runs as this user, which also owns the directory of the queue on a store. */
+export const MAIL_QUEUE_OWNER = 'directorate-mail';
+/** The login with which the app servers submit what sites send with `mail()`. */
+export const SITES_LOGIN = 'sites';
+/** Each mail domain has a hidden mailbox with this name, for `directorate sites verify`. */
+export const TEST_MAILBOX = 'directorate-test';
+/** The forwarder with this name before the `@` gets the mail for all unknown addresses of its domain. */
+export const CATCH_ALL = '*';
+
+const DOMAIN = String.raw`([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?`;
+/** This part of an address is also the name of a directory. */
+const LOCAL_PART = String.raw`[a-z0-9_][a-z0-9_-]*(\.[a-z0-9_-]+)*`;
+const OWN_ADDRESS_RULE = 'Before the @, use only letters, digits, dots, hyphens and underscores';
+
+export const mailDomainName = z.string().max(120).regex(new RegExp(`^${DOMAIN}$`), 'must be a domain, such as shop.example'); // prettier-ignore
+export const mailboxAddress = z
+  .string()
+  .max(160)
+  .regex(new RegExp(`^${LOCAL_PART}@${DOMAIN}$`), `must be an address, such as info@shop.example. ${OWN_ADDRESS_RULE}`);
+export const forwarderAddress = z
+  .string()
+  .max(160)
+  .regex(
+    new RegExp(String.raw`^(\*|${LOCAL_PART})@${DOMAIN}$`),
+    `must be an address, such as sales@shop.example, or *@shop.example for a catch-all. ${OWN_ADDRESS_RULE}`,
+  );
+export const mailDestination = z
+  .string()
+  .max(254)
+  .regex(new RegExp(String.raw`^\w[\w'+=-]*(\.[\w'+=-]+)*@${DOMAIN}$`), 'must be a mail address');
+export const replyText = z
+  .string()
+  .max(REPLY_MAX_LENGTH)
+  .regex(/^([^\p{Cc}]|[\t\r\n])*$/u, 'has control characters');
+
+/** The hashes of other servers that a mailbox accepts. Their cost is limited, because one process checks all logins. */
+export const FOREIGN_MAIL_HASH =
+  /^(\$1\$[\w./]{1,8}\$[\w./]{22}|\$[56]\$(rounds=\d{4,5}\$)?[\w./]{1,16}\$[\w./]{43,86}|\$2[aby]\$(0[4-9]|1[0-2])\$[\w./]{53})$/;
+
+const pem = z.string().max(65_536);
+/** The manager stores it encrypted. By the time that a node gets it, it is a word without colons. */
+const secretWord = z.string().max(1000);
+
+const servedMailbox = z.object({
+  address: mailboxAddress,
+  /** As crypt(3) reads it. */
+  passwordHash: secretWord,
+  /** 0 means no limit. */
+  quotaMegabytes: z.int().min(0),
+  recipientsPerHour: z.int().min(0),
+  /** The out-of-office reply. An empty subject answers with that of the message. */
+  reply: z.object({ subject: line(200), text: replyText }).nullable(),
+});
+
+const servedForwarder = z.object({
+  address: forwarderAddress,
+  destinations: z.array(mailDestination).max(DESTINATIONS_PER_FORWARDER),
+});
+
+const servedMailDomain = z.object({
+  id,
+  /** The site's entry in the section `sites` says where its mailboxes are, and whether they may be used. */
+  siteId: id,
+  domain: mailDomainName,
+  /** False if another provider receives the domain's mail. Mail from the domain is signed in both cases. */
+  acceptsMail: z.boolean(),
+  dkimKeyPem: pem,
+  mailboxes: z.array(servedMailbox).max(MAILBOXES_PER_SITE),
+  forwarders: z.array(servedForwarder).max(MAIL_FORWARDERS_PER_SITE),
+});
+
+/** The mail service, which runs on the holder of the writer role that has the service's id. */
+export const mailSection = z.object({
+  id,
+  hostName: mailDomainName,
+  address: z.ipv4(),
+  /** The store that has the queue. */
+  store: z.object({ name: directoryName, isOutside: z.boolean() }),
+  /** The id of `MAIL_QUEUE_OWNER`, which no site has. */
+  queueUid: siteUid,
+  certificate: z.object({ certificatePem: pem, keyPem: pem }),
+  sitesPassword: secretWord,
+  /** Wrong passwords never block these addresses, because all sites share them. */
+  appServerAddresses: z.array(z.ipv4()).max(16_384),
+  /** If set, all mail to other servers goes through this relay. */
+  relay: servedMailRelay.nullable(),
+  domains: z.array(servedMailDomain).max(100_000),
+});
+
+export const observedMailServer = z.object({
+  state: z.enum(['serving', 'standby', 'starting', 'failed']),
+  /** Empty for a standby, and for a node that serves without any trouble. */
+  detail: line(500),
+  /** Null unless the node is serving and has counted them. */
+  queuedCount: z.int().min(0).nullable(),
+});
+
+/** postsuper(1) reads `ALL` as every message, which the minimum length rules out. */
+export const mailQueueId = z.string().regex(/^[0-9A-Za-z]{6,30}$/, 'must be the id of a message in the queue');
+
+export const queuedMessage = z.object({
+  queueId: mailQueueId,
+  at: instant,
+  sizeBytes: z.int().min(0),
+  /** Empty for a bounce. */
+  sender: line(254),
+  /** The first recipients that have not been reached yet. */
+  recipients: z.array(line(254)).max(3),
+  /** Why the last attempt failed. Empty before the first. */
+  reason: line(300),
+});
+export const mailQueueAnswer = z.object({
+  total: z.int().min(0),
+  messages: z.array(queuedMessage).max(MAIL_ANSWER_MAX),
+});
+
+/** Without an id, `retry` applies to all messages. */
+export const mailQueueChange = z.discriminatedUnion('action', [
+  z.strictObject({ action: z.literal('retry'), queueId: mailQueueId.nullable() }),
+  z.strictObject({ action: z.literal('delete'), queueId: mailQueueId }),
+]);
+
+export const mailSearch = z.strictObject({ text: line(254).min(3) });
+export const mailTraceAnswer = z.object({
+  lines: z.array(z.object({ at: instant, text: line(800) })).max(MAIL_ANSWER_MAX),
+});
+
+export const mailTest = z.strictObject({ domain: mailDomainName });
+export const mailTestAnswer = z.object({ isDelivered: z.boolean(), reason: line(500) });
+
+/** The source, and the site's domains whose mail is to be read from it. */
+export const cpanelMailQuestion = z.strictObject({
+  source: siteImport.shape.source,
+  domains: z.array(mailDomainName).max(200),
+});
+export const cpanelMail = z.object({
+  domains: z.array(z.object({ domain: mailDomainName, acceptsMail: z.boolean() })).max(200),
+  mailboxes: z
+    .array(
+      z.object({
+        address: mailboxAddress,
+        /** Null if the password cannot be kept. */
+        passwordHash: z.string().regex(FOREIGN_MAIL_HASH).nullable(),
+        quotaMegabytes: z.int().min(0),
+      }),
+    )
+    .max(MAILBOXES_PER_SITE),
+  forwarders: z.array(servedForwarder).max(MAIL_FORWARDERS_PER_SITE),
+  /** What cannot be imported as it is. */
+  notes: z.array(line(300)).max(100),
+});
+export const cpanelMailImport = z.strictObject({
+  source: siteImport.shape.source,
+  siteId: id,
+  addresses: z.array(mailboxAddress).max(MAILBOXES_PER_SITE),
+});
+
+export type ServedMailbox = z.infer<typeof servedMailbox>;
+export type ServedForwarder = z.infer<typeof servedForwarder>;
+export type ServedMailDomain = z.infer<typeof servedMailDomain>;
+export type MailSection = z.infer<typeof mailSection>;
+export type ObservedMailServer = z.infer<typeof observedMailServer>;
+export type QueuedMessage = z.infer<typeof queuedMessage>;
+export type MailQueueAnswer = z.infer<typeof mailQueueAnswer>;
+export type MailTraceAnswer = z.infer<typeof mailTraceAnswer>;
+export type MailTestAnswer = z.infer<typeof mailTestAnswer>;
+export type CpanelMail = z.infer<typeof cpanelMail>;

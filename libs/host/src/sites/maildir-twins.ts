@@ -1,0 +1,13 @@
+/**
+ * A program for `perl -e` that removes the second copy of each message below a directory, and keeps the one that was
+ * there first. A message's file is renamed when it is read or flagged, so tar and cp do not notice that it exists.
+ */
+export const REMOVE_MAILDIR_TWINS_SCRIPT = String.raw`use strict;
+
+open my $found, '-|', '/usr/bin/find', $ARGV[0], qw{-type f -regex .*/\(cur\|new\)/[^/]* -printf %C@/%p\0} or die "find: $!\n";
+local $/ = "\0";
+my (%seen, @messages);
+while (<$found>) { push @messages, [$1, $2, "$3/$4"] if m{^([\d.]+)/((.*)/(?:cur|new)/([^:/\0]+)[^/\0]*)\0}s }
+close $found or die "the mailboxes cannot be read\n";
+unlink map { $_->[1] } grep { $seen{ $_->[2] }++ } sort { $a->[0] <=> $b->[0] } @messages;
+`;

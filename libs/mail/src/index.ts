@@ -1,0 +1,10 @@
+export { domainOf, toAsciiAddress } from './addresses.js';
+export { renderAutoconfig } from './autoconfig.js';
+export { CPANEL_MAIL_FILE, readCpanelMail } from './cpanel-mail.js';
+export { createDkimKey, listMailRecords } from './dns-records.js';
+export { listFailedLogins, renderBlockedAddresses } from './dovecot-accounts.js';
+export type { DovecotVersion } from './dovecot.js';
+export { type MailFile, type MailProgram, renderMailFiles } from './mail-files.js';
+export { type MailPlan, type MailSite, planMail, planRoutes } from './mail-plan.js';
+export { mailboxHomeOf, type MailPlaces, mailPathsOf, type MailPaths, QUEUE_DIRECTORIES } from './places.js';
+export { MessageTrace, readQueueLine } from './postfix-output.js';

@@ -1,0 +1,39 @@
+import { renderPasswords, renderSieve, renderUsers } from './dovecot-accounts.js';
+import { type DovecotVersion, renderDovecot } from './dovecot.js';
+import type { MailPlan } from './mail-plan.js';
+import { type MailPlaces, mailPathsOf } from './places.js';
+import { renderPostfixFiles } from './postfix.js';
+import { renderRspamdFiles } from './rspamd.js';
+
+export type MailProgram = 'postfix' | 'dovecot' | 'rspamd';
+
+export interface MailFile {
+  readonly text: string;
+  /** Who may read the file besides root: the user of a program, or a site by its id. */
+  readonly reader: MailProgram | number;
+  /** The programs that read the file only when they start. */
+  readonly reloads: readonly MailProgram[];
+}
+
+/** Renders everything that Postfix, Dovecot and rspamd read, by absolute path. */
+export function renderMailFiles(plan: MailPlan, places: MailPlaces, version: DovecotVersion): Map<string, MailFile> {
+  const paths = mailPathsOf(places);
+  const files = new Map<string, MailFile>();
+  const add = (path: string, text: string, reader: MailFile['reader'], ...reloads: MailProgram[]): void =>
+    void files.set(path, { text, reader, reloads });
+  const { keyPem, certificatePem } = plan.service.certificate;
+  add(paths.certificate, `${keyPem.trim()}\n${certificatePem.trim()}\n`, 'postfix', 'postfix', 'dovecot');
+  // Dovecot comes before Postfix, so that no mail is accepted for a mailbox that Dovecot does not know yet.
+  for (const mailbox of plan.mailboxes)
+    add(`${paths.sieve}/${mailbox.address}.sieve`, renderSieve(mailbox), mailbox.site.uid);
+  add(paths.dovecotConfig, renderDovecot(plan, paths, { version, sendmail: places.sendmail }), 'dovecot', 'dovecot');
+  add(`${paths.dovecot}/users`, renderUsers(plan, version), 'dovecot');
+  add(`${paths.dovecot}/passwords`, renderPasswords(plan), 'dovecot');
+  for (const [name, text] of renderRspamdFiles(plan, paths)) {
+    const isEntry = name.includes('/');
+    add(`${paths.rspamd}/${name}`, text, 'rspamd', ...(isEntry ? [] : (['rspamd'] as const)));
+  }
+  for (const [name, text] of Object.entries(renderPostfixFiles(plan, paths)))
+    add(`${paths.postfix}/${name}`, text, 'postfix', 'postfix');
+  return files;
+}

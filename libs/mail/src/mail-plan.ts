@@ -1,0 +1,115 @@
+import {
+  CATCH_ALL,
+  type MailSection,
+  type ServedForwarder,
+  type ServedMailbox,
+  type ServedMailDomain,
+  TEST_MAILBOX,
+} from '#libs/contracts';
+import { domainOf } from './addresses.js';
+
+/** What the mail servers need to know about a site. */
+export interface MailSite {
+  readonly name: string;
+  readonly uid: number;
+  readonly directory: string;
+  readonly isSuspended: boolean;
+  /** True while its files must not or cannot be written: during a move, and while its store does not answer. */
+  readonly isOnHold: boolean;
+  readonly recipientsPerHour: number;
+}
+
+export interface PlannedMailbox extends Omit<ServedMailbox, 'passwordHash'> {
+  readonly site: MailSite;
+  /** Null if nobody may log in. */
+  readonly passwordHash: string | null;
+  /** The addresses of the site's forwarders that lead directly to this mailbox. Its user may send as them. */
+  readonly aliases: readonly string[];
+}
+
+export interface MailPlan {
+  readonly service: Omit<MailSection, 'domains'>;
+  readonly domains: readonly (ServedMailDomain & { readonly site: MailSite })[];
+  /** The mailboxes that receive mail or may log in. */
+  readonly mailboxes: readonly PlannedMailbox[];
+  /** The destinations of each address for which mail is accepted. */
+  readonly routes: ReadonlyMap<string, readonly string[]>;
+}
+
+/** A longer chain of forwarders counts as leading nowhere. */
+const CHAIN_MAX = 10;
+const TEST_QUOTA_MEGABYTES = 1;
+
+/** Combines the mail domains with the state of their sites. A domain whose site is unknown is left out. */
+export function planMail({ domains: all, ...service }: MailSection, sites: ReadonlyMap<string, MailSite>): MailPlan {
+  const placed = all.flatMap((domain) => {
+    const site = sites.get(domain.siteId);
+    return site === undefined ? [] : [[domain.domain, { ...domain, site }] as const];
+  });
+  const domains = [...new Map(placed).values()];
+  const aliases = indexAliases(domains);
+  const mailboxes = domains.flatMap(({ domain, siteId, site, mailboxes: own }): PlannedMailbox[] => [
+    ...own.map((mailbox) => ({
+      ...mailbox,
+      site,
+      passwordHash: site.isSuspended ? null : mailbox.passwordHash,
+      aliases: aliases.get(`${siteId} ${mailbox.address}`) ?? [],
+    })),
+    { ...testMailboxOf(domain), site },
+  ]);
+  const accepting = domains.filter(({ acceptsMail }) => acceptsMail);
+  const local = new Set(accepting.map(({ domain }) => domain));
+  const receiving = mailboxes.map(({ address }) => address).filter((address) => local.has(domainOf(address)));
+  const forwarders = accepting.flatMap(({ site, forwarders: own }) =>
+    // Forwarding to other servers is a way of sending.
+    site.isSuspended
+      ? own.map((one) => ({ ...one, destinations: one.destinations.filter((to) => local.has(domainOf(to))) }))
+      : own,
+  );
+  return { service, domains, mailboxes, routes: planRoutes(local, receiving, forwarders) };
+}
+
+const testMailboxOf = (domain: string): Omit<PlannedMailbox, 'site'> => ({
+  address: `${TEST_MAILBOX}@${domain}`,
+  passwordHash: null,
+  quotaMegabytes: TEST_QUOTA_MEGABYTES,
+  recipientsPerHour: 0,
+  reply: null,
+  aliases: [],
+});
+
+/** Lists the forwarders by the id of their site and their destination. */
+function indexAliases(domains: readonly ServedMailDomain[]): Map<string, string[]> {
+  const aliases = new Map<string, string[]>();
+  for (const { siteId, forwarders } of domains) {
+    for (const { address, destinations } of forwarders) {
+      for (const key of destinations.map((destination) => `${siteId} ${destination}`))
+        aliases.set(key, [...(aliases.get(key) ?? []), address]);
+    }
+  }
+  return aliases;
+}
+
+/**
+ * Leaves out the destinations in local domains that do not exist, and the forwarders that then lead nowhere. Postfix
+ * would accept such mail and bounce it later. A mailbox that also has a forwarder keeps a copy.
+ */
+export function planRoutes(
+  localDomains: ReadonlySet<string>,
+  mailboxes: readonly string[],
+  forwarders: readonly ServedForwarder[],
+): Map<string, readonly string[]> {
+  const own = new Set(mailboxes);
+  const routes = new Map<string, readonly string[]>(mailboxes.map((address) => [address, [address]]));
+  const isReachable = (address: string): boolean =>
+    !localDomains.has(domainOf(address)) ||
+    [address.replace(/\+[^@]*/, ''), `${CATCH_ALL}@${domainOf(address)}`].some((one) => routes.has(one));
+  for (let round = 0, count = -1; round < CHAIN_MAX && routes.size > count; round += 1) {
+    count = routes.size;
+    for (const { address, destinations } of forwarders) {
+      const reachable = [...(own.has(address) ? [address] : []), ...destinations.filter(isReachable)];
+      if (reachable.length > 0) routes.set(address, [...new Set(reachable)]);
+    }
+  }
+  return routes;
+}

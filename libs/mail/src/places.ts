@@ -1,0 +1,55 @@
+import { domainOf, localPartOf } from './addresses.js';
+
+export interface MailPlaces {
+  /** For the configuration and the sockets. It is written again after a reboot. */
+  readonly run: string;
+  /** For logs and caches, which stay on this node. */
+  readonly data: string;
+  /** The directory in which this node mounts the stores. */
+  readonly stores: string;
+  /** The script with which sites send mail. */
+  readonly sendmail: string;
+}
+
+export const DKIM_SELECTOR = 'directorate';
+
+/** The parts of Postfix's queue that hold messages. They are links into a store, while its sockets stay on the node. */
+export const QUEUE_DIRECTORIES = ['active', 'bounce', 'corrupt', 'defer', 'deferred', 'flush', 'hold', 'incoming', 'maildrop', 'saved', 'trace'] as const; // prettier-ignore
+
+type PathName =
+  | 'postfix' | 'spool' | 'postfixData' | 'postfixLog' | 'postfixCheck' | 'postfixPid'
+  | 'dovecot' | 'dovecotConfig' | 'dovecotRun' | 'dovecotLog' | 'dovecotPid' | 'blockList' | 'sieve'
+  | 'rspamd' | 'rspamdData' | 'rspamdLog'
+  | 'sockets' | 'authSocket' | 'lmtpSocket' | 'siteSockets' | 'quotaSocket' | 'milterSocket' | 'certificate' | 'logs'; // prettier-ignore
+export type MailPaths = Readonly<Record<PathName, string>>;
+
+export const mailPathsOf = ({ run, data }: MailPlaces): MailPaths => ({
+  postfix: `${run}/postfix`,
+  spool: `${data}/spool`,
+  postfixData: `${data}/postfix`,
+  postfixLog: `${data}/log/postfix.log`,
+  postfixCheck: `${data}/spool/private/check`,
+  postfixPid: `${data}/spool/pid/master.pid`,
+  dovecot: `${run}/dovecot`,
+  dovecotConfig: `${run}/dovecot/dovecot.conf`,
+  dovecotRun: `${run}/dovecot-run`,
+  dovecotLog: `${data}/log/dovecot.log`,
+  dovecotPid: `${run}/dovecot-run/master.pid`,
+  blockList: `${run}/blocked-addresses`,
+  sieve: `${run}/sieve`,
+  rspamd: `${run}/rspamd`,
+  rspamdData: `${data}/rspamd`,
+  rspamdLog: `${data}/log/rspamd.log`,
+  sockets: `${run}/sockets`,
+  authSocket: `${run}/sockets/auth`,
+  lmtpSocket: `${run}/sockets/lmtp`,
+  siteSockets: `${run}/sockets/sites`,
+  quotaSocket: `${run}/sockets/quota`,
+  milterSocket: `${run}/sockets/milter`,
+  certificate: `${run}/certificate.pem`,
+  logs: `${data}/log`,
+});
+
+/** A mailbox is in its site's directory, so the site's quota, backup, move and removal include it. */
+export const mailboxHomeOf = (siteDirectory: string, address: string): string =>
+  `${siteDirectory}/mail/${domainOf(address)}/${localPartOf(address)}`;

@@ -1,0 +1,169 @@
+import {
+  CATCH_ALL,
+  MAIL_PORTS,
+  MAIL_QUEUE_OWNER,
+  MESSAGE_MAX_MEGABYTES,
+  type ServedMailRelay,
+  SITES_LOGIN,
+  TEST_MAILBOX,
+} from '#libs/contracts';
+import type { MailPlan } from './mail-plan.js';
+import type { MailPaths } from './places.js';
+
+/** The most addresses that one recipient may lead to through chains of forwarders. */
+const EXPANSION_MAX = 50;
+
+/** Renders the files of Postfix's configuration directory, by name. */
+export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<string, string> => ({
+  'main.cf': renderMain(plan, paths),
+  'master.cf': renderMaster(plan.service.address),
+  domains: renderTable(
+    plan.domains
+      .filter(({ acceptsMail }) => acceptsMail)
+      .map(({ domain, site }) => [domain, `lmtp:unix:${paths.siteSockets}/${site.name}`]),
+  ),
+  mailboxes: renderTable(plan.mailboxes.map(({ address }) => [address, 'local'])),
+  routes: renderTable([...plan.routes].map(([address, destinations]) => [toKey(address), destinations.join(',')])),
+  senders: renderSenders(plan),
+  'relay-login': renderRelayLogin(plan.service.relay),
+});
+
+const renderTable = (rows: readonly (readonly [key: string, value: string])[]): string =>
+  rows.map(([key, value]) => `${key} ${value}\n`).join('');
+
+/** Postfix writes a catch-all as `@DOMAIN`. */
+const toKey = (address: string): string => address.replace(CATCH_ALL, '');
+
+/** Lists who may use each envelope sender. */
+function renderSenders({ mailboxes }: MailPlan): string {
+  const logins = new Map<string, string[]>();
+  for (const { address: login, aliases } of mailboxes) {
+    for (const sender of [login, ...aliases]) logins.set(sender, [...(logins.get(sender) ?? []), login]);
+  }
+  return renderTable([...logins].map(([sender, owners]) => [toKey(sender), owners.join(',')]));
+}
+
+const relayHostOf = ({ host, port }: ServedMailRelay): string => `[${host}]:${port}`;
+
+const renderRelayLogin = (relay: ServedMailRelay | null): string =>
+  relay?.login ? renderTable([[relayHostOf(relay), `${relay.login.user}:${relay.login.password}`]]) : '';
+
+function renderOutgoing(relay: ServedMailRelay | null, directory: string): string {
+  if (relay === null) return 'smtp_tls_security_level = may';
+  return `relayhost = ${relayHostOf(relay)}
+smtp_tls_security_level = ${relay.encryption === 'none' ? 'none' : 'secure'}
+smtp_tls_wrappermode = ${relay.encryption === 'tls' ? 'yes' : 'no'}
+smtp_sasl_auth_enable = ${relay.login === null ? 'no' : 'yes'}
+smtp_sasl_password_maps = texthash:${directory}/relay-login
+smtp_sasl_tls_security_options = noanonymous`;
+}
+
+function renderMain({ service: { hostName, address, relay } }: MailPlan, paths: MailPaths): string {
+  const directory = paths.postfix;
+  return `# Written by directorate-agent; what is changed here is overwritten.
+compatibility_level = 3.6
+queue_directory = ${paths.spool}
+data_directory = ${paths.postfixData}
+mail_owner = ${MAIL_QUEUE_OWNER}
+maillog_file = ${paths.postfixLog}
+maillog_file_prefixes = ${paths.logs}
+enable_long_queue_ids = yes
+myhostname = ${hostName}
+smtpd_banner = $myhostname ESMTP
+message_size_limit = ${MESSAGE_MAX_MEGABYTES * 2 ** 20}
+notify_classes =
+# Dovecot 2.3 does not accept such mail, so it would be bounced.
+smtputf8_enable = no
+
+inet_protocols = ipv4
+# master.cf has the address to listen on, so that Postfix's tools also work on a node without it.
+inet_interfaces = loopback-only
+proxy_interfaces = ${address}
+# A node that has lost the role cannot use this address, so it sends nothing twice.
+smtp_bind_address = ${address}
+smtp_bind_address_enforce = yes
+minimal_backoff_time = 60s
+queue_run_delay = 60s
+smtp_tls_CAfile = /etc/ssl/certs/ca-certificates.crt
+${renderOutgoing(relay, directory)}
+
+# Sites run on this node, so no address is trusted.
+mynetworks =
+mydestination =
+relay_domains =
+alias_maps =
+alias_database =
+local_recipient_maps =
+local_transport = error:5.1.1 There are no local users
+virtual_mailbox_domains = texthash:${directory}/domains
+virtual_mailbox_maps = texthash:${directory}/mailboxes
+virtual_alias_domains =
+virtual_alias_maps = texthash:${directory}/routes
+virtual_alias_expansion_limit = ${EXPANSION_MAX}
+# Each site has a name of its own for Dovecot's socket, so deliveries that hang hold up no other site.
+transport_maps = texthash:${directory}/domains
+lmtp_destination_concurrency_limit = 5
+recipient_delimiter = +
+propagate_unmatched_extensions =
+
+smtpd_tls_chain_files = ${paths.certificate}
+smtpd_tls_security_level = may
+smtpd_tls_mandatory_protocols = >=TLSv1.2
+smtpd_sasl_type = dovecot
+smtpd_sasl_path = ${paths.authSocket}
+smtpd_sender_login_maps = texthash:${directory}/senders
+smtpd_helo_required = yes
+disable_vrfy_command = yes
+# Against SMTP smuggling (CVE-2023-51764).
+smtpd_forbid_bare_newline = yes
+smtpd_sender_restrictions = reject_non_fqdn_sender
+smtpd_relay_restrictions = reject_unauth_destination
+# If the quota of a mailbox cannot be read, its mail is accepted and waits in the queue.
+smtpd_policy_service_timeout = 3s
+smtpd_policy_service_default_action = DUNNO
+known_recipient = reject_non_fqdn_recipient, reject_unlisted_recipient, check_policy_service unix:${paths.quotaSocket}
+smtpd_recipient_restrictions = check_recipient_access regexp:{{/^${TEST_MAILBOX}[@+]/ 550 5.1.1 User unknown}}, $known_recipient
+# The app servers have already checked the senders of sites.
+own_sender = reject_non_fqdn_sender, check_sasl_access inline:{${SITES_LOGIN}=OK}, reject_sender_login_mismatch
+# Some receivers refuse mail without Date or Message-ID.
+local_header_rewrite_clients = permit_sasl_authenticated
+smtpd_milters = unix:${paths.milterSocket}
+milter_default_action = tempfail
+`;
+}
+
+const SUBMISSION = [
+  'smtpd_sasl_auth_enable=yes',
+  'smtpd_relay_restrictions=permit_sasl_authenticated,reject',
+  'smtpd_sender_restrictions=$own_sender',
+  'smtpd_recipient_restrictions=$known_recipient',
+  // All sites of an app server come from one address.
+  'smtpd_client_connection_count_limit=80',
+].map((setting) => `-o ${setting}`);
+
+/** The agent asks the service `check`, so that a flood of connections on port 25 does not look like a failure. */
+const renderMaster = (address: string): string => `# Written by directorate-agent; what is changed here is overwritten.
+${address}:${MAIL_PORTS.smtp} inet n - n - - smtpd
+${address}:${MAIL_PORTS.submission} inet n - n - - smtpd -o smtpd_tls_security_level=encrypt ${SUBMISSION.join(' ')}
+${address}:${MAIL_PORTS.submissions} inet n - n - - smtpd -o smtpd_tls_wrappermode=yes ${SUBMISSION.join(' ')}
+check unix y - n - 5 smtpd -o syslog_name=check -o smtpd_milters=
+# Nothing is picked up, but "postqueue -f" fails without this service.
+pickup unix n - n - 1 pickup
+cleanup unix n - n - 0 cleanup
+qmgr unix n - n 300 1 qmgr
+tlsmgr unix - - n 1000? 1 tlsmgr
+rewrite unix - - n - - trivial-rewrite
+bounce unix - - n - 0 bounce
+defer unix - - n - 0 bounce
+trace unix - - n - 0 bounce
+flush unix n - n 1000? 0 flush
+proxymap unix - - n - - proxymap
+smtp unix - - n - - smtp
+showq unix n - n - - showq
+error unix - - n - - error
+retry unix - - n - - error
+lmtp unix - - n - - lmtp
+anvil unix - - n - 1 anvil
+scache unix - - n - 1 scache
+postlog unix-dgram n - n - 1 postlogd
+`;
