@@ -84,6 +84,7 @@ describe('mail in the panel', () => {
     await button('Add mailbox').click();
     await dialog().getByLabel('Address').fill('Ada@shop.example');
     await dialog().getByLabel('Out-of-office reply').fill('Away.\nBack soon.');
+    await save();
     await dialog().getByText('must be written as ada@shop.example').first().waitFor();
     await expectFit(page, 'mailbox-form');
     await dialog().getByLabel('Address').fill('ada@shop.example');

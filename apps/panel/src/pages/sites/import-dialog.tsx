@@ -70,8 +70,9 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
   const freeBytes = examined.data?.roomBytes ?? null;
   const isFitting = plan === null || (plan.from !== null && (freeBytes === null || plan.bytes <= freeBytes));
   const send = () => {
-    if (part !== 'files')
-      return answerOf(api.POST(`/api/v1/sites/{id}/import/${part}`, { params: { path: { id } }, body: { source } }));
+    const ofBackup = { params: { path: { id } }, body: { source } };
+    if (part === 'cpanel') return answerOf(api.POST('/api/v1/sites/{id}/import/cpanel', ofBackup));
+    if (part === 'mail') return answerOf(api.POST('/api/v1/sites/{id}/import/mail', ofBackup));
     const body = { source, ...(from === '' ? {} : { from }) };
     return answerOf(api.POST('/api/v1/sites/{id}/import', { params: { path: { id } }, body }));
   };

@@ -8,13 +8,14 @@ import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
+import { ExactTime } from '../../../ui/time.js';
 
 type Message = Schemas['QueuedMessageView'];
 
 const t = texts.mail;
 
 const COLUMNS: readonly Column<Message>[] = [
-  { heading: t.arrived, value: ({ at }) => at, cell: ({ at }) => new Date(at).toLocaleString() },
+  { heading: t.arrived, value: ({ at }) => at, cell: ({ at }) => <ExactTime at={at} /> },
   { heading: t.sender, isProse: true, value: ({ sender }) => sender || t.bounce },
   { heading: t.recipients, isProse: true, value: ({ recipients }) => recipients.join(', ') },
   { heading: t.reason, isProse: true, value: ({ reason }) => reason },

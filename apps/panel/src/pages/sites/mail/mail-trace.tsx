@@ -8,11 +8,12 @@ import { ActionButton } from '../../../ui/action-button.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
+import { ExactTime } from '../../../ui/time.js';
 
 const t = texts.mail;
 
 const COLUMNS: readonly Column<Schemas['MailLogLineView']>[] = [
-  { heading: t.time, cell: ({ at }) => new Date(at).toLocaleString() },
+  { heading: t.time, cell: ({ at }) => <ExactTime at={at} /> },
   { heading: t.node, cell: ({ node }) => node },
   { heading: t.line, isProse: true, cell: ({ text }) => <code className="fingerprint">{text}</code> },
 ];
