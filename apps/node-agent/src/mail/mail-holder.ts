@@ -76,7 +76,7 @@ export class MailHolder {
       await queue.attach(service);
       await replaceFile(record, placement);
     }
-    return servers.serveAt(address);
+    return servers.serve(service);
   }
 
   /** This runs in the background. If it fails, Postfix still retries its messages every minute. */

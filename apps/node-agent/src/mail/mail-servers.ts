@@ -1,3 +1,4 @@
+import type { MailSection } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
 import { type BackgroundProcesses, type MemberStatus, ProcessTree } from '#libs/host';
 import { type MailPlaces, mailPathsOf, type MailProgram } from '#libs/mail';
@@ -35,7 +36,7 @@ export class MailServers {
   private isFiltering = false;
   private wakeCounts = new Map<number, number>();
   /** Null unless the programs of the holder should run. */
-  private address: string | null = null;
+  private service: Pick<MailSection, 'address' | 'hostName'> | null = null;
 
   constructor(private readonly options: MailServersOptions) {
     const { state, bootId, processes, clock, random, onChange } = options;
@@ -43,7 +44,7 @@ export class MailServers {
     this.supervisor = new ServiceSupervisor({
       records: this.records,
       catalogue: { read: () => Promise.resolve({ services: this.define(), faults: [] }) },
-      byRole: (name) => (name === 'rspamd' ? this.isFiltering : this.address !== null),
+      byRole: (name) => (name === 'rspamd' ? this.isFiltering : this.service !== null),
       findTree: (process) => ProcessTree.find(process),
       stateDir: state,
       processes,
@@ -64,13 +65,13 @@ export class MailServers {
   }
 
   /** Starts what is not running. Returns why a program does not run, or null. */
-  async serveAt(address: string): Promise<string | null> {
-    this.address = address;
+  async serve(service: Pick<MailSection, 'address' | 'hostName'>): Promise<string | null> {
+    this.service = service;
     return (await this.supervisor.settle(OF_HOLDER)) ?? this.supervisor.describeCrashLoop(OF_HOLDER);
   }
 
   async stopServing(): Promise<void> {
-    this.address = null;
+    this.service = null;
     await this.supervisor.settle(OF_HOLDER.toReversed());
   }
 
@@ -125,9 +126,12 @@ export class MailServers {
   private define(): Map<string, ServiceDefinition> {
     const { places } = this.options;
     const paths = mailPathsOf(places);
+    const { address = '', hostName = '' } = this.service ?? {};
+    // Dovecot then takes the lock files of a dead holder for its own, and does not wait two minutes for them.
+    const ofDovecot = { DOVECOT_HOSTNAME: hostName };
     const directories = ['DBDIR', 'RUNDIR'].map((name) => `--var=${name}=${paths.rspamdData}`);
     const commands: Readonly<Record<string, ServiceDefinition['argv']>> = {
-      'mail-guard': ['/usr/bin/perl', guardScriptOf(places), this.address ?? '', paths.postfixPid, paths.dovecotPid],
+      'mail-guard': ['/usr/bin/perl', guardScriptOf(places), address, paths.postfixPid, paths.dovecotPid],
       dovecot: ['/usr/sbin/dovecot', '-F', '-c', paths.dovecotConfig],
       postfix: [POSTFIX_MASTER, '-c', paths.postfix],
       rspamd: ['/usr/bin/rspamd', '-f', '-u', RSPAMD_USER, '-g', RSPAMD_USER, ...directories, '-c', `${paths.rspamd}/rspamd.conf`], // prettier-ignore
@@ -135,7 +139,7 @@ export class MailServers {
     return new Map(
       Object.entries(commands).map(([name, argv]) => [
         name,
-        { name, argv, env: {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS },
+        { name, argv, env: name === 'dovecot' ? ofDovecot : {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS },
       ]),
     );
   }
