@@ -2480,7 +2480,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Deletes a message from the queue. Its sender is not told. */
+        /** Deletes a message from the queue. Its sender is not notified. */
         post: operations["mailTools.discard"];
         delete?: never;
         options?: never;

@@ -20,7 +20,7 @@ export interface WebSite {
   readonly uncoveredDomains?: readonly string[] | undefined;
   /** If set, nginx answers ACME challenges for the account with this thumbprint. */
   readonly acmeThumbprint?: string | undefined;
-  /** If set, nginx tells the mail clients of these domains to use this host. */
+  /** If set, nginx answers the mail clients of these domains with this host name. */
   readonly mail?: { readonly hostName: string; readonly domains: readonly string[] };
   /** If true, nginx keeps frequently requested files open. */
   readonly keepsFilesOpen?: boolean;

@@ -41,6 +41,6 @@ export const mailFailover: Scenario<HostingCluster> = {
       (await cluster.cli('sites', 'mail-services', 'retry')).includes('The queue is empty.'),
     );
     measure(await traffic.verify());
-    expect(Math.max(...gaps) <= IMAP_SECONDS, `IMAP was away for more than ${IMAP_SECONDS} s`);
+    expect(Math.max(...gaps) <= IMAP_SECONDS, `IMAP was unreachable for more than ${IMAP_SECONDS} s`);
   },
 };

@@ -21,7 +21,7 @@ async function offered(...words: string[]): Promise<string[]> {
   const script = `${await printed('completion', 'bash')}
 COMP_WORDS=(directorate ${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=${words.length}
 _directorate; printf '%s\\n' "\${COMPREPLY[@]}"`;
-  return execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim().split('\n');
+  return execFileSync('bash', { input: script, encoding: 'utf8' }).trim().split('\n');
 }
 
 describe('directorate completion', () => {
@@ -78,7 +78,7 @@ describe('directorate man', () => {
 describe('the options of commands', () => {
   /** Commands that only read, and commands that act immediately, so that a dry run would show nothing. */
   const NO_CHANGE =
-    /^(list|removed|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|totals|failovers|route-test|received|heartbeats|what-if|roles|history|runs|records|output|htaccess|logs|traffic|usage|unmatched-receipts)$/;
+    /^(list|removed|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|totals|failovers|route-test|received|heartbeats|what-if|roles|history|runs|records|output|htaccess|logs|queue|trace|traffic|usage|unmatched-receipts)$/;
   const AT_ONCE =
     /^(login|logout|password|invite|acknowledge|cancel|confirm|create|add|remove-item|discard|release|set-mode|readmit|resume|skip|test|restart|move-cancel|move-cleanup|replay|zero|probe|try-check|send|resend|handover|rebalance|test-fence|vote-alone|opt-out|opt-in)$/;
   const IMMEDIATE_PATHS = [
@@ -88,6 +88,8 @@ describe('the options of commands', () => {
     'redundancy-groups accept-data',
     'sites databases dump',
     'sites databases import',
+    'sites mail-services retry',
+    'sites mailboxes import',
   ];
 
   it('include --dry-run and --wait for every change that can be previewed', () => {

@@ -47,7 +47,7 @@ export async function examineCpanelMail(
 }
 
 /**
- * Adds the messages and folders of a backup to the site's mailboxes, as the site's user. Existing files are kept, so a
+ * Adds the messages of a backup to the site's mailboxes, as the site's user. Existing files are kept, so a
  * newer backup can be imported after the MX record has changed. Returns the number of mailboxes that the backup has.
  */
 export async function importCpanelMail(

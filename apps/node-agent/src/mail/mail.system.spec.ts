@@ -18,7 +18,7 @@ import { createDkimKey, listMailRecords, mailPathsOf } from '#libs/mail';
 import { createSelfSigned } from '#libs/pki';
 import { hashPassword } from '#libs/uploads';
 import { MailRig, QUEUE_UID } from '../testing/mail-rig.js';
-import { ADDRESSES } from '../../../../libs/host/src/testing/mail-world.js';
+import { ADDRESSES } from '../testing/mail-world.js';
 
 const SOON = { timeout: 120_000, interval: 250 };
 const PASSWORD = 'correct horse';
@@ -399,6 +399,15 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     expect(await submit('ada@shop.example', 'friend@without-dns.example', 'by the relay')).toMatch(ACCEPTED);
     await awaitRemote('by the relay');
     await rig.apply(section, [shop, blog]);
+  });
+
+  it('does not wait for the lock that a dead holder has left in a mailbox', async () => {
+    const lock = `${rig.places.stores}/main/shop/mail/shop.example/ada/Maildir/dovecot-uidlist.lock`;
+    await writeFile(lock, `${2 ** 22 + 1}:${HOST_NAME}`);
+    expect(await receive('ada@shop.example', 'after the lock')).toMatch(ACCEPTED);
+    // Dovecot waits two minutes for the lock of another host, and the client gives up after one.
+    expect(await curl('imaps://HOST/INBOX', 'ada@shop.example', '-X', 'SEARCH 1')).toContain('* SEARCH 1');
+    await expectIn('ada@shop.example', 'after the lock');
   });
 
   it('keeps the servers running through a restart of the agent', async () => {

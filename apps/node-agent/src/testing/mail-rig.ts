@@ -21,7 +21,6 @@ import {
 } from '#libs/host';
 import type { MailPlaces } from '#libs/mail';
 import type { Term } from '#libs/redundancy';
-import { MailWorld } from '../../../../libs/host/src/testing/mail-world.js';
 import { type MailCommands, mailCommands } from '../mail/mail-commands.js';
 import { MailPart } from '../mail/mail.part.js';
 import { systemClock } from '../shared/clock.js';
@@ -29,6 +28,7 @@ import { asSiteUser } from '../shared/site-user.js';
 import { ImportDirectory } from '../sites/import/import-directory.js';
 import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
+import { MailWorld } from './mail-world.js';
 
 export const QUEUE_UID = 58_400;
 

@@ -66,7 +66,7 @@ export function addMailServices(sites: Command, sessionOf: SessionOf, prompt: Pr
   );
   addVerb(
     'discard <id>',
-    'delete a message from the queue, without telling its sender',
+    'delete a message from the queue, without notifying its sender',
     async (session, params, queueId = '') => {
       const body = { queueId };
       printQueue(

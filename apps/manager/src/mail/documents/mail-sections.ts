@@ -86,7 +86,7 @@ const toServedMailbox = ({ name, spec }: Mailbox): ServedMailbox => ({
   reply: spec.replyText.trim() === '' ? null : { subject: spec.replySubject, text: spec.replyText },
 });
 
-/** Tells the web servers of each site for which domains they answer the questions of mail clients. */
+/** Lists for each site the domains for which its web servers answer the questions of mail clients. */
 export async function readSiteMailDomains(
   tx: EntityManager,
   sites: readonly SiteEntity[],

@@ -43,7 +43,7 @@ export class MailToolsController {
     return this.tools.listQueue(actor);
   }
 
-  /** Deletes a message from the queue. Its sender is not told. */
+  /** Deletes a message from the queue. Its sender is not notified. */
   @Post('queue/discard')
   @HttpCode(200)
   @Creates('not-found', 'conflict', 'node-unreachable')

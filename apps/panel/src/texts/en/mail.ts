@@ -19,7 +19,7 @@ export const mail = {
     discardOne: (queueId: string) => `Discard ${queueId}`,
     discardTitle: 'Discard this message?',
     discardWhy: (recipients: string) =>
-      `It will not reach ${recipients}, and its sender is not told. This cannot be undone.`,
+      `It will not reach ${recipients}, and its sender is not notified. This cannot be undone.`,
     traceText: 'Address, Message-ID or queue id',
     trace: 'Trace',
     traced: 'Mail log',

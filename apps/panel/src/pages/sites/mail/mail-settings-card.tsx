@@ -13,7 +13,7 @@ import type { Column } from '../../../ui/table/columns.js';
 const { mail: t, dns } = texts;
 
 const COLUMNS: readonly Column<Schemas['MailRecordView']>[] = [
-  { heading: dns.name, isProse: true, cell: ({ name }) => name },
+  { heading: dns.name, cell: ({ name }) => name },
   { heading: dns.type, cell: ({ type }) => type },
   { heading: dns.value, isProse: true, cell: ({ value }) => <code className="fingerprint">{value}</code> },
 ];
