@@ -32,7 +32,7 @@ import { MailToolsController } from './service/mail-tools.controller.js';
 import { MailTools } from './service/mail-tools.js';
 import { MailConditions } from './status/mail-conditions.js';
 import { MailServiceWatch } from './status/mail-service-watch.js';
-import { MailStatuses } from './status/mail-statuses.js';
+import { MailStatuses } from './objects/mail-statuses.js';
 
 /** The mail service, and the mail domains, mailboxes and forwarders that sites own. */
 @Module({

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import type { DocumentSections, SitesSection } from '#libs/contracts';
 import { missingPackagesOf, type SitePort } from '#libs/host';
 import { COPYING_PROGRAMS, KEEPING_PROGRAMS, USING_PROGRAMS } from '#libs/storage';
-import { listMailNeeds } from '../mail/mail-packages.js';
+import { listMailNeeds } from '#libs/mail';
 
 /** Programs or absolute paths, with the Debian package of each. */
 type Needs = Readonly<Record<string, string>>;

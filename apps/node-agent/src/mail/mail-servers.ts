@@ -1,14 +1,13 @@
 import type { MailSection } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
 import { type BackgroundProcesses, type MemberStatus, ProcessTree } from '#libs/host';
-import { type MailPlaces, mailPathsOf, type MailProgram } from '#libs/mail';
+import { type MailPlaces, mailPathsOf, type MailProgram, POSTFIX_MASTER } from '#libs/mail';
 import type { RunningProgram } from '../programs/running-program.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { type ProcessPort, ServiceSupervisor, type ServiceSupervisorOptions } from '../services/service-supervisor.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { guardScriptOf, RSPAMD_USER } from './mail-directories.js';
-import { POSTFIX_MASTER } from './mail-packages.js';
 
 export interface MailServersOptions extends Pick<ServiceSupervisorOptions, 'clock' | 'random' | 'onChange'> {
   /** The agent's directory for its records of the processes, and for what they print. */

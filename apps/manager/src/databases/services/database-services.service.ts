@@ -13,7 +13,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { given } from '../../platform/schemas/written.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
-import { listAddressOwners } from '../../redundancy/sources/role-addresses.js';
+import { listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { readClaims } from '../record/claims.js';
 import {

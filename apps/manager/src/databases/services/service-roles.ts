@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
-import { defineServiceRole } from '../../redundancy/sources/role-addresses.js';
+import { defineServiceRole } from '../../redundancy/groups/role-addresses.js';
 import type { RoleDefinition } from '../../redundancy/sources/role-sources.js';
 import { nodeIdsOf, readDatabaseServices } from '../record/database-service.entity.js';
 

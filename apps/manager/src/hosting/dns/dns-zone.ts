@@ -3,7 +3,7 @@ import type { ServedZone } from '#libs/contracts';
 import { type DnsRecord, listAllRecords, type TypedRecord, type ZoneContext } from '#libs/dns';
 import { servedNames } from '#libs/sites';
 import { preparedRows } from '../../platform/database/prepared.js';
-import { readMailRecords } from '../mail-record/mail-records.js';
+import { readMailRecords } from '../site-mail/mail-records.js';
 import type { SiteObjectEntity } from '../site-objects/site-object.entity.js';
 import type { SiteEntity } from '../sites/site.entity.js';
 import type { DnsServiceSpec } from './dns-service.entity.js';

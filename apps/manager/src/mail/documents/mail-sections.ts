@@ -8,7 +8,7 @@ import type { DocumentSite } from '../../hosting/documents/hosting-sections.js';
 import { SiteSnapshots } from '../../hosting/documents/site-snapshots.js';
 import { readServiceCertificate } from '../../hosting/https-record/service-certificates.js';
 import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
-import { findMailObstacle, type Mailbox, readMailObjects } from '../../hosting/mail-record/site-mail.js';
+import { findMailObstacle, type Mailbox, readMailObjects } from '../../hosting/site-mail/site-mail.js';
 import { readMailRelay, toServedRelay } from '../../hosting/mail/mail-relay.entity.js';
 import type { SiteEntity } from '../../hosting/sites/site.entity.js';
 import { StoreEntity } from '../../hosting/stores/store.entity.js';

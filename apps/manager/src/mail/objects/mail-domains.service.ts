@@ -5,7 +5,7 @@ import { createDkimKey, domainOf } from '#libs/mail';
 import type { NewObject } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
-import { type MailDomain, readMailObjects } from '../../hosting/mail-record/site-mail.js';
+import { type MailDomain, readMailObjects } from '../../hosting/site-mail/site-mail.js';
 import { ASK_AN_OPERATOR } from '../../hosting/sites/granted-change.js';
 import { withParents } from '../../hosting/sites/public-suffixes.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -14,7 +14,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { noMailService } from '../status/mail-conditions.js';
-import { MailStatuses } from '../status/mail-statuses.js';
+import { MailStatuses } from './mail-statuses.js';
 import { mailDomainApi, type MailDomainStatusView } from './mail-objects.dto.js';
 import { NamedByAddress } from './named-by-address.js';
 

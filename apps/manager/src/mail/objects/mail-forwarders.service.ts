@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { KindServices } from '../../changes/kinds/kind-services.js';
-import type { MailForwarder } from '../../hosting/mail-record/site-mail.js';
-import { MailStatuses } from '../status/mail-statuses.js';
+import type { MailForwarder } from '../../hosting/site-mail/site-mail.js';
+import { MailStatuses } from './mail-statuses.js';
 import { type MailAddressStatusView, mailForwarderApi } from './mail-objects.dto.js';
 import { NamedByAddress } from './named-by-address.js';
 

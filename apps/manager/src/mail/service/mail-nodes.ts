@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
-import { defineServiceRole } from '../../redundancy/sources/role-addresses.js';
+import { defineServiceRole } from '../../redundancy/groups/role-addresses.js';
 import type { RoleDefinition } from '../../redundancy/sources/role-sources.js';
 
 const NODES_MAX = 8;

@@ -18,7 +18,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
-import { describeAddressFault, listAddressOwners } from '../../redundancy/sources/role-addresses.js';
+import { describeAddressFault, listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import { listMailNodes } from './mail-nodes.js';

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { TypedRecord } from '#libs/dns';
 import { listMailRecords } from '#libs/mail';
 import type { SiteEntity } from '../sites/site.entity.js';
-import { readMailService } from './mail-service.entity.js';
+import { readMailService } from '../mail-record/mail-service.entity.js';
 import { findMailObstacle, readMailObjects } from './site-mail.js';
 
 type RecordsOfSite = (siteId: string, site: Pick<SiteEntity, 'domains' | 'state'>) => TypedRecord[];

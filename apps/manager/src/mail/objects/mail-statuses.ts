@@ -4,12 +4,12 @@ import { isInZone, toRelative } from '#libs/dns';
 import { domainOf, listMailRecords, planRoutes } from '#libs/mail';
 import type { ServerCondition } from '../../hosting/combine-conditions.js';
 import { type PlacedZone, readZonesOfSites } from '../../hosting/dns/dns-zone.js';
-import { findMailObstacle, type MailDomain, readMailObjects } from '../../hosting/mail-record/site-mail.js';
+import { findMailObstacle, type MailDomain, readMailObjects } from '../../hosting/site-mail/site-mail.js';
 import type { SiteObjectEntity } from '../../hosting/site-objects/site-object.entity.js';
 import { SiteEntity } from '../../hosting/sites/site.entity.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import type { MailAddressStatusView, MailDomainStatusView } from '../objects/mail-objects.dto.js';
-import { type MailCondition, MailConditions, noMailService } from './mail-conditions.js';
+import type { MailAddressStatusView, MailDomainStatusView } from './mail-objects.dto.js';
+import { type MailCondition, MailConditions, noMailService } from '../status/mail-conditions.js';
 
 const down = (reason: string): ServerCondition => ({ state: 'down', reason });
 const siteIdsOf = (rows: readonly SiteObjectEntity[]): string[] => [...new Set(rows.map(({ siteId }) => siteId))];

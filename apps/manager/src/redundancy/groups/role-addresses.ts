@@ -1,8 +1,8 @@
 import { DomainError } from '#libs/errors';
 import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
-import { networkOf, withPrefix } from '../groups/networks.js';
-import type { RoleDefinition } from './role-sources.js';
+import { networkOf, withPrefix } from './networks.js';
+import type { RoleDefinition } from '../sources/role-sources.js';
 
 export interface AddressOwner {
   readonly name: string;
