@@ -32,6 +32,13 @@ const BESIDE = [
   'keepalived',
   'mariadb-backup',
   'nginx-light',
+  'knot',
+  'postfix',
+  'dovecot-imapd',
+  'dovecot-pop3d',
+  'dovecot-lmtpd',
+  'dovecot-sieve',
+  'rspamd',
 ];
 
 type Say = (line: string) => void;
