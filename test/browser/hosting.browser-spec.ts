@@ -741,6 +741,7 @@ describe('a site', () => {
     await button('Restore 2026-12-20').click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Files', { exact: true }).uncheck();
+    await dialog.getByLabel('Mail', { exact: true }).uncheck();
     await expectFit(page, 'site-restore');
     await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
     await dialog.waitFor({ state: 'hidden' });
@@ -785,6 +786,13 @@ describe('a site', () => {
     await own.getByRole('list', { name: 'Test on every node' }).waitFor();
     await own.getByRole('button', { name: 'Back up now' }).waitFor();
     await expectFit(own, 'customer-site');
+    await own.getByRole('button', { name: 'Import orders' }).click();
+    await own.getByRole('dialog').getByLabel(/^File/).fill('old.sql');
+    await own.getByLabel(/^Database password/).fill('a password');
+    await own.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+    await own.getByText('not a database user of this site').first().waitFor();
+    await expectFit(own, 'customer-import');
+    await own.reload();
     await own.getByRole('button', { name: 'Change web server…' }).click();
     await own.getByLabel('Use Apache behind nginx').check();
     await expectFit(own, 'site-apache');

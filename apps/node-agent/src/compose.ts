@@ -25,6 +25,7 @@ import { SystemCommands } from './commands/system-commands.js';
 import { runningStatus } from './control/agent-status.js';
 import { ControlServer } from './control/control-server.js';
 import { composeDatabases } from './databases/compose-databases.js';
+import { SiteDumps } from './databases/transfers/site-dumps.js';
 import { composeDirector } from './director/compose-director.js';
 import { composeFailover } from './failover/compose-failover.js';
 import { CertificateRenewal } from './identity/certificate-renewal.js';
@@ -485,6 +486,11 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       redundancy,
       sites,
       databaseTransfers: databases.transfers,
+      siteDumps: new SiteDumps({
+        sites: () => documents.current()?.sections?.sites?.served ?? [],
+        www: SITES_FOLDER,
+        clock,
+      }),
       cpanel: databases.cpanel,
       mail: mail.commands,
       databaseBackups: databases.backups,

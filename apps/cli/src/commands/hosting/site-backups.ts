@@ -16,6 +16,8 @@ interface PartOptions extends ChangeOptions {
   readonly databases?: string | false;
 }
 
+type RestoreOptions = PartOptions & Pick<Schemas['RestoreSiteBackup'], 'mail' | 'zones' | 'discardDamaged'>;
+
 interface SiteParams {
   readonly path: { readonly id: string };
   readonly header: ReturnType<typeof idempotent>;
@@ -64,11 +66,17 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
       await reportChange(session, unwrap(await session.api.POST('/api/v1/sites/{id}/backups', request)).body, options);
     });
   asChange(withPartOptions(backups.command('restore <site> <backup>')))
-    .description("replace a site's pages and databases with those of a backup; the current ones are kept")
-    .action(async (site: string, backup: string, options: PartOptions, command: Command) => {
+    .description("restore a site's pages, databases, mail and DNS zones; the current pages and databases are kept")
+    .option('--mail', 'bring back deleted mail, also with --no-files')
+    .option('--no-mail', "leave out the site's mail")
+    .option('--zones', 'restore the DNS zones, also with --no-files')
+    .option('--no-zones', "leave out the site's DNS zones")
+    .option('--discard-damaged', 'replace a database even if its current contents cannot be dumped first')
+    .action(async (site: string, backup: string, options: RestoreOptions, command: Command) => {
+      const { files, mail = files, zones = files, discardDamaged = false } = options;
       const session = sessionOf(command);
       const params = { ...(await findParams(session, site)), query: changeQuery(options) };
-      const request = { params, body: { ...chooseParts(options), backup } };
+      const request = { params, body: { ...chooseParts(options), backup, mail, zones, discardDamaged } };
       const answer = await session.api.POST('/api/v1/sites/{id}/backups/restore', request);
       await reportChange(session, unwrap(answer).body, options);
     });
