@@ -552,6 +552,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
           ? redundancy.standbyData.serveRequest(request, connection)
           : storage.arrivals.accept(request, connection, head),
     },
+    confirmTerms: (holderId, terms) => redundancy.confirmTerms(holderId, terms),
     watchdogStatus: () => managerWatchdog.status(),
     siteLogs,
     requestCertificate: () => renewal.request(),
@@ -588,10 +589,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       },
       askToLeave: () => Promise.resolve({ requestId: leaveRequest.submit() }),
       voteAlone: () =>
-        redundancy
-          .voteAlone()
-          .then(() => null, messageOf)
-          .then((refusal) => ({ refusal })),
+        redundancy.releaseAbandonedRoles()
+          ? Promise.resolve({ refusal: null, hasFreedRoles: true })
+          : redundancy
+              .voteAlone()
+              .then(() => null, messageOf)
+              .then((refusal) => ({ refusal })),
       prepareShutdown: () => shutdown.prepare(),
       leaveProgress: () => leaveRequest.progress(),
       stay: () => Promise.resolve({ requestId: leaveRequest.withdraw() }),
