@@ -47,7 +47,7 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
   // If all voters are there and the majority still depends on this one, there is nothing that the admin could wait for.
   const majority =
     losesMajority && absentVoters.length > 0
-      ? [`Without ${name}, the voters have no majority and ${describeLoss(snapshot)}. ${absentVoters.join(' ')}`]
+      ? [`Without ${name}, the voters have no majority. Then ${describeLoss(snapshot)}. ${absentVoters.join(' ')}`]
       : [];
   return {
     consequences: [...votes, ...fates],
