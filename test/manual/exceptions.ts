@@ -13,6 +13,17 @@ interface Exception {
 /** The commands of the guides that the tier `manual` does not run. */
 export const EXCEPTIONS: readonly Exception[] = [
   {
+    pattern: /^deployment\.md: /,
+    section: 'Two servers that do everything',
+    count: 6,
+    reason: 'They need systemd and a kernel with DRBD, as in the tier `whole-cluster`.',
+  },
+  {
+    pattern: /^two-servers\.md: /,
+    count: 7,
+    reason: 'They need systemd and a kernel with DRBD. An e2e spec runs the `ha` commands with played nodes.',
+  },
+  {
     pattern: /^(installation|packages|backup)\.md: /,
     count: 24,
     reason: 'The installation test runs these pages, and has its own list of exceptions.',

@@ -10,7 +10,7 @@ import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
-import { findMissingPackages } from './machine/missing-packages.js';
+import { findMissingOfSets, findMissingPackages } from './machine/missing-packages.js';
 import { AddressWatch } from './network/address-watch.js';
 import { NetworkPorts } from './network/network-ports.js';
 import { Segment } from './network/segment.js';
@@ -477,7 +477,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
-      packages: { system: host.system, findMissing, restartPhp: () => sites.restartPhp() },
+      packages: {
+        system: host.system,
+        findMissing,
+        findMissingOf: (sets) => findMissingOfSets(sets, host.sites),
+        restartPhp: () => sites.restartPhp(),
+      },
       system: new SystemCommands({ system: host.system, bootId: machine.bootId, agentVersion: AGENT_VERSION, clock }),
       probe: probeOnce,
       clock,

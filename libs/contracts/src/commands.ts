@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { PACKAGE_SETS } from './package-sets.js';
 import { siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
@@ -134,8 +135,11 @@ export const commandPayloads = {
     version: z.string().regex(RELEASE_VERSION).nullable(),
     until: instant,
   }),
-  /** Install those of these Debian packages that the node reports as missing. Repeatable. Needs the ability `upgrade`. */
-  'packages.install': z.strictObject({ packages: z.array(line(60)).min(1).max(200) }),
+  /** Install what the node lacks of `sets`, and those `packages` that it reports as missing. Repeatable. Needs the ability `upgrade`. */
+  'packages.install': z.strictObject({
+    packages: z.array(line(60)).max(200),
+    sets: z.array(z.enum(PACKAGE_SETS)).max(PACKAGE_SETS.length).optional(),
+  }),
   /** Undo everything that the cluster changed on the node, and forget the cluster. Repeatable. */
   'node.leave': z.strictObject({}),
 } as const;

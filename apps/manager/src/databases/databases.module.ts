@@ -84,7 +84,7 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     DatabaseMeasures,
     DatabaseWatch,
   ],
-  exports: [DatabaseMeasures, ServiceConditions],
+  exports: [DatabaseMeasures, DatabaseServices, ServiceConditions],
 })
 export class SiteDatabasesModule {
   constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, accounts: SiteAccounts) {

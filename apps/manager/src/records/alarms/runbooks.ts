@@ -96,6 +96,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'End the maintenance with "directorate maintenance end NODE", or extend it with "directorate maintenance update NODE --for 2h".',
     ],
   },
+  'ha-stopped': {
+    meaning: 'The run that pairs two servers, or replaces one, has stopped because a step failed or took too long.',
+    effect: 'The finished steps stay in effect. The cluster may not survive the loss of a server yet.',
+    steps: [
+      'Read the cause with "directorate ha status", and fix it.',
+      'Continue with "directorate ha resume", or give the run up with "directorate ha cancel".',
+    ],
+  },
   'rolling-stopped': {
     meaning: 'A rolling reboot or upgrade has stopped at a node, because a step failed or took too long.',
     effect: 'The remaining nodes have not been touched. The node at which the run stopped may still be in maintenance.',
