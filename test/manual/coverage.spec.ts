@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { EXCEPTIONS, findException } from './exceptions.js';
 import { findStep, selectCommands } from './fixture.js';
-import { type Command, findCommands, listCommands, listGuides } from './pages.js';
+import { type Command, findCommands, listCommands, listGuides } from '../scenarios/support/guides.js';
 import { TOURS } from './tours.js';
 
 const fixtures = TOURS.flatMap(({ pages }) => pages);

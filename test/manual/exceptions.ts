@@ -1,4 +1,4 @@
-import type { Command } from './pages.js';
+import type { Command } from '../scenarios/support/guides.js';
 
 interface Exception {
   /** Matches `PAGE: COMMAND`. */

@@ -50,14 +50,6 @@ export function command(text: string): (values?: Readonly<Record<string, string>
   return (values = {}) => found.replaceAll(/\b[A-Z]{2,}\b/g, (word) => values[word] ?? word);
 }
 
-/** Returns the first command with this beginning from a how-to guide, of which a chapter runs only some commands. */
-export function guideCommand(page: string, beginning: string): string {
-  const lines = withoutRemarks(readFileSync(join(PROJECT, 'docs', page), 'utf8')).split(/\n */);
-  const found = lines.find((line) => line.startsWith(beginning));
-  if (found === undefined) throw new Error(`${page} has no command "${beginning}" any more.`);
-  return found;
-}
-
 function use(isMeant: (command: string) => boolean, text: string): string {
   const found = [...commands].find(isMeant);
   if (found === undefined) throw new Error(`The manuals have no command "${text}" any more: see ${PAGES.join(', ')}.`);
