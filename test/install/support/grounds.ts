@@ -14,6 +14,8 @@ const BESIDE = [
   'openssl',
   'openssh-server',
   'ufw',
+  'ldirectord',
+  'redis-server',
   'etcd-server',
   'fence-agents',
   'needrestart',

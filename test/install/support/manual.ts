@@ -12,10 +12,6 @@ const TYPED =
 const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] = [
   { command: 'npm start', why: 'the demo in a checkout, which the tests of the lab start' },
   { command: 'npm run package', why: 'makes the packages that are installed here' },
-  { command: 'adduser --system', why: 'in a checkout, with the npm registry, which these machines do not reach' },
-  { command: 'redis-server /etc/directorate/redis.conf', why: 'without packages; directorate-redis.service runs it' },
-  { command: 'node dist/apps/manager/src/main.js serve', why: 'without packages; the lab starts the manager so' },
-  { command: 'node dist/bundle/agent.mjs run', why: 'without packages; the lab starts agents so' },
   { command: 'directorate-agent run', why: 'directorate-agent.service runs it' },
   { command: 'directorate-agent take-over', why: 'for a moved disk: test/e2e/fleet' },
   { command: 'directorate nodes readmit NAME', why: 'for a node in quarantine: test/e2e' },
