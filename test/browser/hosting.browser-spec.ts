@@ -650,7 +650,7 @@ describe('a site', () => {
     await dialog.getByLabel(/^Name/).fill('anna');
     await dialog.getByLabel(/^Databases/).fill('shop_wp');
     await submit('Save');
-    await dialog.getByText('It is stored in a form that cannot be shown again.').waitFor();
+    await dialog.getByText('Copy this now. Directorate cannot show it again.').waitFor();
     await page.reload();
     await page.getByRole('region', { name: 'Database users' }).getByText('Ready').waitFor();
     await expectFit(page, 'site-databases');

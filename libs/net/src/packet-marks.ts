@@ -133,7 +133,7 @@ export function parseMarkingTable(text: string): MarkingTable {
       const { name, type = '', hook = name, prio = 0, policy = '' } = chain;
       const own = rules
         .filter((rule) => rule.chain === name)
-        .map(({ comment }) => comment ?? 'a rule of somebody else');
+        .map(({ comment }) => comment ?? 'a rule of another program');
       return [chainText(hook, type, prio, policy, own)];
     }),
     marks: nftables.flatMap(({ map }) => map?.elem?.map((element) => markOf(element, map.name)) ?? []),
