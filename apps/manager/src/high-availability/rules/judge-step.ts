@@ -5,6 +5,7 @@ import { replicaStatus } from '../../hosting/stores/replica-status.js';
 import { livingReplica, type Replica } from '../../hosting/stores/replica.js';
 import { type Facts, findNode } from './facts.js';
 import { judgeDrained, judgeNotServing, judgeServing } from './judge-serving.js';
+import { findLossObstacles } from './obstacles.js';
 import { whyDirectorsUnready, whyRoleUnready, whyUnready } from './readiness.js';
 import type { Goal } from './run.js';
 import { act, addRoles, assertPresent, getNode, type Situation, type Verdict, waitFor } from './verdict.js';
@@ -133,9 +134,17 @@ const JUDGES: Judges = {
   },
 };
 
+/** A run can be resumed long after it was planned. The node that it replaces may have the newest data again by then. */
+function whyLostNodeIsNeeded({ facts, steps, firstId }: Situation): string | undefined {
+  const [lostId] = steps.flatMap(({ goal, isDone }) => (goal.kind === 'removed' && isDone !== true ? goal.nodeId : []));
+  const lost = findNode(facts, lostId);
+  return lost && findLossObstacles(facts, getNode(facts, firstId), lost)[0];
+}
+
 /** Compares the cluster with the goal of a step. Throws a `DomainError` if the step cannot succeed any more. */
 export function judgeStep(situation: Situation): Verdict {
   const { goal } = situation.step;
   const judge = JUDGES[goal.kind] as (situation: Situation, goal: Goal) => Verdict;
-  return judge(situation, goal);
+  const verdict = judge(situation, goal);
+  return verdict !== null && 'action' in verdict ? (waitFor(whyLostNodeIsNeeded(situation)) ?? verdict) : verdict;
 }

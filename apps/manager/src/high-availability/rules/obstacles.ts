@@ -112,7 +112,7 @@ function findAddressObstacles(facts: Facts, { first, second, witness, addresses 
 }
 
 /** A replacement never gives up data: the surviving server must already serve everything that the dead node had. */
-function findLossObstacles(facts: Facts, first: NodeFacts, { id, name, report }: NodeFacts): string[] {
+export function findLossObstacles(facts: Facts, first: NodeFacts, { id, name, report }: NodeFacts): string[] {
   if (report !== null) return [`${name} is still running. Only a node that is switched off can be replaced.`];
   const onlyCopies = [
     ...listStores(facts, id).filter((store) => livingReplica(store) === null),

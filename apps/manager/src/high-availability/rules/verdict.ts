@@ -29,6 +29,8 @@ export type Verdict = { readonly action: Action } | { readonly waitsFor: string;
 
 export interface Situation extends Servers {
   readonly facts: Facts;
+  readonly steps: readonly Step[];
+  /** The step to judge. */
   readonly step: Step;
   /** Whether an action of this step has been completed. */
   readonly hasActed: boolean;
