@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import {
   KNOWN_SECTIONS,
@@ -63,6 +63,7 @@ interface PlayedNode {
 }
 const nodes: PlayedNode[] = [];
 const siteDumpOrders: unknown[] = [];
+let transferring = Promise.resolve();
 let installation: 'failed' | 'succeeded' = 'failed';
 let one: PlayedNode;
 let two: PlayedNode;
@@ -127,6 +128,7 @@ async function playNode(number: number): Promise<PlayedNode> {
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') node.document = machineState.parse((payload as { state: unknown }).state);
     if (type === 'database.site-dump') siteDumpOrders.push(payload);
+    if (type.startsWith('database.')) await transferring;
     if (type === 'wordpress.install') await machine.answer(redis, commandId, { outcome: installation });
     else await machine.answer(redis, commandId, results[type] === undefined ? {} : { result: results[type] });
   });
@@ -293,6 +295,30 @@ describe('a database', () => {
     expect(foreign.status).toBe(403);
     for (const table of ['command', 'operation', 'audit_entry'])
       expect(JSON.stringify(await manager.query(`TABLE ${table}`)), table).not.toContain(PASSWORD);
+  });
+
+  it.each([
+    ['import', 'site-dumps/import'],
+    ['site-dumps/import', 'import'],
+  ])('refuses, during its %s, its %s', async (first, second) => {
+    const reporting = setInterval(() => void one.report(), 1000);
+    transferring = new Promise((resolve) =>
+      onTestFinished(async () => {
+        resolve();
+        const open = `SELECT id FROM command WHERE type LIKE 'database.%' AND state IN ('pending', 'sent')`;
+        await vi.waitFor(async () => expect(await manager.query(open)).toEqual([]), PATIENT);
+        clearInterval(reporting);
+      }),
+    );
+    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    const id = (await listDatabases('shop'))[0]?.id;
+    const begin = (path: string) =>
+      admin.post(`/databases/${id}/${path}`, {
+        file: 'old.sql',
+        ...(path !== 'import' && { user: 'anna', password: PASSWORD }),
+      });
+    expect((await begin(first)).status).toBe(202);
+    expect((await begin(second)).text).toContain('is being dumped, imported or restored');
   });
 
   it('gets WordPress, whose cron job stays only if an installation has succeeded', async () => {

@@ -278,6 +278,19 @@ describe("dumps in a site's directory", { timeout: 120_000 }, () => {
     expect(await node.asUser('anna', 'SELECT * FROM my_shop.items')).toEqual([{ item: 'tea' }]);
   });
 
+  it('also mention those routines if the import fails', async () => {
+    await writeFile(inDumps('broken.sql'), 'SELECT nothing;');
+    await expect(transfer('broken.sql')).rejects.toThrow(/previous contents are in.*no stored routines/);
+  });
+
+  it('are not imported over the quota, when tables can be dropped but not created', async () => {
+    onTestFinished(async () => void (await apply()));
+    await apply({ databases: [{ ...shop, quotaBytes: 1 }, blog] });
+    await writeFile(inDumps('smaller.sql'), 'DROP TABLE orders; CREATE TABLE orders (item text);');
+    await expect(transfer('smaller.sql')).rejects.toThrow('over its quota');
+    expect(await readOrders()).toEqual([{ item: 'tea' }]);
+  });
+
   it('reach no file and no database that the site cannot', async () => {
     await writeFile(join(node.directory, 'private.sql'), 'SELECT 1;', { mode: 0o600 });
     await symlink(join(node.directory, 'private.sql'), inDumps('link.sql'));

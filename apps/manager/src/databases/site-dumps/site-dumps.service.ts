@@ -13,6 +13,7 @@ import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
+import { assertDatabaseIsIdle } from '../objects/database-transfers.js';
 import { type Database, Databases } from '../objects/databases.service.js';
 import type { CreateSiteDump } from './site-dump.dto.js';
 
@@ -51,6 +52,7 @@ export class SiteDumps {
         if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
         await assertIsWritingUser(tx, siteId, user);
         await assertSiteIsIdle(tx, site);
+        await assertDatabaseIsIdle(tx, database);
         const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });
         const node = await chooseAppServer(tx, nodes, store.id);
         const subject = { type: 'database', id, name: `${site.name}/${name}` };

@@ -28,10 +28,15 @@ export function loadDump({ access, name, runsAs, sql, ...io }: DumpLoad): Promis
   });
 }
 
-export function explainStoppedImport(file: string, previousDump: string | null, cause: unknown): DomainError {
+export function explainStoppedImport(
+  file: string,
+  previousDump: string | null,
+  cause: unknown,
+  notes: readonly string[] = [],
+): DomainError {
   const remains = previousDump === null ? '' : ` Its previous contents are in ${previousDump}.`;
   const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. The database may contain a part of the dump.${remains}`;
-  return new DomainError('command-failed', message, { cause });
+  return new DomainError('command-failed', [message, ...notes].join(' '), { cause });
 }
 
 export function explainUnsaved(cause: unknown): never {

@@ -91,6 +91,7 @@ export class SiteDumps {
   private async import(transfer: Transfer, file: string): Promise<ImportResult> {
     const { access, name, uid, directory, signal } = transfer;
     const decode = chooseDecoder(file, await readHead(transfer, file));
+    await assertMayCreate(transfer);
     const { isEmpty } = await inspectDatabase(access, name);
     const previous = isEmpty ? null : await this.dump(transfer).catch(explainUnsaved);
     const previousDump = previous?.file ?? null;
@@ -100,10 +101,25 @@ export class SiteDumps {
       return loadDump({ access, name, runsAs: { uid, gid: uid }, sql, signal });
     };
     await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
-      throw explainStoppedImport(file, previousDump, error);
+      throw explainStoppedImport(file, previousDump, error, previous?.notes);
     });
     return { previousDump, notes: [...(previous?.notes ?? []), ...rewriter.notes] };
   }
+}
+
+/** Over its quota, a database's users may drop tables but not create them, so a dump would only destroy data. */
+async function assertMayCreate({ access, name }: Transfer): Promise<void> {
+  const grants = await withSql(access, (sql) =>
+    sql(`SELECT 1 FROM information_schema.schema_privileges WHERE ? LIKE table_schema AND privilege_type = 'CREATE'`, [
+      name,
+    ]),
+  );
+  if (grants.length > 0) return;
+  const remedy = 'If the database is over its quota, make it smaller or have the quota raised first.';
+  throw new DomainError(
+    'conflict',
+    `Nothing was imported, because this user may not create tables in ${name}. ${remedy}`,
+  );
 }
 
 async function readHead({ uid, directory, signal }: Transfer, file: string): Promise<string> {
