@@ -741,7 +741,6 @@ describe('a site', () => {
     await button('Restore 2026-12-20').click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Files', { exact: true }).uncheck();
-    await dialog.getByLabel('Mail', { exact: true }).uncheck();
     await expectFit(page, 'site-restore');
     await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
     await dialog.waitFor({ state: 'hidden' });

@@ -9875,9 +9875,9 @@ export interface components {
              * @example 2026-12-20
              */
             backup: string;
-            /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is the value of `files`. */
+            /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
             mail?: boolean;
-            /** @description Whether the site's DNS zones get the records that they had at the backup. The default is the value of `files`. */
+            /** @description Whether the site's DNS zones get the records that they had at the backup. The default is false. */
             zones?: boolean;
             /** @description Whether to replace a database even if its present contents cannot be dumped first. They are then lost. */
             discardDamaged?: boolean;

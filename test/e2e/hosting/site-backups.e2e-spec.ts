@@ -162,7 +162,7 @@ describe('the backups of a site', () => {
       );
       return Object.fromEntries(rows.map(({ key, spec }) => [key, spec]));
     };
-    expect(await restore('--dry-run')).toContain('the oldest revision that is kept is newer');
+    expect(await restore('--mail --zones --dry-run')).toContain('the oldest revision that is kept is newer');
     await cli('nodes update db-1 --roles app-server,mail');
     await cli('sites mail-services add main --host-name mail.hosting.example --address 10.77.0.25 --store main');
     await cli(
@@ -179,10 +179,12 @@ describe('the backups of a site', () => {
     const changed = await readSpecs();
     const restored = { ...before, 'mailbox bob@shop.example': changed['mailbox bob@shop.example'] };
 
-    expect(await restore('--dry-run')).toMatch(/Restore the mailbox ada@[^]*Restore the DNS zone shop\.example/);
-    await restore('--no-mail --no-zones --wait');
-    expect(await readSpecs()).toEqual(changed);
+    expect(await restore('--mail --zones --dry-run')).toMatch(
+      /Restore the mailbox ada@[^]*Restore the DNS zone shop\.example/,
+    );
     await restore('--wait');
+    expect(await readSpecs()).toEqual(changed);
+    await restore('--mail --zones --wait');
     expect(await readSpecs()).toEqual(restored);
     await cli('sites dns remove shop shop.example');
     await restore('--no-files --zones --wait');

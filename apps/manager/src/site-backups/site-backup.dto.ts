@@ -27,13 +27,13 @@ export class RestoreSiteBackup extends SitePartsChoice {
   @Matches(BACKUP_NAME, { message: 'must be the name of a backup, such as 2026-12-20 or 2026-12-20T14:05:00Z' })
   backup!: string;
 
-  /** Whether to bring back deleted messages, mailboxes and forwarders. The default is the value of `files`. */
+  /** Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
   @ApiPropertyOptional({ type: Boolean })
   @Optional()
   @IsBoolean()
   mail?: boolean;
 
-  /** Whether the site's DNS zones get the records that they had at the backup. The default is the value of `files`. */
+  /** Whether the site's DNS zones get the records that they had at the backup. The default is false. */
   @ApiPropertyOptional({ type: Boolean })
   @Optional()
   @IsBoolean()

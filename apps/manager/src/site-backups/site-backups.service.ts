@@ -84,7 +84,7 @@ export class SiteBackups {
 
   /** Nothing is restored unless the backup has every chosen part, because old files may not fit a current database. */
   async restore(actor: Actor, siteId: string, input: RestoreSiteBackup, dryRun: boolean): Promise<Sent> {
-    const { backup, files = true, mail = files, zones = files } = input;
+    const { backup, files = true, mail = false, zones = false } = input;
     const site = await this.sites.getUnarchived(siteId);
     // The mailboxes are among the site's files.
     const choice = { files: files || mail, ...(input.databases && { databases: input.databases }) };

@@ -66,14 +66,12 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
       await reportChange(session, unwrap(await session.api.POST('/api/v1/sites/{id}/backups', request)).body, options);
     });
   asChange(withPartOptions(backups.command('restore <site> <backup>')))
-    .description("restore a site's pages, databases, mail and DNS zones; the current pages and databases are kept")
-    .option('--mail', 'bring back deleted mail, also with --no-files')
-    .option('--no-mail', "leave out the site's mail")
-    .option('--zones', 'restore the DNS zones, also with --no-files')
-    .option('--no-zones', "leave out the site's DNS zones")
+    .description("replace a site's pages and databases with those of a backup; the current ones are kept")
+    .option('--mail', 'also bring back deleted messages, forwarders, and mailboxes with their former passwords')
+    .option('--zones', 'also give the DNS zones the records that they had')
     .option('--discard-damaged', 'replace a database even if its current contents cannot be dumped first')
     .action(async (site: string, backup: string, options: RestoreOptions, command: Command) => {
-      const { files, mail = files, zones = files, discardDamaged = false } = options;
+      const { mail = false, zones = false, discardDamaged = false } = options;
       const session = sessionOf(command);
       const params = { ...(await findParams(session, site)), query: changeQuery(options) };
       const request = { params, body: { ...chooseParts(options), backup, mail, zones, discardDamaged } };

@@ -11,7 +11,8 @@ export const siteBackups = {
     files: 'Files',
     database: (name: string) => `Database ${name}`,
     mail: 'Mail',
-    mailHelp: 'Deleted messages, mailboxes and forwarders return. Newer mail stays.',
+    mailHelp:
+      'Deleted messages and forwarders return, and deleted mailboxes with their former passwords. Newer mail stays.',
     zones: 'DNS zones',
     zonesHelp: 'They get the records that they had at the time of the backup.',
     discardDamaged: 'Discard damaged databases',
