@@ -284,7 +284,9 @@ describe("dumps in a site's directory", { timeout: 120_000 }, () => {
   });
 
   it('are not imported over the quota, when tables can be dropped but not created', async () => {
-    onTestFinished(async () => void (await apply()));
+    onTestFinished(async () => {
+      await apply();
+    });
     await apply({ databases: [{ ...shop, quotaBytes: 1 }, blog] });
     await writeFile(inDumps('smaller.sql'), 'DROP TABLE orders; CREATE TABLE orders (item text);');
     await expect(transfer('smaller.sql')).rejects.toThrow('over its quota');
