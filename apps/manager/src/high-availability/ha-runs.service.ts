@@ -29,10 +29,12 @@ export class HaRunsService {
   ) {}
 
   async start(actor: Actor, input: StartHaRun, dryRun: boolean): Promise<HaRunView> {
-    assertAllowed(actor);
+    // Planning connects to the hosts of the join keys, which needs the same permissions as the run.
+    if (input.joinKey !== undefined || input.witnessKey !== undefined) assertAllowed(actor);
     assertNotRunning(await this.runs.find());
     const plan = await this.planner.plan(actor, input);
     if (!dryRun) assertStartable(plan, input);
+    assertAllowed(actor);
     const joinKeys: Record<string, string> = {};
     for (const { id, joinKey } of plan.hosts) joinKeys[id] = await this.cipher.encrypt(joinKey ?? '');
     const now = this.clock.now();

@@ -6,7 +6,7 @@ import { type Facts, listServersOn, type NodeFacts } from './facts.js';
 import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles, listStores } from './layout.js';
 import type { Goal, PlannedStep } from './run.js';
 
-const STORE_PAUSE = 'Requests to sites wait while the store is mounted again.';
+const STORE_PAUSE = 'Requests to sites wait while the store is mounted again, and some fail.';
 const MANAGER_PAUSE = 'The panel and the API are unavailable while the manager restarts.';
 
 const step = (title: string, goal: Goal, impact?: string): PlannedStep => ({
