@@ -527,7 +527,7 @@ describe('a site', () => {
     await dialog.getByLabel('Public keys').fill('');
     await dialog.getByLabel('Also allow FTPS').check();
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await dialog.getByText('cannot be shown again').waitFor();
+    await dialog.getByText('cannot show it again').waitFor();
     await dialog.getByRole('button').last().click();
     await card.getByText('is too old for SFTP').waitFor();
     await expectFit(page, 'site-upload-accounts');
