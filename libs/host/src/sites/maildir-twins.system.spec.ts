@@ -12,6 +12,6 @@ it('keeps a message that is read, and so renamed, while the mailbox is being lis
   writeFileSync(join(box, 'new/message'), 'text');
   const find = join(box, 'find');
   writeFileSync(find, '#!/bin/sh\nfind "$@"; mv "$1/new/message" "$1/cur/message:2,S"; find "$@"', { mode: 0o700 });
-  execFileSync('perl', ['-e', REMOVE_MAILDIR_TWINS_SCRIPT.replace('/usr/bin/find', find), box]);
+  execFileSync('/usr/bin/perl', ['-e', REMOVE_MAILDIR_TWINS_SCRIPT.replace('/usr/bin/find', find), box]);
   expect(readdirSync(join(box, 'cur'))).toEqual(['message:2,S']);
 });
