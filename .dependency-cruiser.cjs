@@ -13,7 +13,6 @@ const wings = [
   'redundancy',
   'databases',
   'mail',
-  'high-availability',
   'site-backups',
   'monitoring',
   'administration',

@@ -17,7 +17,6 @@ import { DirectorSettingsModule } from './load-balancing/director-settings/direc
 import { FailoverModule } from './load-balancing/failover/failover.module.js';
 import { WriterRolesModule } from './redundancy/roles/writer-roles.module.js';
 import { FleetModule } from './fleet.module.js';
-import { HighAvailabilityModule } from './high-availability/high-availability.module.js';
 import { HostingModule } from './hosting/hosting.module.js';
 import { DnsModule } from './hosting/dns/dns.module.js';
 import { UploadsModule } from './hosting/uploads/uploads.module.js';
@@ -77,7 +76,6 @@ export class AppModule {
         FailoverModule,
         WriterRolesModule,
         RollingRunsModule,
-        HighAvailabilityModule,
         PoliciesModule,
         SmsJournalModule,
         AdministrationModule,

@@ -69,7 +69,6 @@ const NOUNS: Readonly<Record<string, string>> = {
   schedulers: 'services',
   capabilities: 'services',
   'rolling-run': 'cluster',
-  'high-availability': 'cluster',
   'check-trials': 'services',
   'service-templates': 'services',
   imports: 'services',

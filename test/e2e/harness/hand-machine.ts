@@ -36,7 +36,7 @@ export class HandMachine {
   private readonly workers: Worker[] = [];
   private database: Promise<TestDatabase> | undefined;
 
-  constructor(
+  private constructor(
     readonly id: string,
     readonly name: string,
     readonly password: string,

@@ -210,14 +210,11 @@ export class Machine {
    * Disables the machine's port at the switch for a while. The machine's link stays up. The port is not removed from
    * the bridge, because it would then still answer for the switch's address.
    */
-  async unplugDuring(wait: () => Promise<unknown>): Promise<void> {
+  async unplugFor(ms: number): Promise<void> {
     const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.port, 'state'];
     await mustRun(host, [...setState, 'disabled']);
-    await wait().finally(() => mustRun(host, [...setState, 'forwarding']));
-  }
-
-  unplugFor(ms: number): Promise<void> {
-    return this.unplugDuring(() => sleep(ms));
+    await sleep(ms);
+    await mustRun(host, [...setState, 'forwarding']);
   }
 
   /** Shuts the machine down cleanly, as the first half of a reboot does. `boot` starts it again. */

@@ -1,7 +1,6 @@
 import { STORAGE, WRITER_ROLES } from '../support/covered.js';
-import { expect, type Scenario, type Suite } from '../support/scenario.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { FIRST, SECOND, StoreCluster } from './store-cluster.js';
-import { followAllForms, followGuide } from './store-guide.js';
 
 const servingReplicas: Scenario<StoreCluster> = {
   name: 'serving-replicas',
@@ -9,28 +8,17 @@ const servingReplicas: Scenario<StoreCluster> = {
   async run(cluster, measure) {
     const { roles } = cluster;
     await cluster.makeStore();
-    await cluster.until('the store to be ready', ({ status }) => status.state === 'ready');
-    // The guide starts with a node that both hosts the store and serves its sites.
-    await followGuide(cluster, 'nodes update storage-1 --roles storage,app-server');
-    await followGuide(cluster, 'nodes update storage-2');
-    await cluster.untilUsesNfs(SECOND);
+    await cluster.makeAppServer(SECOND);
     const uid = await cluster.addSite('shop');
     const early = await cluster.write('shop', uid, 'unlocked');
-    await cluster.untilPageIsServed('shop', uid, FIRST);
-    await followGuide(cluster, 'nodes update storage-1 --roles storage --wait');
-    await followAllForms(cluster, 'stores replicate');
-    await cluster.untilReplicated();
-    const list = await followAllForms(cluster, 'stores list');
-    expect(list.includes('in-sync'), `the list of stores: ${list}`);
+    await cluster.replicate();
     measure(`replica added on the app server: ${await early.goesOn()}; ${await early.verify()}`);
 
-    await followGuide(cluster, 'nodes update storage-1 --roles storage,app-server');
-    await cluster.untilUsesNfs(FIRST);
+    await cluster.makeAppServer(FIRST);
     const onFirst = await cluster.write('shop', uid, 'unlocked', FIRST);
     const onSecond = await cluster.write('shop', uid, 'locked');
     for (const node of [FIRST, SECOND]) await cluster.untilPageIsServed('shop', uid, node);
-    await cluster.untilReadyForRole(SECOND);
-    await followGuide(cluster, 'redundancy handover');
+    await cluster.handOver(SECOND);
     measure(`handover: on the former holder ${await onFirst.goesOn()}, on the new one ${await onSecond.goesOn()}`);
     await onSecond.verify();
 
@@ -50,8 +38,7 @@ const servingReplicas: Scenario<StoreCluster> = {
       `power cut of the holder: ${await cutOff.goesOn()}; of its own, ${await onFirst.readBack(roles.machine(SECOND))}`,
     );
 
-    await followGuide(cluster, 'stores unreplicate');
-    await cluster.untilUnreplicated(SECOND, [SECOND]);
+    await cluster.unreplicate(SECOND, [SECOND]);
     measure(`replica taken away: ${await cutOff.goesOn()}; ${await cutOff.verify()}`);
     await cluster.untilPageIsServed('shop', uid, SECOND);
 

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { processEnvironment } from '#libs/config';
 import { installedSite } from '../installation/site.js';
 import { readWishes, SETUP_USAGE } from './answers.js';
 import { openTerminal } from './questions.js';
@@ -13,6 +12,5 @@ export async function runSetup(args: readonly string[]): Promise<number> {
     return 0;
   }
   const wishes = await readWishes(args, (path) => readFile(path, 'utf8'));
-  const site = { ...installedSite(), environment: processEnvironment() };
-  return (await setup(site, wishes, openTerminal(process.stdin, process.stdout), print)) ? 0 : 1;
+  return (await setup(installedSite(), wishes, openTerminal(process.stdin, process.stdout), print)) ? 0 : 1;
 }

@@ -1,5 +1,4 @@
 import { mkdir } from 'node:fs/promises';
-import { isDeepStrictEqual } from 'node:util';
 import type { MailSection, ServedSite } from '#libs/contracts';
 import type { CommandRunner } from '#libs/host';
 import {
@@ -24,8 +23,7 @@ import {
 } from './mail-directories.js';
 import { assertMailPackages } from './mail-packages.js';
 import type { MailServers, MailServersOptions } from './mail-servers.js';
-import { type StorageFaults, toMailSites } from './mail-sites.js';
-import { findRevokedSites, recordSessionTerms } from './session-terms.js';
+import { findRevokedSites, toMailSites } from './mail-sites.js';
 
 export interface MailConfigurationOptions extends Pick<MailServersOptions, 'state' | 'places' | 'clock'> {
   readonly host: MailHost;
@@ -43,8 +41,6 @@ export class MailConfiguration {
   private readonly files: ConfigFiles;
   private readonly pendingReloads = new Set<MailProgram>();
   private inputs: readonly unknown[] = [];
-  /** The part of the inputs that the files depend on. Most changes of sites leave it as it is. */
-  private rendered: readonly unknown[] = [];
   private prepared: { readonly groups: MailGroups; readonly brake: LoginBrake } | null = null;
 
   constructor(
@@ -55,7 +51,7 @@ export class MailConfiguration {
   }
 
   /** Returns true if a file has changed. */
-  async apply(section: MailSection, served: readonly ServedSite[], faults: StorageFaults): Promise<boolean> {
+  async apply(section: MailSection, served: readonly ServedSite[], failedStores: readonly string[]): Promise<boolean> {
     const { state, places, host } = this.options;
     assertMailPackages(section);
     // This directory shows a later agent that there is something to remove.
@@ -65,23 +61,16 @@ export class MailConfiguration {
       brake: this.createBrake(),
     };
     await this.prepared.brake.check();
-    const inputs = [section, served, JSON.stringify(faults)];
+    const inputs = [section, served, failedStores.join()];
     if (inputs.every((input, index) => input === this.inputs[index])) return false;
-    const sites = toMailSites(section, served, places.stores, faults);
-    if (isDeepStrictEqual([section, sites], this.rendered)) {
-      this.inputs = inputs;
-      return false;
-    }
-    // A write that fails halfway leaves files that match no inputs.
-    [this.inputs, this.rendered] = [[], []];
-    const plan = planMail(section, sites);
+    const plan = planMail(section, toMailSites(served, places.stores, failedStores));
     const hasChanged = await this.write(plan, this.prepared.groups);
-    [this.plan, this.inputs, this.rendered] = [plan, inputs, [section, sites]];
+    [this.plan, this.inputs] = [plan, inputs];
     return hasChanged;
   }
 
   async remove(): Promise<void> {
-    [this.plan, this.inputs, this.rendered, this.prepared] = [null, [], [], null];
+    [this.plan, this.inputs, this.prepared] = [null, [], null];
     this.files.forget();
     await removeMailDirectories(this.options.places, this.options.host);
   }
@@ -96,12 +85,11 @@ export class MailConfiguration {
     });
     for (const program of pendingReloads) await servers.reload(program);
     pendingReloads.clear();
-    const revoked = await findRevokedSites(this.options.places, plan);
+    const revoked = findRevokedSites(this.plan, plan);
     if (revoked.size > 0 && (await servers.isRunning('dovecot'))) {
       await this.options.clock.sleep(ACCOUNTS_MS);
       await servers.endSessionsOf(revoked);
     }
-    await recordSessionTerms(this.options.places, plan);
     return hasChanged;
   }
 

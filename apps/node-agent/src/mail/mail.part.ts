@@ -20,7 +20,6 @@ import { MailHolder } from './mail-holder.js';
 import { rotateMailLogs } from './mail-logs.js';
 import { MailQueue } from './mail-queue.js';
 import { MailServers, type MailServersOptions } from './mail-servers.js';
-import { isBeingMoved } from './mail-sites.js';
 import { ServerChecks } from './server-checks.js';
 
 export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {
@@ -56,7 +55,7 @@ export class MailPart implements MachinePart {
       await this.holder.activate(this.requirePlan().service, signal);
     },
     serve: async () => {
-      this.holderTrouble = await this.holder.serve(this.requirePlan()).catch(messageOf);
+      this.holderTrouble = await this.holder.serve(this.requirePlan().service).catch(messageOf);
       const trouble = this.findTrouble();
       // After a restart of the agent, rspamd counts as starting until it was asked.
       return this.holderTrouble ?? (trouble === null || trouble.isStarting ? null : trouble.reason);
@@ -107,13 +106,12 @@ export class MailPart implements MachinePart {
     const { mail: section, sites } = document?.sections ?? {};
     const served = sites?.served ?? [];
     const failedStores = section === undefined ? [] : this.listFailedStores(served);
-    const faults = { failedStores, fullSites: this.holder.fullSites };
-    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${JSON.stringify(faults)}`;
+    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${failedStores.join()}`;
     this.section = section;
     if (section === undefined) return { aim, steps: await this.remove(), failures: [] };
     const steps: string[] = [];
     try {
-      if (await this.configuration.apply(section, served, faults)) steps.push('update the mail configuration');
+      if (await this.configuration.apply(section, served, failedStores)) steps.push('update the mail configuration');
       await rotateMailLogs(mailPathsOf(this.options.places));
       this.fault =
         (await this.servers.setFiltering(true)) ??
@@ -122,7 +120,7 @@ export class MailPart implements MachinePart {
     } catch (error) {
       this.fault = messageOf(error);
       // Dovecot may still deliver to a site that is about to move, so the move has to wait.
-      const isSiteMoving = served.some(isBeingMoved);
+      const isSiteMoving = served.some(({ state, isMoving }) => state === 'paused' || isMoving === true);
       if (this.isHolder && isSiteMoving) return { aim, steps, failures: [{ subject: this.name, message: this.fault }] };
     }
     return { aim, steps, failures: [] };

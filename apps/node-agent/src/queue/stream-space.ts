@@ -7,7 +7,7 @@ import { isLaterEntry, type Report } from '#libs/contracts';
 export type Shelf = 'snapshot' | 'record' | 'statistics';
 
 export interface StoredReport {
-  /** The entry's id in the Redis stream. */
+  /** Its id in the stream. */
   readonly id: string;
   readonly shelf: Shelf;
   readonly bytes: number;

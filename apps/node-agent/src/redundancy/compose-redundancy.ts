@@ -25,7 +25,6 @@ import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
-import { askCandidate } from './roles/ask-candidate.js';
 import { GapMeter } from './roles/gap-meter.js';
 import type { RoleFilter } from './roles/hand-over-roles.js';
 import { RestartNoteFile } from './roles/restart-note-file.js';
@@ -58,7 +57,7 @@ export interface RedundancyContext {
 }
 
 /** The agent's writer roles, which only one node may hold at a time, and the arbiter that decides which node. */
-export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseAbandonedRoles'> {
+export interface Redundancy {
   readonly parts: readonly MachinePart[];
   readonly gate: Pick<KernelGate, 'isGuarded' | 'opened'>;
   readonly identities: Pick<IdentityDriver, 'wants'>;
@@ -161,7 +160,6 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
         killers: { identity: (role) => identities.kill(role) },
         clock,
         lacksWitness: () => partnership.lacksWitness(),
-        askCandidate: (candidate, terms, timeoutMs) => askCandidate(context.member(), candidate, terms, timeoutMs),
         aloneBy: () => arbiter.aloneBy(),
         deadPortLagMs: (role) => checks.deadPortLagMs(role),
         hasNoLink: (role) => checks.hasNoLink(role),
@@ -214,8 +212,6 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     passLead: () => arbiter.part.passLead(readHolderIds()),
     programs: async () => [...(await arbiter.part.programs(readHolderIds())), ...(await managerPair.programs())],
     readEtcdVersion,
-    confirmTerms: (holderId, terms) => roles.confirmTerms(holderId, terms),
-    releaseAbandonedRoles: () => roles.releaseAbandonedRoles(),
     testFence: () => fences.test(),
     voteAlone: () => arbiter.part.voteAlone(),
     describeLostMajority: () => {

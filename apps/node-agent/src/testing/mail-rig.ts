@@ -107,12 +107,8 @@ export class MailRig {
     await this.reconcile();
   }
 
-  setDocument(mail: MailSection, served: ServedSite[]): void {
-    this.document = documentOf(this.document.revision + 1, { sections: { mail, sites: { served } } });
-  }
-
   apply(mail: MailSection, served: ServedSite[]): Promise<ObservedMailServer | undefined> {
-    this.setDocument(mail, served);
+    this.document = documentOf(this.document.revision + 1, { sections: { mail, sites: { served } } });
     return this.reconcile();
   }
 

@@ -165,7 +165,7 @@ export class FakeKeeper implements StoreServerPort {
 
   apply(step: StoreServerStep): Promise<void> {
     return new Promise((resolve) => {
-      this.applyStep(step);
+      this.do(step);
       resolve();
     });
   }
@@ -177,7 +177,7 @@ export class FakeKeeper implements StoreServerPort {
     );
   }
 
-  private applyStep(step: StoreServerStep): void {
+  private do(step: StoreServerStep): void {
     switch (step.kind) {
       case 'make-root':
         this.mount(EXPORT_ROOT, 'stores');

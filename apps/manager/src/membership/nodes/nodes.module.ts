@@ -118,6 +118,5 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [NodeExaminer, NodeJoiningService, NodesService, PackageInstallations],
 })
 export class NodesModule {}

@@ -127,8 +127,7 @@ const inArbiter = (section: ArbiterSection, { key }: Change): ArbiterSection => 
   tls: { ...section.tls, keyPem: key(section.tls.keyPem) },
 });
 
-const inSites = ({ served, ...others }: Sites, { key }: Change): Sites => ({
-  ...others,
+const inSites = ({ served }: Sites, { key }: Change): Sites => ({
   served: served.map((site) => ({
     ...site,
     ...inUploadAccounts(site, key),

@@ -63,11 +63,7 @@ export function sectionOf(
       },
     ];
   });
-  // An agent of release 0.2 would take a role or an address from a holder in failsafe mode, even as a new candidate.
-  const hasFailsafe = machines.every(
-    ({ sections, messages }) => messages >= 3 || sections?.includes('writerRoles') !== true,
-  );
-  return { roles, disabledUntil: disabled?.until ?? null, ...(hasFailsafe ? { hasFailsafe } : {}) };
+  return { roles, disabledUntil: disabled?.until ?? null };
 }
 
 /**
@@ -75,7 +71,7 @@ export function sectionOf(
  * group share their standbys.
  */
 export function byMachine(
-  { roles, ...settings }: WriterRolesSection,
+  { roles, disabledUntil }: WriterRolesSection,
   { machines }: SectionContext,
 ): Map<string, MachineSections> {
   const groups = new Map<string, Set<string>>();
@@ -95,7 +91,7 @@ export function byMachine(
       {
         writerRoles: {
           roles: roles.filter(({ groupId }) => own.has(groupId)).map((role) => forNode(role, machineId)),
-          ...settings,
+          disabledUntil,
         },
       },
     ]),
