@@ -13,6 +13,7 @@ const wings = [
   'redundancy',
   'databases',
   'mail',
+  'high-availability',
   'site-backups',
   'monitoring',
   'administration',

@@ -77,6 +77,7 @@ import { SmsOptions1798600010000 } from './1798600010000-sms-options.js';
 import { SmsCampaigns1798600020000 } from './1798600020000-sms-campaigns.js';
 import { Dns1798700000000 } from './1798700000000-dns.js';
 import { Mail1798700010000 } from './1798700010000-mail.js';
+import { HaRun1798800000000 } from './1798800000000-ha-run.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -159,4 +160,5 @@ export const MIGRATIONS = [
   SmsCampaigns1798600020000,
   Dns1798700000000,
   Mail1798700010000,
+  HaRun1798800000000,
 ];

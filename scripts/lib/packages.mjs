@@ -236,7 +236,7 @@ export const INSTALL = [
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
 
-/** The servers of the whole-cluster test run User-Mode Linux, for which some kernel modules have to be compiled. */
+/** The servers of the whole-cluster test run User-Mode Linux, which has to be compiled. */
 export const WHOLE_CLUSTER = [
   ...INSTALL,
   PEBBLE,

@@ -527,7 +527,7 @@ describe('a site', () => {
     await dialog.getByLabel('Public keys').fill('');
     await dialog.getByLabel('Also allow FTPS').check();
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await dialog.getByText('cannot be shown again').waitFor();
+    await dialog.getByText('cannot show it again').waitFor();
     await dialog.getByRole('button').last().click();
     await card.getByText('is too old for SFTP').waitFor();
     await expectFit(page, 'site-upload-accounts');
@@ -650,7 +650,7 @@ describe('a site', () => {
     await dialog.getByLabel(/^Name/).fill('anna');
     await dialog.getByLabel(/^Databases/).fill('shop_wp');
     await submit('Save');
-    await dialog.getByText('It is stored in a form that cannot be shown again.').waitFor();
+    await dialog.getByText('Copy this now. Directorate cannot show it again.').waitFor();
     await page.reload();
     await page.getByRole('region', { name: 'Database users' }).getByText('Ready').waitFor();
     await expectFit(page, 'site-databases');
@@ -785,6 +785,13 @@ describe('a site', () => {
     await own.getByRole('list', { name: 'Test on every node' }).waitFor();
     await own.getByRole('button', { name: 'Back up now' }).waitFor();
     await expectFit(own, 'customer-site');
+    await own.getByRole('button', { name: 'Import orders' }).click();
+    await own.getByRole('dialog').getByLabel(/^File/).fill('old.sql');
+    await own.getByLabel(/^Database password/).fill('a password');
+    await own.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+    await own.getByText('not a database user of this site').first().waitFor();
+    await expectFit(own, 'customer-import');
+    await own.reload();
     await own.getByRole('button', { name: 'Change web server…' }).click();
     await own.getByLabel('Use Apache behind nginx').check();
     await expectFit(own, 'site-apache');

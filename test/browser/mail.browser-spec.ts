@@ -89,7 +89,7 @@ describe('mail in the panel', () => {
     await expectFit(page, 'mailbox-form');
     await dialog().getByLabel('Address').fill('ada@shop.example');
     await save();
-    await dialog().getByText('cannot be shown again').waitFor();
+    await dialog().getByText('cannot show it again').waitFor();
     await dialog().getByRole('button').last().click();
     await button('Add mail forwarder').click();
     await dialog().getByLabel('Address').fill('*@shop.example');

@@ -71,7 +71,7 @@ describe('simulated writer roles', () => {
     expect(gapMs).toBeLessThan(21_500);
   });
 
-  it('predicts that every role is lost when the majority of the voters is lost', async () => {
+  it('predicts which roles are lost with the majority of the voters', async () => {
     const { roles } = await simulate(['role web on=a,s']);
     const voters = ['a', 's', 'witness'].map((machineId) => ({ machineId, isAlive: machineId !== 'witness' }));
     const situation = {
@@ -83,6 +83,9 @@ describe('simulated writer roles', () => {
     const section = { roles: [...roles.values()], disabledUntil: null };
     expect(whatIf(section, situation, 's')).toMatchObject([{ outcome: 'lost', toMachineId: null }]);
     expect(whatIf(section, situation, 'witness')).toMatchObject([{ outcome: 'stays', toMachineId: 'a' }]);
+    const without = (dead: string, hasFailsafe: boolean): string | undefined =>
+      whatIf({ ...section, hasFailsafe }, { ...situation, voters: voters.slice(1), runningIds: ['a', 's'] }, dead)[0]?.outcome;
+    expect([without('witness', true), without('witness', false), without('s', true)]).toEqual(['stays', 'lost', 'lost']);
   });
 });
 

@@ -1,7 +1,10 @@
+import { checkout } from './chapters/checkout.js';
 import { director } from './chapters/director.js';
 import { directorPair } from './chapters/director-pair.js';
 import { door } from './chapters/door.js';
 import { firewall } from './chapters/firewall.js';
+import { formerBalancers } from './chapters/former-balancers.js';
+import { guides } from './chapters/guides.js';
 import { hosting } from './chapters/hosting.js';
 import { install } from './chapters/install.js';
 import { join } from './chapters/join.js';
@@ -11,6 +14,7 @@ import { npm } from './chapters/npm.js';
 import { reboot } from './chapters/reboot.js';
 import { remove } from './chapters/remove.js';
 import { restore } from './chapters/restore.js';
+import { rolling } from './chapters/rolling.js';
 import { service } from './chapters/service.js';
 import { shutdown } from './chapters/shutdown.js';
 import { upgrade } from './chapters/upgrade.js';
@@ -34,6 +38,10 @@ export const CHAPTERS: readonly Chapter[] = [
   managerPair,
   shutdown,
   hosting,
+  formerBalancers,
+  guides,
+  checkout,
+  rolling,
 ];
 
 /** Returns the named chapters with their prerequisites, or the default chapters. Throws for an unknown name. */

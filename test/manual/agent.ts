@@ -39,7 +39,12 @@ replaceMethods(real.storeServer, {
   observe: (stores, others) => fake.storeServer.observe(stores, others),
   room: (store) => fake.storeServer.room(store),
   async apply(step) {
-    if (step.kind === 'mount-file-system') await mkdir(step.target, { recursive: true });
+    if (step.kind === 'mount-file-system') {
+      const { store, target, reason } = step;
+      await mkdir(target, { recursive: true });
+      // A node uses its own store only once the store's directory is a mount point.
+      await real.mounts.apply({ kind: 'bind', from: target, target, store: store ?? '', reason });
+    }
     for (const { name, uid } of step.kind === 'make-folders' ? step.folders : []) {
       const site = join(EXPORT_ROOT, step.store ?? '', name);
       await mkdir(join(site, 'html'), { recursive: true });

@@ -1,7 +1,8 @@
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { EXCEPTIONS, findException } from './exceptions.js';
 import { findStep, selectCommands } from './fixture.js';
-import { type Command, findCommands, listCommands, listGuides } from './pages.js';
+import { type Command, findCommands, listCommands, listGuides } from '../scenarios/support/guides.js';
 import { TOURS } from './tours.js';
 
 const fixtures = TOURS.flatMap(({ pages }) => pages);
@@ -31,6 +32,10 @@ describe('commands of the guides', () => {
     const found = commands.map(findException);
     const counted = EXCEPTIONS.map((one) => ({ ...one, count: found.filter((other) => other === one).length }));
     expect(counted).toEqual(EXCEPTIONS);
+  });
+
+  it('are left only to tests that exist', () => {
+    expect(EXCEPTIONS.filter(({ runBy }) => !existsSync(`test/${runBy}`))).toEqual([]);
   });
 
   it('include one for each step of a fixture', () => {

@@ -1,4 +1,4 @@
-import type { Command } from './pages.js';
+import type { Command } from '../scenarios/support/guides.js';
 
 interface Exception {
   /** Matches `PAGE: COMMAND`. */
@@ -7,56 +7,73 @@ interface Exception {
   readonly section?: string;
   /** How many commands this is the first exception for. It keeps a new command from being left out unnoticed. */
   readonly count: number;
-  readonly reason: string;
+  /** What the hosts of a tour lack. */
+  readonly needs: string;
+  /** The file, below `test`, of the test that runs these commands. */
+  readonly runBy: string;
 }
 
-/** The commands of the guides that the tier `manual` does not run. */
+/** The commands of the guides that the tier `manual` leaves to other tests. */
 export const EXCEPTIONS: readonly Exception[] = [
+  // The tests of the next two entries use these commands with other addresses and options, and not as written.
+  {
+    pattern: /^deployment\.md: /,
+    section: 'Two servers that do everything',
+    count: 6,
+    needs: 'systemd and DRBD',
+    runBy: 'whole-cluster/cluster/setup.ts',
+  },
+  {
+    pattern: /^two-servers\.md: /,
+    count: 7,
+    needs: 'systemd and DRBD',
+    runBy: 'e2e/redundancy/high-availability.e2e-spec.ts',
+  },
+  {
+    pattern: /^installation\.md: /,
+    section: 'Install without packages',
+    count: 3,
+    needs: 'the npm registry',
+    runBy: 'install/chapters/checkout.ts',
+  },
+  {
+    pattern: /^installation\.md: npm start$/,
+    count: 1,
+    needs: 'a host of its own',
+    runBy: 'scenarios/demonstration/demonstration.ts',
+  },
   {
     pattern: /^(installation|packages|backup)\.md: /,
-    count: 24,
-    reason: 'The installation test runs these pages, and has its own list of exceptions.',
+    count: 20,
+    needs: 'systemd and apt',
+    runBy: 'install/chapters.ts',
   },
   {
-    pattern: /: (apt install|systemctl|directorate-setup) /,
-    count: 42,
-    reason: 'They need systemd. The installation test runs those of the first installation and of the hosting guides.',
+    pattern: /^importing\.md: (systemctl|ldirectord) /,
+    count: 7,
+    needs: 'systemd',
+    runBy: 'install/chapters/former-balancers.ts',
   },
   {
-    pattern: /: (curl |sftp |ldirectord |directorate sites verify)/,
-    count: 9,
-    reason: 'They need a kernel with IPVS. The tier `install-hosting` runs `sftp` and `sites verify`.',
+    pattern: /: (apt install|systemctl|directorate-setup|directorate nodes install-packages) /,
+    count: 40,
+    needs: 'systemd and apt',
+    runBy: 'install/chapters/guides.ts',
   },
+  { pattern: /^rolling\.md: /, count: 5, needs: 'reboots and apt', runBy: 'install/chapters/rolling.ts' },
+  { pattern: /^uploads\.md: sftp /, count: 1, needs: 'IPVS', runBy: 'install/chapters/hosting.ts' },
+  { pattern: /^user-guide\.md: curl /, count: 1, needs: 'IPVS', runBy: 'scenarios/scenarios/site.ts' },
   {
-    pattern: /^(replicated-stores|rolling)\.md: /,
-    count: 15,
-    reason: 'They need a kernel with DRBD, or hosts that can reboot.',
-  },
-  {
-    pattern: /^deployment\.md: directorate stores (replicate|list)/,
-    count: 4,
-    reason: 'They create a replica and wait for it, which needs a kernel with DRBD.',
-  },
-  {
-    pattern: /^dns\.md: directorate sites dns check /,
-    count: 1,
-    reason: 'It asks the public DNS. The e2e spec of DNS runs it against a name server of its own.',
+    pattern: /^replicated-stores\.md: |^deployment\.md: directorate stores (replicate|list)/,
+    count: 14,
+    needs: 'DRBD',
+    runBy: 'scenarios/replicated-store/serving-suite.ts',
   },
   {
     pattern: /^storage\.md: directorate stores examine /,
     count: 1,
-    reason: 'It tests an external NFS server, which needs a kernel with nfsd.',
-  },
-  {
-    pattern: /^nodes\.md: directorate nodes install-packages /,
-    count: 1,
-    reason: 'It needs an agent that was installed from its package, systemd and a package mirror.',
-  },
-  {
-    pattern: /^deployment\.md: /,
-    section: 'No single store',
-    count: 4,
-    reason: 'No fixture yet. They add the nodes and the store of the layout.',
+    needs: 'an NFS server',
+    runBy: 'scenarios/scenarios/storage-external.ts',
   },
 ];
 

@@ -1,5 +1,5 @@
 import type { Hosts, Layout } from './hosts.js';
-import { type Command, listCommands } from './pages.js';
+import { type Command, listCommands } from '../scenarios/support/guides.js';
 
 /** A shell script, or a function for what a host cannot do to itself, such as a power cut. */
 export type Preparation = string | ((hosts: Hosts) => Promise<unknown>);
@@ -47,6 +47,11 @@ export const findStep = ({ steps = {} }: PageFixture, command: string): Step | u
 
 export const selectCommands = ({ page, sections }: PageFixture): Command[] =>
   listCommands(page).filter(({ section }) => sections?.includes(section) ?? true);
+
+/** The verdict comes from a director's requests to each node's own address, so it needs no IPVS. */
+export const VERIFY_SITE: Readonly<Record<string, Step>> = {
+  'directorate sites verify': { isRepeated: true, shows: /2 of 2 would pass/ },
+};
 
 /** A script that prints the name or ID of the first row of a list. */
 export const firstOf = (list: string): string => `directorate ${list} -o name | sed -n 1p`;

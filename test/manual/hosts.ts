@@ -7,7 +7,7 @@ import { resetNetwork, unplug } from '../../lab/src/host/power.js';
 import { type ExecOptions, type ExecResult, mustRun } from '../../lab/src/index.js';
 import { bindFolder, giveOwnFolders } from '../../lab/src/machines/own-folders.js';
 import { eventually } from '../scenarios/support/scenario.js';
-import { CERTIFICATE, createCertificate, introduceOutside, OUTSIDE } from './outside.js';
+import { CERTIFICATE, createCertificate, introduceOutside, OUTSIDE, useResolver } from './outside.js';
 
 /** Where a tour sees its state directory. Every user can enter this path, and it is short enough for sockets. */
 export const STATE = '/run/manual';
@@ -32,6 +32,8 @@ export interface Layout {
   readonly managers?: readonly [string] | readonly [string, string];
   /** The hosts that run the agent's bundle instead of agent.ts. Only the bundle can start an SMS gateway. */
   readonly bundledAgents?: readonly string[];
+  /** True if the hosts send their DNS queries to the host `outside`. */
+  readonly hasResolver?: boolean;
 }
 
 /** The hosts of a tour: a real manager and real agents in network namespaces that have no route out. */
@@ -39,6 +41,7 @@ export class Hosts {
   private constructor(
     readonly cluster: LabCluster,
     private readonly layout: Layout,
+    readonly addressOf: (host: string) => string,
   ) {}
 
   /** The host of the manager that created the cluster. */
@@ -88,6 +91,7 @@ export class Hosts {
       // SSH ignores $HOME, and must stay out of the real /root.
       await mustRun(cluster.lab.machine(host), ['sed', '-i', `/^root:/s,:/root:,:${HOME}:,`, '/etc/passwd']);
       await introduceOutside(cluster.lab.machine(host), addressOf(OUTSIDE));
+      if (layout.hasResolver === true) await useResolver(cluster.lab.machine(host), addressOf(OUTSIDE));
     }
     for (const directory of [BIN, HOME]) await mkdir(directory);
     for (const [program, bundle] of Object.entries({ directorate: 'cli', 'directorate-agent': 'agent' })) {
@@ -105,7 +109,7 @@ export class Hosts {
     const manager = cluster.lab.machine(first);
     await mustRun(manager, ['sh', '-ec', 'mount -t tmpfs -o mode=755 own /var/lib; mkdir /var/lib/nginx']);
     await bindFolder(manager, join(cluster.stack.caFile, '../..'), '/var/lib/directorate');
-    return new Hosts(cluster, layout);
+    return new Hosts(cluster, layout, addressOf);
   }
 
   /** Runs a shell script as root on a host. All hosts share the working directory and the CLI's login. */

@@ -19,6 +19,11 @@ export async function introduceOutside(machine: LabMachine, address: string): Pr
   await mustRun(machine, ['sh', '-ec', script]);
 }
 
+/** The machine must have its own /etc. The old file is removed first, because it may be a link to the host's. */
+export async function useResolver(machine: LabMachine, address: string): Promise<void> {
+  await mustRun(machine, ['sh', '-ec', `rm -f /etc/resolv.conf; echo 'nameserver ${address}' >/etc/resolv.conf`]);
+}
+
 /** A script that starts a server in the background, and waits until the server listens on its TCP port. */
 export const startServer = (port: number, command: string): string => `${command} &>server-${port}.log </dev/null &
   until ss -Htln sport = ${port} | grep -q .; do kill -0 $! || { cat server-${port}.log; exit 1; }; sleep 0.2; done`;

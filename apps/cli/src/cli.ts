@@ -6,6 +6,7 @@ import { addApply } from './commands/changes/apply.js';
 import { addAudit } from './commands/access/audit.js';
 import { addCatalogue } from './commands/services/catalogue.js';
 import { addChangeSets } from './commands/changes/change-sets.js';
+import { addHighAvailability } from './commands/redundancy/ha.js';
 import { addManagerPair } from './commands/redundancy/manager-pair.js';
 import { addCluster } from './commands/nodes/cluster.js';
 import { addCommands } from './commands/nodes/commands.js';
@@ -110,6 +111,7 @@ export function buildCli(world: CliWorld): Command {
   addImports(program, sessionOf);
 
   program.commandsGroup('High availability:');
+  addHighAvailability(program, sessionOf);
   addDirectors(program, sessionOf);
   addRedundancy(program, sessionOf, world.prompt);
   addRedundancyGroups(program, sessionOf);

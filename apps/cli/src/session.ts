@@ -59,8 +59,8 @@ export class Session {
   }
 
   /** Creates a client with the given token instead of the saved one. */
-  connect(token: string | null): ApiClient {
-    const { url, caFile } = this.config;
+  connect(token: string | null, url = this.config.url): ApiClient {
+    const { caFile } = this.config;
     if (url === null) {
       throw new UsageError(
         'The manager URL is not set. Use --url or DIRECTORATE_URL; "directorate login" saves the URL.',

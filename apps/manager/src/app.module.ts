@@ -17,6 +17,7 @@ import { DirectorSettingsModule } from './load-balancing/director-settings/direc
 import { FailoverModule } from './load-balancing/failover/failover.module.js';
 import { WriterRolesModule } from './redundancy/roles/writer-roles.module.js';
 import { FleetModule } from './fleet.module.js';
+import { HighAvailabilityModule } from './high-availability/high-availability.module.js';
 import { HostingModule } from './hosting/hosting.module.js';
 import { DnsModule } from './hosting/dns/dns.module.js';
 import { UploadsModule } from './hosting/uploads/uploads.module.js';
@@ -76,6 +77,7 @@ export class AppModule {
         FailoverModule,
         WriterRolesModule,
         RollingRunsModule,
+        HighAvailabilityModule,
         PoliciesModule,
         SmsJournalModule,
         AdministrationModule,

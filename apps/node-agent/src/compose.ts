@@ -10,7 +10,7 @@ import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
-import { findMissingPackages } from './machine/missing-packages.js';
+import { findMissingOfSets, findMissingPackages } from './machine/missing-packages.js';
 import { AddressWatch } from './network/address-watch.js';
 import { NetworkPorts } from './network/network-ports.js';
 import { Segment } from './network/segment.js';
@@ -25,6 +25,7 @@ import { SystemCommands } from './commands/system-commands.js';
 import { runningStatus } from './control/agent-status.js';
 import { ControlServer } from './control/control-server.js';
 import { composeDatabases } from './databases/compose-databases.js';
+import { SiteDumps } from './databases/transfers/site-dumps.js';
 import { composeDirector } from './director/compose-director.js';
 import { composeFailover } from './failover/compose-failover.js';
 import { CertificateRenewal } from './identity/certificate-renewal.js';
@@ -476,7 +477,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
-      packages: { system: host.system, findMissing, restartPhp: () => sites.restartPhp() },
+      packages: {
+        system: host.system,
+        findMissing,
+        findMissingOf: (sets) => findMissingOfSets(sets, host.sites),
+        restartPhp: () => sites.restartPhp(),
+      },
       system: new SystemCommands({ system: host.system, bootId: machine.bootId, agentVersion: AGENT_VERSION, clock }),
       probe: probeOnce,
       clock,
@@ -485,6 +491,11 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       redundancy,
       sites,
       databaseTransfers: databases.transfers,
+      siteDumps: new SiteDumps({
+        sites: () => documents.current()?.sections?.sites?.served ?? [],
+        www: SITES_FOLDER,
+        clock,
+      }),
       cpanel: databases.cpanel,
       mail: mail.commands,
       databaseBackups: databases.backups,
@@ -546,6 +557,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
           ? redundancy.standbyData.serveRequest(request, connection)
           : storage.arrivals.accept(request, connection, head),
     },
+    confirmTerms: (holderId, terms) => redundancy.confirmTerms(holderId, terms),
     watchdogStatus: () => managerWatchdog.status(),
     siteLogs,
     requestCertificate: () => renewal.request(),
@@ -582,10 +594,12 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       },
       askToLeave: () => Promise.resolve({ requestId: leaveRequest.submit() }),
       voteAlone: () =>
-        redundancy
-          .voteAlone()
-          .then(() => null, messageOf)
-          .then((refusal) => ({ refusal })),
+        redundancy.releaseAbandonedRoles()
+          ? Promise.resolve({ refusal: null, hasFreedRoles: true })
+          : redundancy
+              .voteAlone()
+              .then(() => null, messageOf)
+              .then((refusal) => ({ refusal })),
       prepareShutdown: () => shutdown.prepare(),
       leaveProgress: () => leaveRequest.progress(),
       stay: () => Promise.resolve({ requestId: leaveRequest.withdraw() }),

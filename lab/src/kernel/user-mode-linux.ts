@@ -1,31 +1,28 @@
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LabError } from '../errors.js';
-import { withApt } from '../programs/apt.js';
+import { withAptSuite } from '../programs/apt.js';
 import { mustRun } from '../programs/runner.js';
 import type { ProgramRunner } from '../types.js';
-
-const BUILD_TIMEOUT_MS = 30 * 60_000;
+import { USER_MODE_CONFIG } from './user-mode-config.js';
 
 /**
- * Debian's User-Mode Linux has nftables only for bridges. This script builds the modules for the other families from the
- * source of the same version. Its arguments are the kernel program and the directory of the modules.
+ * Since Linux 6.16, User-Mode Linux can use seccomp instead of ptrace, and then starts programs about four times as
+ * fast. Debian's own builds of it lack the nftables families that the product needs.
  */
-const BUILD_NFTABLES = `mkdir source && cd source
-tar --extract --file ../usr/src/linux-source-*.tar.xz --strip-components 1 \\
-  --exclude '*/drivers/*.[ch]' --exclude '*/sound/*.[ch]' --exclude '*/Documentation/*.rst' --exclude '*.dts*'
-"$1" --showconfig >.config
-scripts/config -e NF_TABLES_INET -e NF_TABLES_NETDEV -e NF_TABLES_IPV4 -e NF_TABLES_IPV6 -e NF_TABLES_ARP \\
-  -m NFT_FIB_IPV4 -m NFT_FIB_IPV6 -m NFT_FIB_INET -m NFT_REJECT_INET \\
-  -e DEBUG_INFO_NONE -d DEBUG_INFO_DWARF_TOOLCHAIN_DEFAULT
-make --silent ARCH=um olddefconfig
-make --silent ARCH=um --jobs 2 modules_prepare
-for module in netfilter/nf_tables netfilter/nft_fib netfilter/nft_fib_inet netfilter/nft_reject_inet \\
-  ipv4/netfilter/nft_fib_ipv4 ipv6/netfilter/nft_fib_ipv6; do
-  make --silent ARCH=um --jobs 2 KBUILD_MODPOST_WARN=1 "M=net/$(dirname $module)" "$(basename $module).ko"
-  cp "net/$module.ko" "$2/kernel/net/$module.ko"
-done`;
+const SUITE = 'trixie-backports';
+const BUILD_TIMEOUT_MS = 60 * 60_000;
+
+/** Builds the source package `$1` with the options in `options`, and installs the result into `kernel`. */
+const BUILD = `dpkg-deb --extract "$1" package && mkdir source && cd source
+tar --extract --file ../package/usr/src/linux-source-*.tar.xz --strip-components 1 \\
+  --exclude '*/drivers/gpu/*.[ch]' --exclude '*/drivers/net/*/*.[ch]' --exclude '*/sound/*.c' --exclude '*.dts*'
+make --silent ARCH=um KCONFIG_ALLCONFIG=../options allnoconfig
+make --silent ARCH=um --jobs "$(nproc)"
+make --silent ARCH=um INSTALL_MOD_PATH=../kernel modules_install
+cp linux ../kernel/linux`;
 
 /** A Linux kernel that runs as an ordinary program. Without KVM, it is several times faster than QEMU. */
 export interface UserModeLinux {
@@ -34,40 +31,30 @@ export interface UserModeLinux {
   readonly modulesPath: string;
 }
 
-const locate = (folder: string): UserModeLinux => ({
-  program: join(folder, 'usr/bin/linux.uml'),
-  modulesPath: join(folder, 'usr/lib/uml/modules'),
-});
-
-/** Returns Debian's User-Mode Linux. The first call downloads it into `cacheDir`, and takes a few minutes. */
+/** Returns User-Mode Linux. The first call builds it from Debian's source into `cacheDir`, and takes several minutes. */
 export async function fetchUserModeLinux(runner: ProgramRunner, cacheDir: string): Promise<UserModeLinux> {
-  const target = join(cacheDir, 'user-mode-linux');
-  if (existsSync(target)) return locate(target);
-  const work = `${target}-download`;
-  const [kernelFolder, sourceFolder] = [join(work, 'kernel'), join(work, 'source')];
-  const [kernelPackage = ''] = await withApt(runner, work, (apt) => apt.download(['user-mode-linux']));
-  await mkdir(kernelFolder);
-  await mustRun(runner, ['dpkg-deb', '--extract', kernelPackage, kernelFolder]);
-
-  const source = sourcePackageOf(await mustRun(runner, ['dpkg-deb', '--field', kernelPackage, 'Built-Using']));
-  const [sourcePackage = ''] = await withApt(runner, sourceFolder, (apt) => apt.download([source]));
-  await mustRun(runner, ['dpkg-deb', '--extract', sourcePackage, sourceFolder], { timeoutMs: BUILD_TIMEOUT_MS });
-  const { program, modulesPath } = locate(kernelFolder);
-  const [release = ''] = await readdir(modulesPath);
-  await mustRun(runner, ['sh', '-ec', BUILD_NFTABLES, 'build', program, join(modulesPath, release)], {
-    cwd: sourceFolder,
-    timeoutMs: BUILD_TIMEOUT_MS,
-  });
-  await rename(kernelFolder, target);
-  await rm(work, { recursive: true });
-  return locate(target);
+  const configHash = createHash('sha256').update(USER_MODE_CONFIG).digest('hex').slice(0, 8);
+  const target = join(cacheDir, `user-mode-linux-${configHash}`);
+  if (!existsSync(target)) await buildKernel(runner, target);
+  return { program: join(target, 'linux'), modulesPath: join(target, 'lib/modules') };
 }
 
-/** Converts a `Built-Using` field such as `linux (= 6.1.176-1)` to the package with that kernel's source. */
-export function sourcePackageOf(builtUsing: string): string {
-  const [, version, series] = /\blinux \(= ((\d+\.\d+)[^)]*)\)/.exec(builtUsing) ?? [];
-  if (version === undefined || series === undefined) {
-    throw new LabError('lab-kernel-unavailable', `user-mode-linux does not name its kernel source: ${builtUsing}`);
+async function buildKernel(runner: ProgramRunner, target: string): Promise<void> {
+  const work = `${target}-build`;
+  const [sourcePackage = ''] = await withAptSuite(runner, work, SUITE, async (apt) =>
+    apt.download([sourcePackageOf(await apt.show('linux-source'))]),
+  );
+  await writeFile(join(work, 'options'), USER_MODE_CONFIG);
+  await mustRun(runner, ['sh', '-ec', BUILD, 'build', sourcePackage], { cwd: work, timeoutMs: BUILD_TIMEOUT_MS });
+  await rename(join(work, 'kernel'), target);
+  await rm(work, { recursive: true });
+}
+
+/** Finds the package with the newest kernel source in the description of the metapackage `linux-source`. */
+export function sourcePackageOf(description: string): string {
+  const [, name] = /^Depends: (linux-source-[\d.]+)/m.exec(description) ?? [];
+  if (name === undefined) {
+    throw new LabError('lab-kernel-unavailable', `linux-source does not name its kernel source: ${description}`);
   }
-  return `linux-source-${series}=${version}`;
+  return name;
 }

@@ -4,7 +4,7 @@ import type { ImportedService } from './imported.js';
 
 /** One change that adopting a service would make in the kernel. */
 export interface Difference {
-  /** As an `ipvsadm` command. */
+  /** The change, written as an `ipvsadm` command. */
   readonly command: string;
   readonly reason: string;
 }

@@ -28,12 +28,24 @@ export const siteParts = z.strictObject({
 });
 export const siteBackup = siteParts.extend({ backup: backupName });
 /** After `until`, the node refuses to begin, so that a node that was down does not undo days of work when it returns. */
-export const siteRestore = siteBackup.extend({ until: instant });
+export const siteRestore = siteBackup.extend({
+  until: instant,
+  /** What to restore from the files on `store`. The default is `pages`. */
+  restores: z.enum(['pages', 'mail', 'pages-and-mail']).optional(),
+  /** Whether a database is replaced even if its present contents cannot be dumped first. */
+  discardsDamaged: z.boolean().optional(),
+});
 
 const backupNames = z.array(backupName).max(BACKUPS_LISTED);
 /** The names of the backups that have each part. */
-export const backupList = z.object({ files: backupNames, databases: z.record(id, backupNames) });
+export const backupList = z.object({
+  files: backupNames,
+  databases: z.record(id, backupNames),
+  /** When each of these backups was made. */
+  times: z.record(backupName, instant).optional(),
+});
 
 export type BackupSchedule = z.infer<typeof backupSchedule>;
 export type SiteParts = z.infer<typeof siteParts>;
+export type RestoredFiles = NonNullable<z.infer<typeof siteRestore>['restores']>;
 export type BackupList = z.infer<typeof backupList>;

@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { PACKAGE_SETS } from './package-sets.js';
 import { siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
-import { databaseDump, databaseImport } from './databases.js';
+import { databaseDump, databaseImport, siteDumpTransfer } from './databases.js';
 import { nfsExportRequest } from './nfs-export.js';
 import { machineState } from './machine-state.js';
 import { cpanelMailImport, cpanelMailQuestion, mailQueueChange, mailSearch, mailTest } from './mail.js';
@@ -94,6 +95,8 @@ export const commandPayloads = {
   'database.dump': databaseDump,
   /** Load a dump from the node's import directory into a database. Never repeated after an interruption. */
   'database.import': databaseImport,
+  /** Write or load a dump in the directory of a site that this node serves. Never repeated after an interruption. */
+  'database.site-dump': siteDumpTransfer,
   /** Read the databases, their users and the cron jobs from a cPanel backup in the import directory. Repeatable. */
   'cpanel.examine': cpanelQuestion,
   /** Load the dumps of a cPanel backup into the databases of the same names. Never repeated after an interruption. */
@@ -132,8 +135,11 @@ export const commandPayloads = {
     version: z.string().regex(RELEASE_VERSION).nullable(),
     until: instant,
   }),
-  /** Install those of these Debian packages that the node reports as missing. Repeatable. Needs the ability `upgrade`. */
-  'packages.install': z.strictObject({ packages: z.array(line(60)).min(1).max(200) }),
+  /** Install what the node lacks of `sets`, and those `packages` that it reports as missing. Repeatable. Needs the ability `upgrade`. */
+  'packages.install': z.strictObject({
+    packages: z.array(line(60)).max(200),
+    sets: z.array(z.enum(PACKAGE_SETS)).max(PACKAGE_SETS.length).optional(),
+  }),
   /** Undo everything that the cluster changed on the node, and forget the cluster. Repeatable. */
   'node.leave': z.strictObject({}),
 } as const;
@@ -141,6 +147,17 @@ export const commandPayloads = {
 export type CommandType = keyof typeof commandPayloads;
 export const COMMAND_TYPES = Object.keys(commandPayloads) as [CommandType, ...CommandType[]];
 export type CommandPayload<T extends CommandType> = z.infer<(typeof commandPayloads)[T]>;
+
+/** The results of these commands contain password hashes, mail addresses or lines of a site's files. All are repeatable. */
+const WITH_SECRET_RESULT: ReadonlySet<string> = new Set<CommandType>([
+  'htaccess.examine',
+  'cpanel.examine',
+  'mail.examine-cpanel',
+  'mail.list-queue',
+  'mail.trace',
+  'mail.test',
+]);
+export const hasSecretResult = (type: CommandType | null): boolean => type !== null && WITH_SECRET_RESULT.has(type);
 
 /** The content of a job in the node's command queue. */
 export const commandEnvelope = z.strictObject({

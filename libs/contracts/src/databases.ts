@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { backupStatus } from './storage.js';
-import { id, ip, line, name, port } from './values.js';
+import { backupStatus, directoryName } from './storage.js';
+import { id, instant, ip, line, name, port } from './values.js';
 
 /** The default TCP port of a database service. It is not 3306, which Debian's own MariaDB service uses. */
 export const DATABASE_PORT = 7406;
@@ -122,12 +122,21 @@ export const observedDatabaseServer = z.object({
   troubles: z.array(z.object({ id, message: line(300) })).max(100),
 });
 
-export const dumpFileName = z
-  .string()
-  .regex(/^\w[\w.+-]{0,199}$/, 'must be the name of a file in the import directory, without a path');
+export const dumpFileName = z.string().regex(/^\w[\w.+-]{0,199}$/, 'must be the name of a file, without a path');
 
 export const databaseDump = z.strictObject({ serviceId: id, database: sqlName });
 export const databaseImport = z.strictObject({ serviceId: id, database: sqlName, file: dumpFileName });
+/** A dump in the directory `dumps` of a site, which is written or loaded as one of the site's database users. */
+export const siteDumpTransfer = databaseDump.extend({
+  site: directoryName,
+  store: directoryName,
+  user: sqlName,
+  password: z.string().max(2000),
+  /** The dump to load. Null to write one. */
+  file: dumpFileName.nullable(),
+  /** After this time the node refuses to begin, so that a node that was down replaces no newer data. */
+  until: instant,
+});
 
 export type HostedDatabase = z.infer<typeof hostedDatabase>;
 export type HostedDatabaseUser = z.infer<typeof hostedDatabaseUser>;

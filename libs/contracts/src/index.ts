@@ -36,6 +36,7 @@ export * from './check-trial.js';
 export * from './nfs-export.js';
 export * from './site-import.js';
 export * from './site-logs.js';
+export * from './package-sets.js';
 export * from './commands.js';
 export * from './statistics.js';
 export * from './reports.js';

@@ -4,7 +4,7 @@ import { servedMailRelay } from './mail-relay.js';
 import { DOCUMENT_ROOT_PATTERN, phpSettings, siteLimits } from './site-php.js';
 import { directoryName, siteUid } from './storage.js';
 import { servedUploadAccount, UPLOAD_ACCOUNTS_PER_SITE } from './uploads.js';
-import { id, instant, line } from './values.js';
+import { id, instant, ip, line } from './values.js';
 
 /** A domain in DNS form: lower case, with non-ASCII labels as `xn--`. A leading `*.` matches any one label. */
 export const domainName = z
@@ -65,9 +65,13 @@ export const servedSite = z.object({
   mailDomains: z.array(domainName).max(200).optional(),
 });
 
+export const SITE_PEERS_MAX = 8;
+
 export const sitesSection = z.object({
   served: z.array(servedSite).max(10_000),
   mailRelay: servedMailRelay.optional(),
+  /** Some of the other app servers, if the cluster has several stores. Agents before release 0.3 ignore this field. */
+  peerAddresses: z.array(ip).max(SITE_PEERS_MAX).optional(),
 });
 
 export const observedSite = z.object({

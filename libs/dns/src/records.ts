@@ -38,6 +38,8 @@ export function readTypedRecord(typed: TypedRecord, zone: string): DnsRecord {
 function splitValue(type: DnsRecordType, value: string): Token[] {
   const isPlainText = type === 'TXT' && value !== '' && !/^\(?\s*"/.test(value);
   if (isPlainText && /[\r\n]/.test(value)) throw new DnsFault('the text has a line break. Join its lines');
+  if (isPlainText && /\\;|" +"/.test(value))
+    throw new DnsFault('the text seems to be copied from a zone file. Put it in quotes, as it is there');
   return [...readEntries(isPlainText ? encodeLongText(Buffer.from(value)) : value)].flatMap(({ tokens }) => tokens);
 }
 

@@ -25,14 +25,15 @@ export class LineFault extends DnsFault {
   }
 }
 
-const PIECE = /[ \t]+|;.*|([()])|"((?:[^"\\]|\\.)*)"|((?:[^ \t;()"\\]|\\.)+)|(.)/gs;
+/** Text that was copied from a web page often has no-break spaces. */
+const PIECE = /[ \t\u00A0]+|;.*|([()])|"((?:[^"\\]|\\.)*)"|((?:[^ \t\u00A0;()"\\]|\\.)+)|(.)/gs;
 
 /** Splits a zone file into its entries (RFC 1035 section 5.1). */
 export function* readEntries(text: string): Generator<Entry> {
   let entry = { line: 1, isIndented: false, tokens: [] as Token[] };
   let depth = 0;
   for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
-    if (depth === 0) entry = { line: index + 1, isIndented: /^[ \t]/.test(line), tokens: [] };
+    if (depth === 0) entry = { line: index + 1, isIndented: /^[ \t\u00A0]/.test(line), tokens: [] };
     for (const [, parenthesis, quoted, word, stray] of line.matchAll(PIECE)) {
       if (stray !== undefined)
         throw new LineFault(index + 1, stray === '"' ? 'a quote is not closed' : 'the line ends with a backslash');

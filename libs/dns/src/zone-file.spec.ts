@@ -26,6 +26,9 @@ describe(readZoneFile.name, () => {
       'shop.example 3600 IN SOA a.ns.cloudflare.com. dns.cloudflare.com. 1 2 3 4 5\nwww.shop.example. 1 IN A 192.0.2.1',
       'www 300 A 192.0.2.1',
     ],
+    [String.raw`_dmarc TXT "v=DMARC1\; p=none"`, '_dmarc 3600 TXT "v=DMARC1; p=none"'],
+    ['$ORIGIN .\n$ORIGIN en.shop.example.\n00 MX 10 00', '00.en 3600 MX 10 00.en.shop.example.'],
+    ['www\u00A0IN\u00A0A\u00A0192.0.2.1', 'www 3600 A 192.0.2.1'],
     ['1 PTR host', '1 3600 PTR host.shop.example.'],
     ['@ 52w MX 0 .', '@ 604800 MX 0 .'],
     ['@ TXT "größe" plain', String.raw`@ 3600 TXT "gr\195\182\195\159e" "plain"`],
@@ -41,6 +44,9 @@ describe(readZoneFile.name, () => {
     ['\n\nwww.shop.example A 192.0.2.1', /^line 3: .* no final dot/],
     ['www A 192.0.2.1\n TXT a\n CNAME @', /^line 3: www.shop.example already has a record of the type A/],
     ['www CNAME a\nwww CNAME b', /^line 2: .*only record of its name/],
+    ['www CNAME a\nwww CAA 0 issue ca.example', /^line 2: .*only record of its name/],
+    ['@ MX 0 .\n@ MX 10 mail', /^line 2: .*accepts no mail/],
+    ['@ MX 10 mail\n@ MX 0 .', /^line 2: .*accepts no mail/],
     ['@ CNAME other.example.', /domain itself cannot have a CNAME/],
     ['$ORIGIN other.example.\nwww A 192.0.2.1', /^line 2: www.other.example is not in the zone/],
     ['notshop.example. A 192.0.2.1', /not in the zone/],
@@ -91,12 +97,22 @@ describe(readTypedRecord.name, () => {
     [' www.shop.example ', 'CNAME', '@', 'www', 'shop.example.'],
     ['_dmarc', 'TXT', 'v=DMARC1; p=none', '_dmarc', '"v=DMARC1; p=none"'],
     ['key._domainkey', 'TXT', '( "v=DKIM1; "\n  "p=AB" ) ; comment', 'key._domainkey', '"v=DKIM1; " "p=AB"'],
+    ['@', 'MX', '0 .', '@', '0 .'],
+    ['_imap._tcp', 'SRV', '0 0 0 .', '_imap._tcp', '0 0 0 .'],
+    ['s1._domainkey', 'CNAME', 's1._domainkey.example.net.', 's1._domainkey', 's1._domainkey.example.net.'],
     ['@', 'CAA', '0 ISSUE ca.example', '@', '0 issue "ca.example"'],
   ] as const)('reads %j %s %j', (name, type, value, storedName, storedValue) => {
     const stored = readTypedRecord({ name, type, value }, ZONE);
     expect(stored).toEqual({ name: storedName, type, ttl: 3600, value: storedValue });
     expect(readTypedRecord(stored, ZONE)).toEqual(stored);
   });
+
+  it.each([String.raw`v=DKIM1\; p=AB`, 'v=DKIM1; p=AB" "CD'])(
+    'refuses %s, which has lost its outer quotes',
+    (value) => {
+      expect(() => readTypedRecord({ name: 'key', type: 'TXT', value }, ZONE)).toThrow('copied from a zone file');
+    },
+  );
 
   it('keeps every byte of a text, on one line of the zone file', () => {
     const text = fc.string({ unit: 'binary', maxLength: 300 }).map((any) => `a${any.replaceAll(/[\r\n]/g, '')}z`);

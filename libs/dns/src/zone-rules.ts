@@ -23,6 +23,11 @@ export class ZoneRecords {
     if (set.some((other) => other.value === value)) return;
     const conflict = findConflict(record, others, toAbsolute(name, this.zone));
     if (conflict !== null) throw new DnsFault(conflict);
+    // RFC 7505 section 3
+    if (type === 'MX' && set.length > 0 && [record, ...set].some((one) => one.value.endsWith(' .')))
+      throw new DnsFault(
+        'an MX record with the target "." says that the name accepts no mail, so it must be the only one',
+      );
     if (set.reduce((sum, other) => sum + other.value.length, value.length) > SET_MAX_CHARACTERS)
       throw new DnsFault(`the ${type} records of one name may have ${SET_MAX_CHARACTERS} characters together`);
     this.characters += value.length;

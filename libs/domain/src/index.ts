@@ -7,3 +7,4 @@ export * from './kernel-values.js';
 export * from './ulid.js';
 export * from './is-within.js';
 export * from './duration.js';
+export * from './byte-size.js';

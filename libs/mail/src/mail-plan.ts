@@ -16,6 +16,8 @@ export interface MailSite {
   readonly isSuspended: boolean;
   /** True while its files must not or cannot be written: during a move, and while its store does not answer. */
   readonly isOnHold: boolean;
+  /** True while its quota or its store has no space for further messages. */
+  readonly isFull: boolean;
   readonly recipientsPerHour: number;
 }
 

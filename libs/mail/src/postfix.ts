@@ -22,6 +22,11 @@ export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<str
       .filter(({ acceptsMail }) => acceptsMail)
       .map(({ domain, site }) => [domain, `lmtp:unix:${paths.siteSockets}/${site.name}`]),
   ),
+  'full-domains': renderTable(
+    plan.domains
+      .filter(({ acceptsMail, site }) => acceptsMail && site.isFull)
+      .map(({ domain }) => [domain, '452 4.2.2 The domain has no space for more mail']),
+  ),
   mailboxes: renderTable(plan.mailboxes.map(({ address }) => [address, 'local'])),
   routes: renderTable([...plan.routes].map(([address, destinations]) => [toKey(address), destinations.join(',')])),
   senders: renderSenders(plan),
@@ -121,7 +126,9 @@ smtpd_relay_restrictions = reject_unauth_destination
 # If the quota of a mailbox cannot be read, its mail is accepted and waits in the queue.
 smtpd_policy_service_timeout = 3s
 smtpd_policy_service_default_action = DUNNO
-known_recipient = reject_non_fqdn_recipient, reject_unlisted_recipient, check_policy_service unix:${paths.quotaSocket}
+known_recipient = reject_non_fqdn_recipient, reject_unlisted_recipient, check_recipient_access texthash:${directory}/full-domains, check_policy_service unix:${paths.quotaSocket}
+# A domain in a table does not stand for its subdomains.
+parent_domain_matches_subdomains =
 smtpd_recipient_restrictions = check_recipient_access regexp:{{/^${TEST_MAILBOX}[@+]/ 550 5.1.1 User unknown}}, $known_recipient
 # The app servers have already checked the senders of sites.
 own_sender = reject_non_fqdn_sender, check_sasl_access inline:{${SITES_LOGIN}=OK}, reject_sender_login_mismatch

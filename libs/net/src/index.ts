@@ -23,6 +23,7 @@ export { renderNetworkStep } from './render.js';
 export { followRenamedDevices, releaseAddresses, placeOn, adoptAddresses } from './network-target.js';
 export {
   describeMarkingStep,
+  MARKING_CHAINS,
   MARKING_TABLE,
   parseMarkingTable,
   planPacketMarks,

@@ -12,24 +12,24 @@ const web: PacketMark = { address: '192.0.2.80', protocol: 'tcp', from: 80, to: 
 const passive: PacketMark = { address: '2001:DB8:0::80', protocol: 'tcp', from: 50_000, to: 50_100, mark: 0x4401_0001 };
 
 /** The output of `nft -j list table` on Debian 12 for a table that was just written. */
-function listing(elements: readonly unknown[], rules = 2): string {
+function listing(elements: readonly unknown[], rules = 6): string {
   const chains = ['prerouting', 'output'];
   return JSON.stringify({
     nftables: [
       { metainfo: { version: '1.0.6', json_schema_version: 1 } },
       { table: { family: 'inet', name: 'directorate', handle: 1 } },
-      { map: { family: 'inet', name: 'ipv4', map: 'mark', flags: ['interval'], elem: elements } },
-      { map: { family: 'inet', name: 'ipv6', map: 'mark', flags: ['interval'] } },
+      { map: { family: 'inet', name: 'ipv4_tcp', map: 'mark', flags: ['interval'], elem: elements } },
+      { map: { family: 'inet', name: 'ipv6_tcp', map: 'mark', flags: ['interval'] } },
       ...chains.map((name) => ({ chain: { name, type: 'filter', hook: name, prio: -150, policy: 'accept' } })),
       ...chains.flatMap((chain) =>
-        ['ipv4', 'ipv6']
+        ['ipv4_tcp', 'ipv4_udp', 'ipv4_sctp', 'ipv6_tcp', 'ipv6_udp', 'ipv6_sctp']
           .slice(0, rules)
-          .map((family) => ({ rule: { chain, comment: `marks ${family} packets of virtual services`, expr: [] } })),
+          .map((map) => ({ rule: { chain, comment: `marks ${map} packets of virtual services`, expr: [] } })),
       ),
     ],
   });
 }
-const element = (address: string, ports: unknown, mark: number): unknown => [{ concat: [address, 'tcp', ports] }, mark];
+const element = (address: string, ports: unknown, mark: number): unknown => [{ concat: [address, ports] }, mark];
 const written = (marks: readonly PacketMark[]): MarkingTable => {
   const elements = marks.map(({ address, from, to, mark }) =>
     element(address, from === to ? from : { range: [from, to] }, mark),
@@ -49,6 +49,7 @@ describe(planPacketMarks.name, () => {
     ['an entry too many', written([web, passive])],
     ['another mark', written([{ ...web, mark: 7 }])],
     ['rules that are gone', parseMarkingTable(listing([element(web.address, 80, web.mark)], 0))],
+    ['an entry of release 0.2', parseMarkingTable(listing([[{ concat: [web.address, 'tcp', 80] }, web.mark]]))],
     ['an entry of a kind that is never written', parseMarkingTable(listing([[{ concat: ['192.0.2.80'] }, 1]]))],
   ])('writes the whole table when there is %s', (_what, observed) => {
     expect(planPacketMarks([web], observed)).toMatchObject([{ kind: 'write-marks', marks: [web] }]);
@@ -68,25 +69,49 @@ describe(renderMarkingStep.name, () => {
       "add table inet directorate
       delete table inet directorate
       table inet directorate {
-        map ipv4 {
-          typeof ip daddr . meta l4proto . th dport : meta mark
+        map ipv4_tcp {
+          typeof ip daddr . th dport : meta mark
           flags interval
-          elements = { 192.0.2.80 . tcp . 80 : 1140916224 }
+          elements = { 192.0.2.80 . 80 : 1140916224 }
         }
-        map ipv6 {
-          typeof ip6 daddr . meta l4proto . th dport : meta mark
+        map ipv4_udp {
+          typeof ip daddr . th dport : meta mark
           flags interval
-          elements = { 2001:db8::80 . tcp . 50000-50100 : 1140916225 }
+        }
+        map ipv4_sctp {
+          typeof ip daddr . th dport : meta mark
+          flags interval
+        }
+        map ipv6_tcp {
+          typeof ip6 daddr . th dport : meta mark
+          flags interval
+          elements = { 2001:db8::80 . 50000-50100 : 1140916225 }
+        }
+        map ipv6_udp {
+          typeof ip6 daddr . th dport : meta mark
+          flags interval
+        }
+        map ipv6_sctp {
+          typeof ip6 daddr . th dport : meta mark
+          flags interval
         }
         chain prerouting {
           type filter hook prerouting priority -150; policy accept;
-          meta mark 0 meta mark set ip daddr . meta l4proto . th dport map @ipv4 comment "marks ipv4 packets of virtual services"
-          meta mark 0 meta mark set ip6 daddr . meta l4proto . th dport map @ipv6 comment "marks ipv6 packets of virtual services"
+          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp comment "marks ipv4_tcp packets of virtual services"
+          meta l4proto udp meta mark 0 meta mark set ip daddr . th dport map @ipv4_udp comment "marks ipv4_udp packets of virtual services"
+          meta l4proto sctp meta mark 0 meta mark set ip daddr . th dport map @ipv4_sctp comment "marks ipv4_sctp packets of virtual services"
+          meta l4proto tcp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_tcp comment "marks ipv6_tcp packets of virtual services"
+          meta l4proto udp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_udp comment "marks ipv6_udp packets of virtual services"
+          meta l4proto sctp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_sctp comment "marks ipv6_sctp packets of virtual services"
         }
         chain output {
           type filter hook output priority -150; policy accept;
-          meta mark 0 meta mark set ip daddr . meta l4proto . th dport map @ipv4 comment "marks ipv4 packets of virtual services"
-          meta mark 0 meta mark set ip6 daddr . meta l4proto . th dport map @ipv6 comment "marks ipv6 packets of virtual services"
+          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp comment "marks ipv4_tcp packets of virtual services"
+          meta l4proto udp meta mark 0 meta mark set ip daddr . th dport map @ipv4_udp comment "marks ipv4_udp packets of virtual services"
+          meta l4proto sctp meta mark 0 meta mark set ip daddr . th dport map @ipv4_sctp comment "marks ipv4_sctp packets of virtual services"
+          meta l4proto tcp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_tcp comment "marks ipv6_tcp packets of virtual services"
+          meta l4proto udp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_udp comment "marks ipv6_udp packets of virtual services"
+          meta l4proto sctp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_sctp comment "marks ipv6_sctp packets of virtual services"
         }
       }
       "

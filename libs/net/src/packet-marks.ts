@@ -22,15 +22,23 @@ export const MARKING_TABLE = 'directorate';
 /** NF_IP_PRI_MANGLE runs before IPVS in LOCAL_IN, and in LOCAL_OUT for clients on the director itself. */
 const MANGLE = -150;
 const HOOKS = ['prerouting', 'output'] as const;
-const MAPS = [
-  { name: 'ipv4', field: 'ip' },
-  { name: 'ipv6', field: 'ip6' },
+const FAMILIES = [
+  { family: 'ipv4', field: 'ip' },
+  { family: 'ipv6', field: 'ip6' },
 ] as const;
+/**
+ * Each protocol has its own map. If the protocol is part of the key, Debian 12's nft adds a byte swap to the rule, which
+ * Linux 7.3 refuses.
+ */
+const MAPS = FAMILIES.flatMap(({ family, field }) =>
+  (['tcp', 'udp', 'sctp'] as const).map((protocol) => ({ name: `${family}_${protocol}`, family, field, protocol })),
+);
 
-const commentOf = (family: string): string => `marks ${family} packets of virtual services`;
+const commentOf = (mapName: string): string => `marks ${mapName} packets of virtual services`;
 const chainText = (hook: string, type: string, priority: number, policy: string, rules: readonly string[]): string =>
   `${hook} ${type} ${priority} ${policy}: ${rules.join(', ')}`;
-const CHAINS = HOOKS.map((hook) =>
+/** The chains of an unmodified table. */
+export const MARKING_CHAINS = HOOKS.map((hook) =>
   chainText(
     hook,
     'filter',
@@ -40,8 +48,9 @@ const CHAINS = HOOKS.map((hook) =>
   ),
 );
 
-const textOf = ({ address, protocol, from, to, mark }: PacketMark): string =>
-  `${canonicalAddress(address)} . ${protocol} . ${from === to ? from : `${from}-${to}`} : ${mark}`;
+const renderElement = ({ address, from, to, mark }: PacketMark): string =>
+  `${canonicalAddress(address)} . ${from === to ? from : `${from}-${to}`} : ${mark}`;
+const textOf = (mark: PacketMark): string => `${mark.protocol} ${renderElement(mark)}`;
 
 /**
  * Plans either nothing or a rewrite of the whole table. The kernel applies it atomically, so no packet sees half of it.
@@ -52,7 +61,7 @@ export function planPacketMarks(desired: readonly PacketMark[], observed: Markin
   }
   const write = (reason: string): MarkingStep[] => [{ kind: 'write-marks', marks: desired, reason }];
   if (observed === null) return write('the packets of services with several ports are not marked');
-  if (!isSameSet(CHAINS, observed.chains)) return write('the packet marking rules were modified');
+  if (!isSameSet(MARKING_CHAINS, observed.chains)) return write('the packet marking rules were modified');
   if (isSameSet(desired.map(textOf), observed.marks.map(textOf))) return [];
   return write('the set of packets to mark has changed');
 }
@@ -74,14 +83,16 @@ export function renderMarkingStep(step: MarkingStep): string {
   // `delete` fails if the table is missing, while `add` accepts an existing table, so add it first.
   const away = `add table inet ${MARKING_TABLE}\ndelete table inet ${MARKING_TABLE}\n`;
   if (step.kind === 'remove-marks') return away;
-  const maps = MAPS.map(({ name, field }) => {
-    const own = step.marks.filter(({ address }) => familyOf(address) === name).map(textOf);
+  const maps = MAPS.map(({ name, family, field, protocol }) => {
+    const own = step.marks
+      .filter((one) => familyOf(one.address) === family && one.protocol === protocol)
+      .map(renderElement);
     const elements = own.length === 0 ? '' : `    elements = { ${own.join(', ')} }\n`;
-    return `  map ${name} {\n    typeof ${field} daddr . meta l4proto . th dport : meta mark\n    flags interval\n${elements}  }\n`;
+    return `  map ${name} {\n    typeof ${field} daddr . th dport : meta mark\n    flags interval\n${elements}  }\n`;
   });
   const rules = MAPS.map(
-    ({ name, field }) =>
-      `    meta mark 0 meta mark set ${field} daddr . meta l4proto . th dport map @${name} comment "${commentOf(name)}"\n`,
+    ({ name, field, protocol }) =>
+      `    meta l4proto ${protocol} meta mark 0 meta mark set ${field} daddr . th dport map @${name} comment "${commentOf(name)}"\n`,
   ).join('');
   const chains = HOOKS.map(
     (hook) => `  chain ${hook} {\n    type filter hook ${hook} priority ${MANGLE}; policy accept;\n${rules}  }\n`,
@@ -89,17 +100,11 @@ export function renderMarkingStep(step: MarkingStep): string {
   return `${away}table inet ${MARKING_TABLE} {\n${maps.join('')}${chains.join('')}}\n`;
 }
 
-const protocolJson = z.union([
-  z.enum(['tcp', 'udp', 'sctp']),
-  z.literal(6).transform(() => 'tcp' as const),
-  z.literal(17).transform(() => 'udp' as const),
-  z.literal(132).transform(() => 'sctp' as const),
-]);
 const portsJson = z.union([
   z.number().transform((port): [number, number] => [port, port]),
   z.object({ range: z.tuple([z.number(), z.number()]) }).transform(({ range }) => range),
 ]);
-const elementJson = z.tuple([z.object({ concat: z.tuple([z.string(), protocolJson, portsJson]) }), z.number()]);
+const elementJson = z.tuple([z.object({ concat: z.tuple([z.string(), portsJson]) }), z.number()]);
 const listingJson = z.object({
   nftables: z.array(
     z.object({
@@ -128,18 +133,19 @@ export function parseMarkingTable(text: string): MarkingTable {
       const { name, type = '', hook = name, prio = 0, policy = '' } = chain;
       const own = rules
         .filter((rule) => rule.chain === name)
-        .map(({ comment }) => comment ?? 'a rule of somebody else');
+        .map(({ comment }) => comment ?? 'a rule of another program');
       return [chainText(hook, type, prio, policy, own)];
     }),
-    marks: nftables.flatMap(({ map }) => (map?.elem ?? []).map(markOf)),
+    marks: nftables.flatMap(({ map }) => map?.elem?.map((element) => markOf(element, map.name)) ?? []),
   };
 }
 
-function markOf(element: unknown): PacketMark {
+function markOf(element: unknown, mapName: string): PacketMark {
+  const protocol = MAPS.find(({ name }) => name === mapName)?.protocol;
   const parsed = elementJson.safeParse(element);
   // We never write such an element, so return a value that matches no desired mark.
-  if (!parsed.success) return { address: '', protocol: 'tcp', from: 0, to: 0, mark: 0 };
+  if (!parsed.success || protocol === undefined) return { address: '', protocol: 'tcp', from: 0, to: 0, mark: 0 };
   const [{ concat }, mark] = parsed.data;
-  const [address, protocol, [from, to]] = concat;
+  const [address, [from, to]] = concat;
   return { address, protocol, from, to, mark };
 }

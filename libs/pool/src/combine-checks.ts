@@ -17,8 +17,9 @@ export function combineChecks(
     return { state: 'unchecked', reason: 'this server has no health check', since: unaskedSince, checks };
   }
   if (checks.length === 1) return { state: first.state, reason: first.reason, since: first.since, checks };
-  const of = (state: ObservedCheck['state']): ObservedCheck[] => checks.filter((check) => check.state === state);
-  const deciding = combine === 'all' ? of('down') : of('up');
+  const filterByState = (state: ObservedCheck['state']): ObservedCheck[] =>
+    checks.filter((check) => check.state === state);
+  const deciding = combine === 'all' ? filterByState('down') : filterByState('up');
   const opposite = combine === 'all' ? 'up' : 'down';
   if (deciding.length > 0) {
     return {
@@ -28,7 +29,7 @@ export function combineChecks(
       checks,
     };
   }
-  const rest = of(opposite);
+  const rest = filterByState(opposite);
   if (rest.length < checks.length) {
     const waiting = checks.filter(({ state }) => state === 'unknown');
     const reason = `${counted(waiting.length, 'check')} of ${checks.length} without a result yet`;

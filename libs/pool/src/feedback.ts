@@ -38,13 +38,13 @@ const GAIN = 0.5;
 const HEADROOM_ALIKE = 0.04;
 const HEADROOM_IDLE = 0.9;
 
-/** One server's node load, which is null if the node does not report it, and its current percentage. */
+/** The load of a server's node (null if unreported), and the percentage of its weight that the server has now. */
 export interface Compared {
   readonly load: NodeLoad | null;
   readonly percent: number;
 }
 
-/** The target percentage of a server, and the figures behind it. */
+/** The percentage of its weight that a server should get, and the figures behind it. */
 export interface Aim {
   readonly percent: number;
   /** How busy this node and the average node are, in per cent. Null if the node does not report its load. */

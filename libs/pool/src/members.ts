@@ -14,7 +14,7 @@ export interface Member {
   readonly present: IpvsRealServer | undefined;
   /** The server's state from the previous decision. Undefined if its endpoint has changed since. */
   readonly last: ServerMemory | undefined;
-  /** The server is enabled and has a weight, so it counts towards quorum, watermarks and panic. */
+  /** The server is enabled and has a weight, so it counts towards quorum, watermarks and the panic threshold. */
   readonly isEligible: boolean;
   readonly isHealthy: boolean;
   /** Explains the conclusion from the probes. `what` stays the same while the state does. */
@@ -44,7 +44,7 @@ export function healthOf(
 }
 
 /**
- * Returns how many healthy servers passive checks must leave: at least one, and enough to keep the pool out of panic.
+ * Returns how many healthy servers passive checks must leave: at least one, and enough to meet the panic threshold.
  */
 export function leastHealthy(total: number, panicPercent: number): number {
   return Math.max(1, Math.ceil((total * panicPercent) / 100));
@@ -118,7 +118,10 @@ function unproven({ present, last }: Seen, { kernel }: PoolInput): HealthDecisio
     : judged(true, 'no other server is available, so this one gets traffic until a check fails');
 }
 
-/** Ejects servers that fail passive checks, but always leaves enough to keep the pool out of panic. */
+/**
+ * Ejects servers that fail passive checks, but never so many that the pool enters panic mode, in which it ignores
+ * health and uses all servers.
+ */
 function withEjections(members: readonly Member[], { ejected, nowMs, service }: PoolInput): Member[] {
   const eligible = members.filter(({ isEligible }) => isEligible);
   const healthy = eligible.filter(({ isHealthy }) => isHealthy).length;

@@ -74,7 +74,7 @@ export function soonest(times: readonly (number | null)[]): number | null {
 
 const fullWeight = (member: Member, scale: number): number => inKernelRange(member.server.config.weight * scale);
 
-/** Gives the full weight, as in panic. A running slow start keeps its start time, so that it still ends on schedule. */
+/** Gives the full weight, whatever the health. A running slow start keeps its start time, so it ends on schedule. */
 function inFull(member: Member, scale: number): Ramping {
   const startMs = member.isHealthy ? (member.last?.rampStartMs ?? null) : null;
   return { member, weight: fullWeight(member, scale), startMs, link: null, nextInMs: null };

@@ -18,7 +18,7 @@ export function weightScale(wantedWeights: readonly number[], isMoving: boolean)
   return isMoving && wantedWeights.every((weight) => weight < COARSE_BELOW) ? FINE_SCALE : 1;
 }
 
-/** At most this many kernel writes for one slow start. */
+/** A slow start raises the weight in at most this many steps, because each step is a write to the kernel. */
 const RAMP_STEPS_MAX = 60;
 const STEP_MIN_MS = 1000;
 

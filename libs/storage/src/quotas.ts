@@ -27,15 +27,15 @@ export function parseQuotas(csv: string): ProjectUse[] {
   const head = lines[at] ?? [];
   return lines.slice(at + 1).flatMap((line) => {
     const projectId = Number(/^#(\d+)$/.exec(line[0] ?? '')?.[1] ?? Number.NaN);
-    const of = (column: string): number => Number(line[head.indexOf(column)] ?? 0);
+    const readColumn = (column: string): number => Number(line[head.indexOf(column)] ?? 0);
     if (at < 0 || Number.isNaN(projectId)) return [];
     return [
       {
         projectId,
-        limitKib: of('BlockHardLimit'),
-        limitFiles: of('FileHardLimit'),
-        usedKib: of('BlockUsed'),
-        usedFiles: of('FileUsed'),
+        limitKib: readColumn('BlockHardLimit'),
+        limitFiles: readColumn('FileHardLimit'),
+        usedKib: readColumn('BlockUsed'),
+        usedFiles: readColumn('FileUsed'),
       },
     ];
   });

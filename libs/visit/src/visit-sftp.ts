@@ -23,5 +23,5 @@ export async function visitSftp({ virtualIp, port, ownAddresses = addressesHere(
   socket.destroy();
   return fault === null
     ? { state: 'up', reason: `${what}: the server answers.` }
-    : { state: 'down', reason: `${what}: ${fault}. Check the firewalls on the way.` };
+    : { state: 'down', reason: `${what}: ${fault}. Check the firewalls between this host and the nodes.` };
 }

@@ -46,7 +46,7 @@ export const E2E_COVERS = {
   'test/e2e/monitoring': [...manager('monitoring'), ...cli('commands/monitoring'), 'libs/notify'],
   'test/e2e/nodes': [...manager('membership'), ...cli('commands/nodes'), ...agent('join'), 'libs/join-key'],
   'test/e2e/redundancy': [
-    ...manager('redundancy'),
+    ...manager('redundancy', 'high-availability', 'setup'),
     ...cli('commands/redundancy'),
     ...agent('redundancy'),
     'libs/redundancy',

@@ -135,6 +135,8 @@ export const TIERS = [
   installation('install-pairs', 'a director pair and a manager pair under systemd', 'director-pair', 'manager-pair'),
   installation('install-shutdown', 'updates of programs and a clean shutdown under systemd', 'shutdown'),
   installation('install-hosting', 'PHP, databases, SFTP and cron jobs under systemd', 'hosting'),
+  installation('install-guides', "the guides' commands for apt and systemd", 'former-balancers', 'guides', 'checkout'),
+  installation('install-rolling', 'rolling reboots and a rolling upgrade under systemd', 'rolling'),
   {
     name: 'whole-cluster',
     what: 'two servers that do everything, through power cuts, reboots and upgrades',

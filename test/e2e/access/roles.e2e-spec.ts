@@ -69,6 +69,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   schedulers: 'services',
   capabilities: 'services',
   'rolling-run': 'cluster',
+  'high-availability': 'cluster',
   'check-trials': 'services',
   'service-templates': 'services',
   imports: 'services',

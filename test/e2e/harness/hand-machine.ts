@@ -36,7 +36,7 @@ export class HandMachine {
   private readonly workers: Worker[] = [];
   private database: Promise<TestDatabase> | undefined;
 
-  private constructor(
+  constructor(
     readonly id: string,
     readonly name: string,
     readonly password: string,

@@ -39,11 +39,11 @@ const RESULTS: Partial<Record<CommandType, object>> = {
   'mail.examine-cpanel': CPANEL,
 };
 
-const observeRole = (id: string, isActive: boolean): ObservedWriterRole => ({
+const observeRole = (id: string, isActive: boolean, holderId: string | null): ObservedWriterRole => ({
   id,
   state: isActive ? 'active' : 'standby',
   since: QUEUED.at,
-  holderId: null,
+  holderId,
   epoch: 1,
   trouble: null,
   reason: '',
@@ -56,6 +56,8 @@ export class MailNode {
   readonly commands: { type: CommandType; payload: unknown }[] = [];
   document: MachineState | null = null;
   mailServer: ObservedMailServer = { state: 'standby', detail: '', queuedCount: null };
+  /** The holder of the role, as this node reports it. */
+  holderId: string | null = null;
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(readonly machine: HandMachine) {}
@@ -80,7 +82,9 @@ export class MailNode {
       const { mailServer, document } = node;
       const id = document?.sections?.mail?.id;
       const ofMail =
-        id === undefined ? {} : { mailServer, writerRoles: [observeRole(id, mailServer.state === 'serving')] };
+        id === undefined
+          ? {}
+          : { mailServer, writerRoles: [observeRole(id, mailServer.state === 'serving', node.holderId)] };
       return machine.report(redis, machine.machineReport({ ...facts, addresses: observed, ...ofMail }));
     };
     await machine.work(async ({ commandId, type, payload }) => {

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import {
   KNOWN_SECTIONS,
@@ -13,6 +13,7 @@ import {
 } from '#libs/contracts';
 import { hashDatabasePassword } from '#libs/pki';
 import { DatabaseWatch } from '../../../apps/manager/src/databases/status/database-watch.js';
+import { FailedInstallations } from '../../../apps/manager/src/databases/wordpress/failed-installations.js';
 import { DatabaseFamilies } from '../../../apps/manager/src/monitoring/metrics/database-families.js';
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
@@ -61,6 +62,9 @@ interface PlayedNode {
   report(change?: Partial<ObservedDatabaseServer>): Promise<void>;
 }
 const nodes: PlayedNode[] = [];
+const siteDumpOrders: unknown[] = [];
+let transferring = Promise.resolve();
+let installation: 'failed' | 'succeeded' = 'failed';
 let one: PlayedNode;
 let two: PlayedNode;
 
@@ -104,18 +108,29 @@ async function playNode(number: number): Promise<PlayedNode> {
       const healthy = { detail: '', version: '10.11-MariaDB', isProtected: false, freeBytes: 2 ** 40 };
       const server = { id: serverOn(node)?.id ?? '', state: 'serving' as const, ...healthy, sizes: [], troubles: [] };
       const databaseServers = [{ ...server, ...change }];
-      return machine.report(redis, machine.machineReport({ ...facts, hasEtcd: true, databaseServers }));
+      const mounted = { state: 'mounted', detail: '', since: new Date().toISOString() } as const;
+      const mounts = (node.document?.sections?.mounts ?? []).map(({ id }) => ({ id, ...mounted }));
+      return machine.report(redis, machine.machineReport({ ...facts, hasEtcd: true, databaseServers, mounts }));
     },
   };
   const results: Partial<Record<CommandType, object>> = {
     'addresses.ask': { answers: [] },
     'cpanel.examine': ACCOUNT,
+    'import.examine': {
+      folder: '/srv/imports',
+      sources: [{ name: 'wordpress.tar.gz', kind: 'archive', bytes: 1, changedAt: new Date().toISOString() }],
+      plan: null,
+    },
+    'database.site-dump': { file: '/srv/www/shop/dumps/shop_wp.sql.gz', notes: [] },
     'database.dump': { file: '/srv/imports/shop_wp.sql.gz', bytes: 10 },
     'database.import': { previousDump: null, notes: ['DEFINER clauses were removed.'] },
   };
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') node.document = machineState.parse((payload as { state: unknown }).state);
-    await machine.answer(redis, commandId, results[type] === undefined ? {} : { result: results[type] });
+    if (type === 'database.site-dump') siteDumpOrders.push(payload);
+    if (type.startsWith('database.')) await transferring;
+    if (type === 'wordpress.install') await machine.answer(redis, commandId, { outcome: installation });
+    else await machine.answer(redis, commandId, results[type] === undefined ? {} : { result: results[type] });
   });
   nodes.push(node);
   return node;
@@ -260,6 +275,69 @@ describe('a database', () => {
     expect(await cli('sites databases import shop shop_wp old.sql --wait')).toContain('DEFINER clauses were removed');
     const path = `/databases/${(await listDatabases('shop'))[0]?.id}/import`;
     expect((await admin.post(path, { file: '../old.sql' })).text).toContain('without a path');
+  });
+
+  it("is dumped and imported in the site's directory by the holder of a grant", async () => {
+    const reporting = setInterval(() => void one.report(), 1000);
+    onTestFinished(() => clearInterval(reporting));
+    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    const path = `/databases/${(await listDatabases('shop'))[0]?.id}/site-dumps/import`;
+    const order = { user: 'anna', password: PASSWORD, file: 'old.sql' };
+    const imported = await customer.post(path, order, { prefer: 'wait=30' });
+    expect(imported.body).toMatchObject({ operation: { state: 'succeeded' } });
+    expect(siteDumpOrders.at(-1)).toMatchObject({ ...order, site: 'shop', database: 'shop_wp' });
+    expect(await cli('sites databases dump shop shop_wp --database-user anna --wait')).toContain('/shop/dumps/');
+    expect((await customer.post(path, { ...order, user: 'bert' })).text).toContain('not a database user of this site');
+    expect((await customer.post(path, { ...order, file: '../old.sql' })).text).toContain('without a path');
+    await manager.query(`UPDATE access_grant SET resource_id = '${siteIds.blog}'`);
+    const foreign = await customer.post(path, order);
+    await manager.query(`UPDATE access_grant SET resource_id = '${siteIds.shop}'`);
+    expect(foreign.status).toBe(403);
+    for (const table of ['command', 'operation', 'audit_entry'])
+      expect(JSON.stringify(await manager.query(`TABLE ${table}`)), table).not.toContain(PASSWORD);
+  });
+
+  it.each([
+    ['import', 'site-dumps/import'],
+    ['site-dumps/import', 'import'],
+  ])('refuses, during its %s, its %s', async (first, second) => {
+    const reporting = setInterval(() => void one.report(), 1000);
+    transferring = new Promise((resolve) =>
+      onTestFinished(async () => {
+        resolve();
+        const open = `SELECT id FROM command WHERE type LIKE 'database.%' AND state IN ('pending', 'sent')`;
+        await vi.waitFor(async () => expect(await manager.query(open)).toEqual([]), PATIENT);
+        clearInterval(reporting);
+      }),
+    );
+    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    const id = (await listDatabases('shop'))[0]?.id;
+    const begin = (path: string) =>
+      admin.post(`/databases/${id}/${path}`, {
+        file: 'old.sql',
+        ...(path !== 'import' && { user: 'anna', password: PASSWORD }),
+      });
+    expect((await begin(first)).status).toBe(202);
+    expect((await begin(second)).text).toContain('is being dumped, imported or restored');
+  });
+
+  it('gets WordPress, whose cron job stays only if an installation has succeeded', async () => {
+    const reporting = setInterval(() => void one.report(), 1000);
+    onTestFinished(() => clearInterval(reporting));
+    const login = { database: 'shop_wp', databaseUser: 'anna', databasePassword: PASSWORD };
+    const order = { ...login, source: 'wordpress.tar.gz', adminEmail: 'owner@shop.example', adminPassword: PASSWORD };
+    const listJobsAfter = async (...outcomes: (typeof installation)[]) => {
+      for (const outcome of outcomes) {
+        installation = outcome;
+        const answer = await admin.post(`/sites/${siteIds.shop}/wordpress`, order, { prefer: 'wait=30' });
+        expect(answer.body).toMatchObject({ operation: { state: outcome } });
+      }
+      // The manager's own turn may remove the job first.
+      await Promise.allSettled([manager.app.get(FailedInstallations, { strict: false }).work()]);
+      return manager.query(`SELECT name FROM site_object WHERE kind = 'cron-job'`);
+    };
+    expect(await listJobsAfter('failed')).toEqual([]);
+    expect(await listJobsAfter('failed', 'succeeded', 'failed')).toEqual([{ name: 'wp-cron' }]);
   });
 
   it('is exported, and applied again without a change', async () => {
@@ -434,5 +512,15 @@ describe('a database service', () => {
     expect((await admin.call('delete', `/database-services/${object.id}`, ANY)).text).toContain(
       'has the data of removed databases',
     );
+  });
+});
+
+describe('an app server', () => {
+  it('learns the addresses of the others once the cluster has a second store', async () => {
+    expect(one.document?.sections?.sites?.peerAddresses).toBeUndefined();
+    await accepted(
+      admin.post('/stores', { name: 'more', spec: { kind: 'external', servers: ['10.77.0.41'], path: '/www' } }),
+    );
+    await expect.poll(() => one.document?.sections?.sites?.peerAddresses, PATIENT).toEqual(['10.77.0.12']);
   });
 });

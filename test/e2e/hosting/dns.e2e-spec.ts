@@ -155,6 +155,7 @@ describe('the DNS service', () => {
     );
     await expectAnswer('health.directorate.invalid TXT', '"serving"');
     expect([first.document?.roles, web.document?.sections?.dns]).toEqual([[], undefined]);
+    expect(await succeed('redundancy', 'what-if', 'dns-1')).toMatch(/dns-udp-192-0-2-53 +degraded/);
   });
 });
 

@@ -2,9 +2,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { matchesPasswordHash } from '#libs/uploads';
+import { MachineQuestions } from '../../../apps/manager/src/fleet/commands/machine-questions.js';
 import { MailServiceWatch } from '../../../apps/manager/src/mail/status/mail-service-watch.js';
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
 import { MailFamilies } from '../../../apps/manager/src/monitoring/metrics/mail-families.js';
+import { SYSTEM_ACTOR } from '../../../apps/manager/src/platform/actor/system-actor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { CPANEL, FOREIGN_HASH, MailNode, QUEUED } from '../harness/mail-node.js';
 import { TestManager } from '../harness/manager.js';
@@ -130,6 +132,11 @@ describe('the mail service', () => {
     expect(await readStatus(`/mail-services/${ids.service}`)).toMatchObject({ state: 'up', holder: 'node-1' });
   });
 
+  it('is named by the what-if of its nodes', async () => {
+    for (const node of [one, two]) node.holderId = one.machine.id;
+    await expect.poll(() => cli('redundancy what-if node-1'), PATIENT).toContain('mail-main');
+  });
+
   it('shows its queue and its logs to operators only, and stores neither', async () => {
     expect(await cli('sites mail-services queue')).toMatch(/4Zq8Xk2Jt9z1xyQ .*secret@example\.org +Connection refused/);
     expect(await cli('sites mail-services trace secret@')).toMatch(
@@ -146,6 +153,19 @@ describe('the mail service', () => {
       JSON.stringify(await manager.query('SELECT outcome FROM command UNION ALL SELECT result FROM operation')),
     ).not.toContain('secret@example');
   });
+
+  it('keeps an answer secret that arrives after the request has given up', async () => {
+    const question = { type: 'mail.examine-cpanel' as const, payload: { source: 'late.tar.gz', domains: [] } };
+    const terms = { machineId: one.machine.id, machineName: 'node-1', kind: 'late', title: 'Ask', step: 'Ask' };
+    const questions = manager.app.get(MachineQuestions, { strict: false });
+    await Promise.allSettled([questions.queryNode(SYSTEM_ACTOR, { ...question, ...terms, patienceMs: 0 })]);
+    const read = () =>
+      manager.query(
+        `SELECT o.state, result, outcome FROM operation o JOIN command ON operation_id = o.id WHERE kind = 'late'`,
+      );
+    await expect.poll(read).toMatchObject([{ state: 'succeeded' }]);
+    expect(JSON.stringify(await read())).not.toContain(FOREIGN_HASH);
+  });
 });
 
 describe('a mail domain', () => {
@@ -158,6 +178,19 @@ describe('a mail domain', () => {
     expect((await customer.patch(`/mail-domains/${ids.domain}`, { spec: { acceptsMail: false } })).status).toBe(403);
     expect((await customer.post(`/mail-domains/${ids.domain}/examine`, {})).body).toMatchObject({ isDelivered: true });
     await expect.poll(() => one.document?.sections?.sites?.served[0]?.mailDomains, PATIENT).toEqual(['shop.example']);
+  });
+
+  it('keeps other sites from getting a domain above it later', async () => {
+    const setDomains = (id: string, ...domains: string[]) => admin.patch(`/sites/${id}`, { spec: { domains } });
+    const refusal = 'The mail domain eu.corp.example would be below corp.example';
+    await accepted(setDomains(ids.shop, 'shop.example', 'eu.corp.example'));
+    await cli('sites mail-domains add shop eu.corp.example');
+    expect((await admin.post('/sites', { spec: { domains: ['corp.example'] } })).text).toContain(refusal);
+    expect((await setDomains(ids.blog, 'blog.example', 'corp.example')).text).toContain(refusal);
+    await accepted(setDomains(ids.shop, 'shop.example'));
+    await accepted(setDomains(ids.blog, 'blog.example', 'corp.example'));
+    expect((await setDomains(ids.shop, 'shop.example', 'eu.corp.example')).text).toContain(refusal);
+    await cli('sites mail-domains remove shop eu.corp.example');
   });
 
   it("adds its records to the site's zone, where the owner's MX and SPF records win", async () => {

@@ -27,6 +27,7 @@ let database: PlayedNode;
 let path: string;
 let working = Promise.resolve();
 let usedBytes = 0;
+let backedUpAt = '2020-01-01T00:00:00.000Z';
 const endings: (() => unknown)[] = [];
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
@@ -41,12 +42,12 @@ async function readAlarm(): Promise<string> {
 function listBackups(payload: unknown): object {
   const { store, databaseIds } = siteParts.parse(payload);
   const databases = Object.fromEntries(databaseIds.map((id) => [id, ['2026-12-20']]));
-  return { files: store === null ? [] : ['2026-12-20', '2026-12-19'], databases };
+  return { files: store === null ? [] : ['2026-12-20', '2026-12-19'], databases, times: { '2026-12-20': backedUpAt } };
 }
 
 async function playNode(name: string, role: MachineRole, address: string): Promise<PlayedNode> {
   const machine = await HandMachine.join(manager, stores, name, [role]);
-  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS] };
+  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
   await manager.query(
     `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '[{"address": "${address}", "prefixLength": 24}]' WHERE id = '${machine.id}'`,
   );
@@ -102,6 +103,8 @@ beforeAll(async () => {
   admin = await manager.logIn();
   storage = await playNode('storage-1', 'storage', '10.77.0.11');
   database = await playNode('db-1', 'app-server', '10.77.0.12');
+  // The mail service needs three voters.
+  await playNode('node-3', 'app-server', '10.77.0.13');
   await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
   await cli('login');
   await cli('addresses add 192.0.2.80');
@@ -149,6 +152,49 @@ describe('the backups of a site', () => {
     ]);
     const databaseIds = database.document?.sections?.databaseServers?.[0]?.databases.map(({ id }) => id);
     expect(database.orders.splice(0)).toMatchObject([{ store: null, databaseIds, backup: '2026-12-20' }]);
+  });
+
+  it('bring back DNS records and deleted mail addresses, but no old password of a mailbox that exists', async () => {
+    const restore = (flags: string) => cli(`sites backups restore shop 2026-12-20 --no-databases ${flags}`);
+    const readSpecs = async () => {
+      const rows = await manager.query<{ key: string; spec: object }>(
+        `SELECT kind || ' ' || name AS key, spec FROM site_object`,
+      );
+      return Object.fromEntries(rows.map(({ key, spec }) => [key, spec]));
+    };
+    expect(await restore('--mail --zones --dry-run')).toContain('the oldest revision that is kept is newer');
+    await cli('nodes update db-1 --roles app-server,mail');
+    await cli('sites mail-services add main --host-name mail.hosting.example --address 10.77.0.25 --store main');
+    await cli(
+      'sites dns-services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net',
+    );
+    await cli('sites dns add shop shop.example --dnssec');
+    await cli('sites mail-domains add shop shop.example');
+    for (const name of ['ada', 'bob']) await cli(`sites mailboxes add shop ${name}@shop.example`);
+    const before = await readSpecs();
+    backedUpAt = new Date().toISOString();
+    await cli('sites dns add-record shop shop.example @ TXT wrong');
+    await cli('sites mailboxes remove shop ada@shop.example');
+    await cli('sites mailboxes update shop bob@shop.example --password');
+    const changed = await readSpecs();
+    const restored = { ...before, 'mailbox bob@shop.example': changed['mailbox bob@shop.example'] };
+
+    expect(await restore('--mail --zones --dry-run')).toMatch(
+      /Restore the mailbox ada@[^]*Restore the DNS zone shop\.example/,
+    );
+    await restore('--wait');
+    expect(await readSpecs()).toEqual(changed);
+    await restore('--mail --zones --wait');
+    expect(await readSpecs()).toEqual(restored);
+    await cli('sites dns remove shop shop.example');
+    await restore('--no-files --zones --wait');
+    expect(await readSpecs()).toEqual(restored);
+    await restore('--no-files --mail --discard-damaged --wait');
+    expect(storage.orders.splice(0)).toMatchObject([
+      { restores: 'pages', discardsDamaged: false },
+      { restores: 'pages-and-mail' },
+      { restores: 'mail', discardsDamaged: true },
+    ]);
   });
 
   it('are made on request under one name, one at a time', async () => {

@@ -11,7 +11,7 @@ import { createKeyAndCsr } from '#libs/pki';
 import { run } from '../../../apps/cli/src/run.js';
 import { ClusterCertificates } from '../../../apps/manager/src/fleet/certificates/cluster-certificates.js';
 import { TrafficCollector } from '../../../apps/manager/src/hosting/logs/traffic-collector.js';
-import { mergeOldDays } from '../../../apps/manager/src/hosting/logs/traffic-rows.js';
+import { mergeOldDays, readCurrentMonth } from '../../../apps/manager/src/hosting/logs/traffic-rows.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Log } from '../../../apps/node-agent/src/shared/log.js';
@@ -175,6 +175,8 @@ describe('the traffic of a site', () => {
     expect([days.length, days.filter(({ requests }) => requests > 0)]).toEqual([31, [{ period: day, ...counted }]]);
     expect(months).toEqual([{ period: day.slice(0, 7), ...counted }]);
     expect(await directorate('sites', 'traffic', 'shop')).toMatch(new RegExp(`${day.slice(0, 7)} +3 `));
+    const month = await readCurrentMonth(manager.app.get(Transactor, { strict: false }).reader, new Date(NOON_MS));
+    expect(month).toContainEqual({ id: ids.shop, site: 'shop', ...counted });
   });
 
   it('keeps its monthly totals when old days are merged', async () => {

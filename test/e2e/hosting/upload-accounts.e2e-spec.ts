@@ -165,6 +165,16 @@ describe('an upload account', () => {
     expect(await alarmsAfter({ uploadServers: [{ protocol: 'sftp', fault: null }] }, 'accepts logins')).toBe('[]');
   });
 
+  it('warns the user who saves it while an app server has no ProFTPD', async () => {
+    const readHint = async (fault: string | null) => {
+      await report({ uploadServers: [{ protocol: 'sftp', fault }] });
+      const account = { site: 'shop', name: 'second', spec: { password: PASSWORD } };
+      return ((await admin.post('/upload-accounts?dryRun=true', account)).body as { hint?: string }).hint;
+    };
+    await expect.poll(() => readHint('ProFTPD is not installed')).toMatch(/proftpd-core.*node-1: ProFTPD is not/);
+    await expect.poll(() => readHint(null)).toBeUndefined();
+  });
+
   it("counts in the cluster's health", async () => {
     const readPart = async (fault: string | null) => {
       await report({ uploadServers: [{ protocol: 'sftp', fault }] });

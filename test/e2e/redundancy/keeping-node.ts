@@ -110,7 +110,7 @@ export class KeepingNode {
       store,
       clock: systemClock,
       gate: { guard: done, carry, open: () => undefined, shut: () => undefined, announce: done },
-      drivers: { identity: driver, store: driver },
+      drivers: { identity: driver, store: driver, manager: driver, database: driver },
       aloneBy: () => this.aloneBy,
       gapMs: (_role, from) => (from === null ? null : 120),
     });
@@ -124,6 +124,11 @@ export class KeepingNode {
       JSON.stringify({ ...AGENT, links: [] }),
     ];
     await manager.query(`UPDATE machine SET addresses = '${addresses}', facts = '${facts}' WHERE id = '${machine.id}'`);
+    return KeepingNode.connect(machine, address, arbiter);
+  }
+
+  /** Starts working as a node that the manager has already admitted. */
+  static async connect(machine: HandMachine, address: string, arbiter: LeaseStore): Promise<KeepingNode> {
     const node = new KeepingNode(machine, await machine.connect(), address, arbiter);
     await machine.work(async (envelope) => {
       const { commandId, type, payload } = envelope;

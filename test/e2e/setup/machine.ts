@@ -14,6 +14,7 @@ type Command = Parameters<CommandRunner['run']>[0];
 type Result = Awaited<ReturnType<CommandRunner['run']>>;
 
 const MANAGER = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));
+const AGENT = fileURLToPath(new URL('../../../dist/bundle/agent.mjs', import.meta.url));
 /** Stands in for the user `directorate` that the packages create. Any user of this host other than root would do. */
 const USER = 'redis';
 const TIMES = { stopTimeoutMs: 10_000, startTimeoutMs: 60_000 } as const;
@@ -59,7 +60,8 @@ export class InstalledMachine {
       'DIRECTORATE_MANAGER_ADDRESSES=192.0.2.10,10.77.0.1',
     ].join('\n');
     const commands: CommandRunner = { run: (command) => machine.run(command) };
-    const site = { settingsDir: join(dir, 'etc'), stateDir, runDir, commands, now: () => new Date() };
+    const environment = { DIRECTORATE_CLI_CONFIG: join(dir, 'cli.yaml') };
+    const site = { settingsDir: join(dir, 'etc'), stateDir, runDir, commands, environment, now: () => new Date() };
     const machine = new InstalledMachine(dir, site, apiPort, user, postgresPort, settings);
     await machine.startPostgres();
     return machine;
@@ -98,6 +100,17 @@ export class InstalledMachine {
       const [as = '', name = '', dashes = '', psql = '', ...rest] = args;
       const place = ['-h', join(this.dir, 'sockets'), '-p', String(this.postgresPort)];
       return new SpawnRunner().run({ ...command, args: [as, name, dashes, psql, ...place, ...rest] });
+    }
+    if (program === 'directorate-agent') {
+      // The agent is installed, but does not run.
+      const settings = [`DIR=${this.dir}/agent`, 'ADDRESSES=127.0.0.1', `PORT=${await freePort()}`].map(
+        (one) => `DIRECTORATE_AGENT_${one}`,
+      );
+      return new SpawnRunner().run({
+        ...command,
+        program: 'env',
+        args: [...settings, process.execPath, AGENT, ...args],
+      });
     }
     if (program !== 'systemctl') throw new Error(`${program} is not on this machine`);
     const [verb = '', ...units] = args;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createApiClient, unwrap } from '#libs/api-client';
-import { readManagerConfig } from '#libs/config';
+import { readCliConfig, readManagerConfig } from '#libs/config';
 import { SpawnRunner } from '#libs/host';
 import { backUp } from '../../../apps/manager/src/backup/back-up.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
@@ -155,4 +155,45 @@ it('sets up a second manager, which stands by', async () => {
   } finally {
     await second.stop();
   }
+});
+
+describe('setup of one of two servers', () => {
+  let server: InstalledMachine;
+  beforeAll(async () => {
+    server = await InstalledMachine.prepare();
+  });
+  afterAll(() => server.stop());
+
+  it('refuses wrong options and a missing agent before it changes anything', async () => {
+    await expect(runOn(server, '--hosting', 'shop.example')).rejects.toThrow('needs an IP address');
+    await expect(runOn(server, '--hosting', '10.77.0.80', '--store-size', 'big')).rejects.toThrow('such as 50G');
+    await expect(runOn(server, '--hosting', '10.77.0.80', '--standby')).rejects.toThrow('only one of');
+    server.failing = 'directorate-agent';
+    await expect(runOn(server, '--standby')).rejects.toMatchObject({
+      hint: expect.stringContaining('Install the package') as string,
+    });
+    await expect(stat(server.site.settingsDir)).rejects.toThrow('ENOENT');
+  });
+
+  it('asks a standby nothing, and prints its join key', async () => {
+    expect((await runOn(server, '--standby')).text).toMatch(/^dk1\.\S+$/m);
+  });
+
+  it('logs root in for hosting, and reports an agent that does not answer', async () => {
+    await expect(runOn(server, '--quorum-ip', '10.77.0.1', '--hosting', '10.77.0.80')).rejects.toThrow(
+      /Add the node .*127\.0\.0\.1/,
+    );
+    const { url, token, caFile } = readCliConfig(server.site.environment ?? {});
+    expect(url).toBe(`https://10.77.0.1:${server.apiPort}`);
+    const api = createApiClient({
+      url: `https://127.0.0.1:${server.apiPort}`,
+      token,
+      caPem: await readFile(caFile ?? '', 'utf8'),
+    });
+    expect(unwrap(await api.GET('/api/v1/users/me')).body).toMatchObject({ name: 'root-cli' });
+  });
+
+  it('does not offer a manager with nodes as a standby', async () => {
+    await expect(runOn(server, '--standby')).rejects.toThrow('already manages a cluster');
+  });
 });

@@ -133,6 +133,8 @@ describe('gateways without their journal', () => {
       'SELECT DISTINCT body FROM sms.message WHERE is_doubled OR doubted_in IS NOT NULL ORDER BY 1',
     );
     expect([marked.flat(), provider.mostBinds]).toEqual([['forwarded', 'own', 'retried'], 1]);
+    // The client may know the id of either copy.
+    expect(await rows("SELECT is_doubled FROM sms.message WHERE body = 'retried'")).toEqual([[true], [true]]);
   });
 
   it('honour opt-outs from before and during the outage, and refuse when the spool is full', async (context) => {

@@ -1,7 +1,7 @@
+import { guideCommand } from '../../scenarios/support/guides.js';
 import { eventually, expect, expectEqual, waitUnless } from '../../scenarios/support/scenario.js';
 import { type Chapter, type Installation, runSteps } from '../support/installation.js';
 import { type Machine, visitor } from '../support/machine.js';
-import { guideCommand } from '../support/manual.js';
 import { QEMU } from '../support/qemu-boot.js';
 
 const VIRTUAL_IP = '10.77.0.84';
@@ -21,7 +21,7 @@ const LIMITS = ['256M', String(2 ** 30), '100000 100000'];
 
 /** Runs the command of a guide that begins with these words, and returns all that it prints. */
 const follow = (machine: Machine, guide: string, beginning: string): Promise<string> =>
-  machine.run(`exec 2>&1; ${guideCommand(guide, beginning).replaceAll('db-1', 'node-1')}`);
+  machine.run(`exec 2>&1; ${guideCommand(guide, beginning, { 'db-1': 'node-1' })}`);
 
 async function until<T>(what: string, check: () => Promise<T>): Promise<T> {
   const { value } = await eventually(what, LIMIT_MS, async () => ({ result: await check() }), 3000);

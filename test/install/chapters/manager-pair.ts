@@ -5,7 +5,7 @@ import { eventually, expectEqual, waitUnless } from '../../scenarios/support/sce
 import { CA_FILE, type Chapter, type Installation, PASSWORD } from '../support/installation.js';
 import { type Machine, SWITCH_ADDRESS, visitor } from '../support/machine.js';
 
-const QUORUM_IP = '10.77.0.5';
+export const QUORUM_IP = '10.77.0.5';
 const BOARD = fileURLToPath(new URL('../../scenarios/programs/board.js', import.meta.url));
 const SMS_PASSWORD = 'secret-8';
 const NIGHTLY = 'systemctl start directorate-backup directorate-init';
@@ -18,7 +18,7 @@ const logIn = (machine: Machine): Promise<unknown> =>
     machine.run(`directorate --url https://${QUORUM_IP}:7443 --ca-file ${CA_FILE} login`, { stdin: `${PASSWORD}\n` }),
   );
 
-const untilPair = (state: Schemas['ManagerPairView']['status']['state'], holder: Machine): Promise<unknown> =>
+export const untilPair = (state: Schemas['ManagerPairView']['status']['state'], holder: Machine): Promise<unknown> =>
   until(`the pair is ${state} on ${holder.name}`, async () => {
     const text = await holder.run('directorate manager-pair status -o json');
     const { status } = JSON.parse(text) as Schemas['ManagerPairView'];
@@ -26,7 +26,7 @@ const untilPair = (state: Schemas['ManagerPairView']['status']['state'], holder:
     waitUnless(status.state === state && isHeld, text);
   });
 
-async function found(installation: Installation): Promise<void> {
+export async function found(installation: Installation): Promise<void> {
   const {
     manager: first,
     nodes: [second],
@@ -58,7 +58,7 @@ async function testFence({ manager, nodes: [{ name }] }: Installation): Promise<
   }
 }
 
-async function addWitnessAndGateway({ manager, nodes: [, third] }: Installation): Promise<void> {
+export async function addWitnessAndGateway({ manager, nodes: [, third] }: Installation): Promise<void> {
   await third.run('apt install etcd-server && systemctl disable --now etcd');
   await manager.run(`directorate nodes update ${third.name} --roles app-server,witness,sms`);
   await manager.run('directorate sms accounts add shop --senders Shop', { stdin: `${SMS_PASSWORD}\n` });
@@ -72,7 +72,7 @@ async function addWitnessAndGateway({ manager, nodes: [, third] }: Installation)
   await third.run('pgrep --uid etcd && pgrep --uid directorate-sms');
 }
 
-const sendSms = (gateway: Machine): Promise<unknown> =>
+export const sendSms = (gateway: Machine): Promise<unknown> =>
   until('the gateway takes a message', () =>
     gateway.run(`curl -fsS --user shop:${SMS_PASSWORD} http://${gateway.address}:9180/messages --json @-`, {
       stdin: JSON.stringify({ to: '+447700900123', text: 'Hello' }),

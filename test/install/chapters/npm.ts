@@ -11,10 +11,10 @@ const INSTALL = command('npm install -g');
 const MOST_MB = 60;
 const LIMIT_MS = 900_000;
 /** The time limit for the build, which includes npm installing all build dependencies. */
-const BUILD_LIMIT_MS = 2_400_000;
+export const BUILD_LIMIT_MS = 2_400_000;
 const host = new Runner(new LocalPrograms());
 /** Passes on this host's settings for proxies, certificates and the npm registry. */
-const ENVIRONMENT = Object.fromEntries(
+export const ENVIRONMENT = Object.fromEntries(
   Object.entries(process.env).filter((entry): entry is [string, string] =>
     /^(npm_config_|node_extra_|ssl_|https?_proxy|no_proxy)/i.test(entry[0]),
   ),

@@ -14,6 +14,8 @@ const BESIDE = [
   'openssl',
   'openssh-server',
   'ufw',
+  'ldirectord',
+  'redis-server',
   'etcd-server',
   'fence-agents',
   'needrestart',
@@ -32,6 +34,13 @@ const BESIDE = [
   'keepalived',
   'mariadb-backup',
   'nginx-light',
+  'knot',
+  'postfix',
+  'dovecot-imapd',
+  'dovecot-pop3d',
+  'dovecot-lmtpd',
+  'dovecot-sieve',
+  'rspamd',
 ];
 
 type Say = (line: string) => void;

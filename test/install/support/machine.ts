@@ -210,11 +210,14 @@ export class Machine {
    * Disables the machine's port at the switch for a while. The machine's link stays up. The port is not removed from
    * the bridge, because it would then still answer for the switch's address.
    */
-  async unplugFor(ms: number): Promise<void> {
+  async unplugDuring(wait: () => Promise<unknown>): Promise<void> {
     const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.port, 'state'];
     await mustRun(host, [...setState, 'disabled']);
-    await sleep(ms);
-    await mustRun(host, [...setState, 'forwarding']);
+    await wait().finally(() => mustRun(host, [...setState, 'forwarding']));
+  }
+
+  unplugFor(ms: number): Promise<void> {
+    return this.unplugDuring(() => sleep(ms));
   }
 
   /** Shuts the machine down cleanly, as the first half of a reboot does. `boot` starts it again. */

@@ -12,10 +12,6 @@ const TYPED =
 const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] = [
   { command: 'npm start', why: 'the demo in a checkout, which the tests of the lab start' },
   { command: 'npm run package', why: 'makes the packages that are installed here' },
-  { command: 'adduser --system', why: 'in a checkout, with the npm registry, which these machines do not reach' },
-  { command: 'redis-server /etc/directorate/redis.conf', why: 'without packages; directorate-redis.service runs it' },
-  { command: 'node dist/apps/manager/src/main.js serve', why: 'without packages; the lab starts the manager so' },
-  { command: 'node dist/bundle/agent.mjs run', why: 'without packages; the lab starts agents so' },
   { command: 'directorate-agent run', why: 'directorate-agent.service runs it' },
   { command: 'directorate-agent take-over', why: 'for a moved disk: test/e2e/fleet' },
   { command: 'directorate nodes readmit NAME', why: 'for a node in quarantine: test/e2e' },
@@ -48,14 +44,6 @@ export function block(beginning: string): readonly string[] {
 export function command(text: string): (values?: Readonly<Record<string, string>>) => string {
   const found = use((one) => one === text, text);
   return (values = {}) => found.replaceAll(/\b[A-Z]{2,}\b/g, (word) => values[word] ?? word);
-}
-
-/** Returns the first command with this beginning from a how-to guide, of which a chapter runs only some commands. */
-export function guideCommand(page: string, beginning: string): string {
-  const lines = withoutRemarks(readFileSync(join(PROJECT, 'docs', page), 'utf8')).split(/\n */);
-  const found = lines.find((line) => line.startsWith(beginning));
-  if (found === undefined) throw new Error(`${page} has no command "${beginning}" any more.`);
-  return found;
 }
 
 function use(isMeant: (command: string) => boolean, text: string): string {

@@ -23,7 +23,7 @@ const MASKED_UNITS = [
 let fetched: Promise<UserModeLinux> | undefined;
 const fetchKernel = (): Promise<UserModeLinux> => (fetched ??= fetchUserModeLinux(host, join(INSTALL_STATE, '..')));
 
-/** Boots Debian's User-Mode Linux, which is fast enough for a manager but has only one CPU. */
+/** Boots User-Mode Linux, which is fast enough for a manager but has only one CPU. */
 export const USER_MODE_LINUX: BootMethod = {
   async prepareRoot({ root, address }) {
     const { modulesPath } = await fetchKernel();
@@ -56,6 +56,11 @@ export const USER_MODE_LINUX: BootMethod = {
       '--cpu-list',
       String(number % availableParallelism()),
       program,
+      'seccomp=on',
+      // User-Mode Linux 7.3 corrupts its memory when a process with an io_uring forks, as Node.js does.
+      'sysctl.kernel.io_uring_disabled=2',
+      // As in Debian's kernels. fsck and resize2fs need it.
+      'bdev_allow_write_mounted=1',
       `mem=${MEMORY}`,
       `uml_dir=${folder}`,
       `umid=${name}`,

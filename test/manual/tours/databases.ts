@@ -25,7 +25,7 @@ export const DATABASES: PageFixture = {
         await hosts.mustRun('db-1', startSshServer('db-1'));
         await hosts.mustRun(
           hosts.manager,
-          `echo '${hosts.cluster.agent({ name: 'db-1' }).spec.addresses[0]} db-1' >>/etc/hosts
+          `echo '${hosts.addressOf('db-1')} db-1' >>/etc/hosts
           ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cp ~/.ssh/id_ed25519.pub ~/.ssh/authorized_keys
           echo 'CREATE TABLE posts (title text);' | gzip >old.sql.gz`,
         );

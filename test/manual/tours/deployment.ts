@@ -1,5 +1,5 @@
 /** Each layout of deployment.md starts on fresh hosts. Pages that build on a layout follow it. */
-import { type PageFixture, PASSWORD, type Step, TOLERATE_SLOW_NODES, type Tour } from '../fixture.js';
+import { type PageFixture, PASSWORD, type Step, TOLERATE_SLOW_NODES, type Tour, VERIFY_SITE } from '../fixture.js';
 import { DATABASES } from './databases.js';
 import { SITE_BACKUPS } from './site-backups.js';
 
@@ -70,6 +70,13 @@ export const LAYOUTS: readonly Tour[] = [
     ],
   },
   {
+    name: 'one-replica',
+    network,
+    managers: ['store-1'],
+    hosts: { 'store-1': [], 'store-2': [], 'web-1': [] },
+    pages: followLayout('No single store'),
+  },
+  {
     name: 'two-gateways',
     network,
     managers: ['sms-1', 'sms-2'],
@@ -94,6 +101,6 @@ export const LAYOUTS: readonly Tour[] = [
     network,
     managers: ['core-1', 'core-2'],
     hosts: { 'core-1': [], 'core-2': [], 'web-1': [], 'web-2': [] },
-    pages: followLayout('Highly available hosting cluster', PAIR_STEPS),
+    pages: followLayout('Highly available hosting cluster', { ...PAIR_STEPS, ...VERIFY_SITE }),
   },
 ];

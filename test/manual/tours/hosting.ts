@@ -1,5 +1,6 @@
 import { writeCpanelSettings } from '../../scenarios/hosting/cpanel-backup.js';
-import { firstOf, PASSWORD, TOLERATE_SLOW_NODES, type Tour } from '../fixture.js';
+import { firstOf, PASSWORD, TOLERATE_SLOW_NODES, type Tour, VERIFY_SITE } from '../fixture.js';
+import { OUTSIDE, startServer } from '../outside.js';
 
 const INVITATION = '10.77.0.1:7443 --fingerprint 5f1c… --token dj_…';
 
@@ -15,6 +16,7 @@ export const SITES: Tour = {
         directorate stores add main --node node-1 --size 100G --wait
         directorate database-services add main --node node-2 --wait`,
       steps: {
+        ...VERIFY_SITE,
         'directorate sites import shop cpmove-shop': {
           before: async (hosts) => {
             await writeCpanelSettings('/srv/imports/cpmove-shop', {
@@ -45,6 +47,7 @@ export const SITES: Tour = {
 
 export const DNS: Tour = {
   name: 'dns',
+  hasResolver: true,
   network: '192.0.2',
   hosts: { 'node-1': ['director', 'storage', 'app-server'], 'node-2': ['app-server'] },
   pages: [
@@ -55,6 +58,16 @@ export const DNS: Tour = {
         directorate sites add shop.example --wait`,
       steps: {
         'directorate sites dns records': { shows: /^www +A .* 192\.0\.2\.80$/m },
+        'directorate sites dns check': {
+          before: (hosts) => {
+            const delegation = `--server=/shop.example/${hosts.addressOf('node-2')}`;
+            return hosts.mustRun(
+              OUTSIDE,
+              startServer(53, `dnsmasq --no-daemon --conf-file=/dev/null --no-resolv ${delegation}`),
+            );
+          },
+          shows: /is delegated to this cluster/,
+        },
         'directorate sites dns update shop shop.example --zone-file': {
           before: `echo '@ 1h IN MX 10 mail.example.net.' >shop.example.db`,
         },

@@ -1,4 +1,4 @@
-import { firstOf, PASSWORD, type Tour } from '../fixture.js';
+import { firstOf, PASSWORD, type Tour, VERIFY_SITE } from '../fixture.js';
 
 const REVISION = `directorate revisions list | awk 'NR == 2 { print $1 }'`;
 const FORMER_REVISION = `echo $(( $(${REVISION}) - 1 ))`;
@@ -63,12 +63,13 @@ export const OPERATION: Tour = {
         'directorate-agent setup': { on: 'lb-1' },
         'directorate events follow': { isEndless: true },
         'echo ': { on: 'node-1', isRepeated: true },
+        ...VERIFY_SITE,
       },
     },
     { page: 'access.md' },
     { page: 'php.md' },
     { page: 'outgoing-mail.md' },
-    { page: 'uploads.md', before: `ssh-keygen -q -t ed25519 -N '' -f id_ed25519` },
+    { page: 'uploads.md', before: `ssh-keygen -q -t ed25519 -N '' -f id_ed25519`, steps: VERIFY_SITE },
     { page: 'site-logs.md', steps: { 'directorate sites logs shop --log php --follow': { isEndless: true } } },
     {
       page: 'cron-jobs.md',

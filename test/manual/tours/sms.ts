@@ -1,4 +1,4 @@
-import { firstOf, type Tour } from '../fixture.js';
+import { firstOf, PASSWORD, type Tour } from '../fixture.js';
 import { CERTIFICATE, KEY, OUTSIDE, startServer } from '../outside.js';
 
 /** SMPP allows passwords of at most eight characters. */
@@ -19,6 +19,12 @@ export const SMS: Tour = {
       before: `printf 'number\\n+447700900123\\n' >export.csv; cp ${CERTIFICATE} fullchain.pem; cp ${KEY} privkey.pem`,
       steps: {
         ...PROVIDER,
+        // The guide accepts a gateway's own address, and adds the virtual IP only later.
+        'curl ': {
+          before: (hosts) => hosts.mustRun(hosts.manager, `echo ${hosts.addressOf('node-1')} >gateway`),
+          fill: { '10.0.0.50': 'cat gateway', secret: `echo ${PASSWORD}` },
+          shows: /"id":/,
+        },
         'directorate sms messages send': { isRepeated: true },
         'directorate sms messages list': { isRepeated: true, shows: /\bdelivered\b/ },
       },

@@ -122,12 +122,12 @@ export class Group {
   }
 
   /** Waits until every candidate is ready, every voter votes, and all nodes receive each other's heartbeats. */
-  async untilWhole({ withHeartbeats = true } = {}): Promise<void> {
+  async untilWhole({ withHeartbeats = true, voterCount = 3 } = {}): Promise<void> {
     await until('the group to be whole', async () => {
       const { voters, heartbeats } = await this.status();
       waitUnlessEqual(
         voters.map(({ reason }) => reason),
-        [null, null, null],
+        Array.from({ length: voterCount }, () => null),
         'troubles of the voters',
       );
       waitUnlessEqual(

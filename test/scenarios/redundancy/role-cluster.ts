@@ -4,6 +4,7 @@ import { resetNetwork } from '../../../lab/src/host/power.js';
 import { ownTapName } from '../../../lab/src/host/ip-batch.js';
 import type { MachineSpec } from '../../../lab/src/index.js';
 import { describeAgent } from '../support/agent.js';
+import { makeCliArgv } from '../support/cli.js';
 import { planCluster, startOrTakeDown } from '../support/cluster-plan.js';
 import type { ClusterPlace } from '../support/cluster.js';
 import { OutOfTime } from '../support/failures.js';
@@ -89,12 +90,7 @@ export class RoleCluster extends LabCluster {
 
   /** The command that runs `directorate` on the client's machine, against the manager at this address. */
   cliArgv(address: string, token = this.#token): string[] {
-    const settings = [
-      `DIRECTORATE_URL=https://${address}:${MANAGER.apiPort}`,
-      `DIRECTORATE_TOKEN=${token}`,
-      `DIRECTORATE_CA_FILE=${this.stack.caFile}`,
-    ];
-    return ['env', ...settings, process.execPath, join(this.place.projectDir, 'dist/bundle/cli.mjs')];
+    return makeCliArgv(this.place.projectDir, { address, token, caFile: this.stack.caFile });
   }
 
   /** Cuts a member's cables at the switch, so that its links stay up and the machine notices nothing. */

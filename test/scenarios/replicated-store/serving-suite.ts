@@ -1,6 +1,7 @@
 import { STORAGE, WRITER_ROLES } from '../support/covered.js';
-import type { Scenario, Suite } from '../support/scenario.js';
+import { expect, type Scenario, type Suite } from '../support/scenario.js';
 import { FIRST, SECOND, StoreCluster } from './store-cluster.js';
+import { followAllForms, followGuide } from './store-guide.js';
 
 const servingReplicas: Scenario<StoreCluster> = {
   name: 'serving-replicas',
@@ -8,17 +9,28 @@ const servingReplicas: Scenario<StoreCluster> = {
   async run(cluster, measure) {
     const { roles } = cluster;
     await cluster.makeStore();
-    await cluster.makeAppServer(SECOND);
+    await cluster.until('the store to be ready', ({ status }) => status.state === 'ready');
+    // The guide starts with a node that both hosts the store and serves its sites.
+    await followGuide(cluster, 'nodes update storage-1 --roles storage,app-server');
+    await followGuide(cluster, 'nodes update storage-2');
+    await cluster.untilUsesNfs(SECOND);
     const uid = await cluster.addSite('shop');
     const early = await cluster.write('shop', uid, 'unlocked');
-    await cluster.replicate();
+    await cluster.untilPageIsServed('shop', uid, FIRST);
+    await followGuide(cluster, 'nodes update storage-1 --roles storage --wait');
+    await followAllForms(cluster, 'stores replicate');
+    await cluster.untilReplicated();
+    const list = await followAllForms(cluster, 'stores list');
+    expect(list.includes('in-sync'), `the list of stores: ${list}`);
     measure(`replica added on the app server: ${await early.goesOn()}; ${await early.verify()}`);
 
-    await cluster.makeAppServer(FIRST);
+    await followGuide(cluster, 'nodes update storage-1 --roles storage,app-server');
+    await cluster.untilUsesNfs(FIRST);
     const onFirst = await cluster.write('shop', uid, 'unlocked', FIRST);
     const onSecond = await cluster.write('shop', uid, 'locked');
     for (const node of [FIRST, SECOND]) await cluster.untilPageIsServed('shop', uid, node);
-    await cluster.handOver(SECOND);
+    await cluster.untilReadyForRole(SECOND);
+    await followGuide(cluster, 'redundancy handover');
     measure(`handover: on the former holder ${await onFirst.goesOn()}, on the new one ${await onSecond.goesOn()}`);
     await onSecond.verify();
 
@@ -38,7 +50,8 @@ const servingReplicas: Scenario<StoreCluster> = {
       `power cut of the holder: ${await cutOff.goesOn()}; of its own, ${await onFirst.readBack(roles.machine(SECOND))}`,
     );
 
-    await cluster.unreplicate(SECOND, [SECOND]);
+    await followGuide(cluster, 'stores unreplicate');
+    await cluster.untilUnreplicated(SECOND, [SECOND]);
     measure(`replica taken away: ${await cutOff.goesOn()}; ${await cutOff.verify()}`);
     await cluster.untilPageIsServed('shop', uid, SECOND);
 

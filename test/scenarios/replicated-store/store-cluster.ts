@@ -31,7 +31,7 @@ export const SECOND = leanMember('filer-2', 52, 'storage', 'own-guest');
 export const USER = leanMember('node', 31, 'app-server', 'own-guest');
 /** There are three witnesses, so that no emulated machine has to run etcd. */
 const WITNESSES = [1, 2, 3].map((n) => leanMember(`witness-${n}`, 60 + n, 'witness', 'host'));
-const ADDRESS = '10.86.0.200';
+export const ADDRESS = '10.86.0.200';
 const VIRTUAL_IP = '10.86.0.201';
 const TOLERANCE_SECONDS = Number(process.env['DIRECTORATE_OUTAGE_TOLERANCE'] ?? 20);
 const PATIENCE_MS = 120_000;
@@ -90,12 +90,7 @@ export class StoreCluster {
     return writer;
   }
 
-  async makeAppServer(node: ScenarioMember): Promise<void> {
-    const { roles } = this;
-    const { status, body } = await roles.api.change('PATCH', `/nodes/${roles.nodeId(node)}`, {
-      spec: { roles: ['storage', 'app-server'] },
-    });
-    expect(status < 300, `make ${node.name} an app server: ${JSON.stringify(body)}`);
+  async untilUsesNfs(node: ScenarioMember): Promise<void> {
     await this.untilSaid(node, 'cat /proc/mounts', /\/srv\/stores\/main nfs4/);
   }
 
@@ -122,12 +117,20 @@ export class StoreCluster {
     await this.change({
       replica: { nodeId: this.roles.nodeId(SECOND), address: ADDRESS, linkAddress: heartbeatAddress(SECOND) },
     });
+    await this.untilReplicated();
+  }
+
+  async untilReplicated(): Promise<void> {
     await this.untilAt(FIRST, 'in-sync');
     await this.untilMounted(ADDRESS);
   }
 
-  async unreplicate(holder: ScenarioMember, running = [FIRST, SECOND]): Promise<void> {
+  async unreplicate(holder: ScenarioMember): Promise<void> {
     await this.change({ replica: null });
+    await this.untilUnreplicated(holder, [FIRST, SECOND]);
+  }
+
+  async untilUnreplicated(holder: ScenarioMember, running: readonly ScenarioMember[]): Promise<void> {
     await this.until(
       `the store to be on ${holder.name} alone`,
       ({ spec, status }) => status.replica === null && spec.nodeId === this.roles.nodeId(holder),
@@ -139,13 +142,18 @@ export class StoreCluster {
 
   async handOver(to: ScenarioMember): Promise<void> {
     const { api } = this.roles;
+    await this.untilReadyForRole(to);
+    await api.finish(await api.call('POST', `${await this.rolePath()}/handover`, { nodeId: this.roles.nodeId(to) }));
+  }
+
+  async untilReadyForRole(to: ScenarioMember): Promise<void> {
+    const { api } = this.roles;
     const [path, nodeId] = [await this.rolePath(), this.roles.nodeId(to)];
     // A copy that is in sync is not enough: the node must also reach the voters.
     await eventually(`${to.name} to be ready for the role`, PATIENCE_MS, async () => {
       const { candidates } = await api.get<Schemas['WriterRoleView']>(path);
       return candidates.some((candidate) => candidate.nodeId === nodeId && candidate.isReady);
     });
-    await api.finish(await api.call('POST', `${path}/handover`, { nodeId }));
   }
 
   async powerOn(one: ScenarioMember): Promise<void> {

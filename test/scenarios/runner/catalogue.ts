@@ -5,6 +5,7 @@ import { hosting } from '../hosting/hosting-suite.js';
 import { managerPair } from '../manager-pair/pair-suite.js';
 import { twoMachines } from '../manager-pair/two-machines.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
+import { fiveVoters } from '../redundancy/majority-lost.js';
 import { smsPairs } from '../redundancy/sms-suite.js';
 import { smsLocations } from '../redundancy/sms-two-locations.js';
 import { replicatedStore } from '../replicated-store/drbd-suite.js';
@@ -19,6 +20,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   directorPair,
   demonstrations,
   redundancyGroups,
+  fiveVoters,
   smsPairs,
   smsLocations,
   managerPair,

@@ -1,5 +1,6 @@
 import type { LabMachine } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
+import { guideCommand } from '../support/guides.js';
 import { KEEPER, NODE_A, NODE_B, virtualIp, type ScenarioMember } from '../support/machines.js';
 import {
   eventually,
@@ -140,6 +141,11 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
     PATIENCE_MS,
     async () => (await page(cluster, ADDRESS)) === 'made by PHP 1',
   );
+  const curl = guideCommand('user-guide.md', 'curl --resolve', { '192.0.2.81': ADDRESS });
+  await eventually(curl, PATIENCE_MS, async () => {
+    const { stdout } = await cluster.client.exec(['sh', '-c', curl]);
+    return stdout.trim() === 'made by PHP 1';
+  });
   measure('a page of PHP that was written on one node comes from both, and through the virtual IP');
 
   await proveNodeDeath(cluster, b, measure);

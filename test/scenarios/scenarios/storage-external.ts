@@ -1,4 +1,6 @@
+import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
+import { guideCommand, toShellArgv } from '../support/guides.js';
 import { FILER, NODE_A, NODE_B, NODES, virtualIp } from '../support/machines.js';
 import { NfsStore } from '../support/nfs-store.js';
 import {
@@ -61,6 +63,11 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
     waitUnlessEqual(verdict, 'ok', `the export (${reason})`);
     return true;
   });
+  const line = guideCommand('storage.md', 'directorate stores examine', {
+    '10.77.0.40': FILER.ipv4,
+    '/export/www': FOLDER,
+  });
+  await eventually(line, PATIENCE_MS, () => mustRun(cluster.client, toShellArgv(line, cluster.cliArgv)));
   measure(`before the NFS server knew all nodes: "${partly.reason}"`);
 
   const users = [NODE_A, NODE_B];

@@ -1,4 +1,5 @@
-import type { Condition, Entry, Write } from '#libs/redundancy';
+import type { LoneGround } from '#libs/contracts';
+import { beginEra, type Condition, type Entry, type Write } from '#libs/redundancy';
 import type { Timeline } from './timeline.js';
 
 const STALL_MS = 600_000;
@@ -36,6 +37,18 @@ export class Arbiter {
     for (const [key, entry] of this.entries) copy.entries.set(key, entry);
     for (const [id, { ms }] of this.leases) copy.leases.set(id, { ms, endMs: this.time.nowMs + ms });
     return copy;
+  }
+
+  /** Makes the first writes of a voter that continues alone, and returns the new epoch offset. */
+  beginEra(ground: LoneGround, otherIds: readonly string[]): Promise<number> {
+    return beginEra(
+      {
+        read: (prefix) => Promise.resolve(this.read(prefix)),
+        commit: (conditions, writes) => Promise.resolve(this.commit(conditions, writes)),
+        revoke: (id) => Promise.resolve().then(() => this.revoke(id)),
+      },
+      { ground, otherIds, foundedMs: 0, nowMs: this.time.nowMs },
+    );
   }
 
   answer<T>(question: () => T): T {

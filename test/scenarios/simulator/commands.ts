@@ -96,7 +96,20 @@ const COMMANDS: Record<string, Command> = {
       });
     }
   },
-  voters: (world, names) => (world.voters ??= new TwoVoters(world, names.split(','))),
+  voters: (world, list) => {
+    const names = list.split(',');
+    if (names.length === 2) world.voters ??= new TwoVoters(world, names);
+    else world.network.voters = names.map((name) => world.machine(name));
+  },
+  split: ({ network }, names) => (network.island = names.split(',')),
+  heal: ({ network }) => (network.island = []),
+  failsafe: (world, state) => (world.hasFailsafe = known({ on: true, off: false }, state)),
+  'last-voter': (world, name) => {
+    const otherIds = world.network.voters.flatMap((voter) => (voter.name === name ? [] : voter.name));
+    world.network.voters = [world.machine(name)];
+    void world.arbiter.beginEra('confirmation', otherIds);
+  },
+  'others-off': ({ agents }, name) => agents.get(name)?.elector.releaseAbandonedRoles(),
   fence: ({ voters }, name) => voters?.fenced.add(name),
   cable: (world, state) => (world.isCut = known({ cut: true, whole: false }, state)),
   confirm: ({ voters, agents }, name) => {

@@ -2,6 +2,7 @@ import type { WriterRole } from '#libs/contracts';
 import type { Clock, RoleDriver } from '#libs/redundancy';
 import type { Invariants } from './invariants.js';
 import type { Machine } from './machine.js';
+import type { Network } from './network.js';
 
 export interface Surroundings {
   readonly machines: ReadonlyMap<string, Machine>;
@@ -9,6 +10,7 @@ export interface Surroundings {
   /** An injected defect, to prove that the random exploration finds it. */
   readonly ignoresRecord: boolean;
   readonly isCut: boolean;
+  readonly network: Network;
   writeLog(text: string): void;
 }
 
@@ -88,7 +90,11 @@ export function managerDriver(world: Surroundings, machine: Machine, clock: Cloc
         .filter(
           (one) =>
             one === machine ||
-            (!world.isCut && isConnected(one) && isConnected(machine) && one.database.epoch <= term.epoch),
+            (!world.isCut &&
+              world.network.connects(name, one.name) &&
+              isConnected(one) &&
+              isConnected(machine) &&
+              one.database.epoch <= term.epoch),
         );
       for (const one of copies) Object.assign(one.database, { epoch: term.epoch, commands });
       const record = copies.map((one) => one.name).join();

@@ -75,6 +75,36 @@ export const histories: fc.Arbitrary<string[]> = fc
   .noBias(fc.array(fc.tuple(happening, wait), { maxLength: 150, size: 'max' }))
   .map((steps) => [...SETUP, ...steps.flat().flatMap((text) => text.split('\n')), ...RECOVERY]);
 
+const OTHER_VOTERS = ['u', 'v', 'w'];
+const upheaval = fc.oneof(
+  { weight: 4, arbitrary: line(any('split'), any('a,s', 'a,b', 'b,s', 'a,b,s', 'a,b,s', 'a', 'a,s,u', 'u,v')) },
+  { weight: 2, arbitrary: any('off u\noff v', 'off u\noff v\noff w') },
+  { weight: 4, arbitrary: any('heal\non u\non v\non w\nwait 4') },
+  { weight: 2, arbitrary: any('role web on=a,s', 'role web on=a,b', 'role web on=b', 'role mail on=a,s,b') },
+  { weight: 2, arbitrary: machine.map((name) => `kill ${name}\non ${name}`) },
+  { weight: 1, arbitrary: any('failsafe off\nwait 1\nfailsafe on') },
+  { weight: 1, arbitrary: line(any('set'), machine, any('voteless')) },
+  { weight: 8, arbitrary: happening },
+);
+
+/** Random commands for three or five voters that often lose their majority, or are cut off from the candidates. */
+export const majorityHistories: fc.Arbitrary<string[]> = fc
+  .noBias(
+    fc.tuple(
+      any('u,v,w', 'a,u,v', 'a,s,u,v,w', 'a,b,s,u,v'),
+      fc.array(fc.tuple(upheaval, wait), { maxLength: 80, size: 'max' }),
+    ),
+  )
+  .map(([voters, steps]) => [
+    `voters ${voters}`,
+    ...SETUP,
+    'wait 3',
+    ...steps.flat().flatMap((text) => text.split('\n')),
+    'heal',
+    ...OTHER_VOTERS.map((name) => `on ${name}`),
+    ...RECOVERY,
+  ]);
+
 const partner = any('a', 's');
 const misfortune = fc.oneof(
   line(any('off', 'kill', 'stop', 'freeze'), partner),

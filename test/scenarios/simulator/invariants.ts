@@ -1,4 +1,5 @@
 import type { Term } from '#libs/redundancy';
+import type { Arbiter } from './arbiter.js';
 import type { Machine } from './machine.js';
 
 /**
@@ -46,6 +47,17 @@ export class Invariants {
     }
     if (this.violation !== undefined) throw new Error(this.violation);
     return open;
+  }
+
+  /** Throws if an address is open that the arbiter would give to another node, whether or not any node wants it now. */
+  checkReservations(open: ReadonlyMap<string, string>, arbiter: Arbiter): void {
+    const reservations = arbiter.read('roles/reservation/');
+    for (const [address, name] of open) {
+      if (
+        !reservations.some(({ value }) => value.startsWith(`{"machineId":"${name}"`) && value.includes(`"${address}"`))
+      )
+        throw new Error(`${address} is open on ${name} without a reservation`);
+    }
   }
 
   private findLoss(): void {

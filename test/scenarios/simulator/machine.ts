@@ -8,6 +8,8 @@ export const HEALTHY = {
   mute: 0,
   /** All packets to the node are lost. */
   deaf: 0,
+  /** The node reaches other agents, but no voter. */
+  voteless: 0,
   /** The network delay to the arbiter and back. */
   out: 0.002,
   back: 0.002,

@@ -15,6 +15,7 @@ export class Process implements Clock {
     private readonly time: Timeline,
     private readonly machine: Machine,
     private readonly arbiter: () => Arbiter,
+    private readonly reachesArbiter: () => boolean,
   ) {
     const { faults } = machine;
     this.store = {
@@ -64,13 +65,28 @@ export class Process implements Clock {
     for (const run of this.waiting.splice(0)) this.after(0, run);
   }
 
+  /** Sends a request to another agent. If a message is lost, the promise never settles. A late response still arrives. */
+  ask<T>(peer: Process, answer: () => T): Promise<T> {
+    const [own, other] = [this.machine.faults, peer.machine.faults];
+    return new Promise((resolve) => {
+      if (own.mute > 0 || other.deaf > 0) return;
+      const delayMs = (own.out + other.back) * 1000;
+      if (own.twice > 0) peer.after(delayMs + own.twice * 1000, answer);
+      peer.after(delayMs, () => {
+        const response = answer();
+        if (other.mute === 0 && own.deaf === 0) this.after((other.out + own.back) * 1000, () => resolve(response));
+      });
+    });
+  }
+
   /** A request that has timed out may still reach the arbiter. */
   private request<T>(question: () => T, delayMs = 0, isUnanswered = false): Promise<T> {
-    const { mute, deaf, out, back } = this.machine.faults;
-    const isLost = mute > 0 || deaf > 0 || isUnanswered || (out + back) * 1000 + delayMs > TIMEOUT_MS;
+    const { mute, deaf, voteless, out, back } = this.machine.faults;
+    const isUnsent = mute > 0 || voteless > 0 || !this.reachesArbiter();
+    const isLost = isUnsent || deaf > 0 || isUnanswered || (out + back) * 1000 + delayMs > TIMEOUT_MS;
     return new Promise((resolve, reject) => {
       if (isLost) this.after(TIMEOUT_MS, () => reject(new Error('no answer')));
-      if (mute > 0) return;
+      if (isUnsent) return;
       this.time.after(out * 1000 + delayMs, () => {
         try {
           const answer = this.arbiter().answer(question);

@@ -1,5 +1,5 @@
 import type { LoneGround } from '#libs/contracts';
-import { beginEra, type Fence, type OwnVoter } from '#libs/redundancy';
+import type { Fence, OwnVoter } from '#libs/redundancy';
 import type { Arbiter } from './arbiter.js';
 import type { Machine } from './machine.js';
 import type { Process } from './process.js';
@@ -96,15 +96,7 @@ export class TwoVoters {
     if (mayStill()) {
       await process.sleep(RESTART_MS);
       const arbiter = this.arbiterOf(name).copy();
-      const parting = { ground, otherIds: [this.partnerOf(name)], foundedMs: 0, nowMs: this.environment.time.nowMs };
-      const offset = await beginEra(
-        {
-          read: (prefix) => Promise.resolve(arbiter.read(prefix)),
-          commit: (conditions, writes) => Promise.resolve(arbiter.commit(conditions, writes)),
-          revoke: (id) => Promise.resolve().then(() => arbiter.revoke(id)),
-        },
-        parting,
-      );
+      const offset = await arbiter.beginEra(ground, [this.partnerOf(name)]);
       this.lone.set(name, { arbiter, offset });
       this.environment.writeLog(`${name} votes alone: ${ground}`);
     }

@@ -1,10 +1,11 @@
-import type { WriterRole } from '#libs/contracts';
+import type { TermToConfirm, WriterRole } from '#libs/contracts';
 import { Partnership, RESTART_SECONDS, type RestartNote, type RoleAddress, RoleElector } from '#libs/redundancy';
 import { Arbiter } from './arbiter.js';
 import { identityDriver, killServices, managerDriver } from './drivers.js';
 import { Invariants } from './invariants.js';
 import { Kernel } from './kernel.js';
 import { HEALTHY, type Machine } from './machine.js';
+import { Network } from './network.js';
 import { Process } from './process.js';
 import { Timeline } from './timeline.js';
 import type { TwoVoters } from './two-voters.js';
@@ -18,6 +19,7 @@ const asRoleAddress = (address: string): RoleAddress => ({ address, prefixLength
 export class World {
   readonly time = new Timeline();
   readonly arbiter = new Arbiter(this.time);
+  readonly network = new Network();
   readonly invariants = new Invariants();
   readonly machines = new Map<string, Machine>();
   readonly agents = new Map<
@@ -27,6 +29,12 @@ export class World {
   readonly roles = new Map<string, WriterRole>();
   readonly log: string[] = [];
   disabledUntil: string | null = null;
+  /** False while the cluster has an agent of release 0.2. */
+  hasFailsafe = true;
+  /** An injected defect: a holder accepts a recorded confirmation in place of a new one. */
+  replaysConfirmations = false;
+  /** Another injected defect: a candidate confirms a holder without promising anything. */
+  confirmsWithoutPromise = false;
   ignoresRecord = false;
   /** An injected defect: a restarting agent extends its gates further than the arbiter has confirmed. */
   keepsGatesAtRestart = false;
@@ -62,7 +70,13 @@ export class World {
   start(machine: Machine): void {
     if (this.agents.has(machine.name)) return;
     machine.isOn = true;
-    const process = new Process(this.time, machine, () => this.voters?.arbiterOf(machine.name) ?? this.arbiter);
+    const process = new Process(
+      this.time,
+      machine,
+      () => this.voters?.arbiterOf(machine.name) ?? this.arbiter,
+      () => this.network.reachesMajority(machine.name),
+    );
+    let recorded: readonly boolean[] = [];
     const kill = (role: WriterRole): Promise<void> => killServices(this, machine, process, role);
     const elector = new RoleElector({
       machineId: machine.name,
@@ -72,6 +86,11 @@ export class World {
       drivers: { identity: identityDriver(this, machine, process), manager: managerDriver(this, machine, process) },
       killers: { identity: kill, manager: kill },
       restartNote: machine.restartNote,
+      askCandidate: async ({ machineId }, terms) => {
+        if (!this.replaysConfirmations || !recorded.includes(true))
+          recorded = await this.askCandidate(machine.name, process, machineId, terms);
+        return recorded;
+      },
       lacksWitness: () => this.voters !== null,
       deadPortLagMs: () => (machine.faults.portless > 0 ? 3000 : null),
       unservedMs: () => (machine.faults.warming > 0 ? 0 : null),
@@ -124,7 +143,11 @@ export class World {
   async wait(seconds: number): Promise<void> {
     for (const machine of this.machines.values()) {
       if (machine.faults.stale === 0)
-        machine.document = { roles: [...this.roles.values()], disabledUntil: this.disabledUntil };
+        machine.document = {
+          roles: [...this.roles.values()],
+          disabledUntil: this.disabledUntil,
+          hasFailsafe: this.hasFailsafe,
+        };
       this.deliverDocument(machine);
     }
     await this.time.advance(seconds * 1000, () => this.check());
@@ -136,6 +159,19 @@ export class World {
       if (seconds > 2 * RESTART_SECONDS) throw new Error('a lease stays extended');
       await this.wait(1);
     }
+  }
+
+  private async askCandidate(
+    holder: string,
+    process: Process,
+    name: string,
+    terms: readonly TermToConfirm[],
+  ): Promise<boolean[]> {
+    const peer = this.agents.get(name);
+    if (peer === undefined || this.isCut || !this.network.connects(holder, name)) throw new Error('no connection');
+    return process.ask(peer.process, () =>
+      this.confirmsWithoutPromise ? terms.map(() => true) : peer.elector.confirmTerms(holder, terms),
+    );
   }
 
   private deliverDocument(machine: Machine): void {
@@ -165,6 +201,9 @@ export class World {
   private check(): void {
     this.voters?.updateQuorum();
     const open = this.invariants.check(this.machines.values());
+    const { network, arbiter } = this;
+    if (network.voters.length > 0 && arbiter.hasQuorum !== network.hasMajority()) arbiter.setQuorum(!arbiter.hasQuorum);
+    if (network.voters.length > 1) this.invariants.checkReservations(open, arbiter);
     for (const [address, name] of this.open) if (open.get(address) !== name) this.writeLog(`${name} ${address} shut`);
     for (const [address, name] of open) if (this.open.get(address) !== name) this.writeLog(`${name} ${address} open`);
     this.open = open;

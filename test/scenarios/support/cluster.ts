@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { LabCluster, prepareCluster, type PreparedCluster } from '../../../lab/src/cluster/cluster.js';
 import type { LabMachine, MachineSpec } from '../../../lab/src/index.js';
 import { describeAgent, RESPONDER } from './agent.js';
+import { makeCliArgv } from './cli.js';
 import { planCluster, type ScenarioPlace, startOrTakeDown } from './cluster-plan.js';
 import { CLIENT, DIRECTOR, labMachines, MANAGER, NODES, SPARE, type ScenarioMember } from './machines.js';
 import { eventually, expect } from './scenario.js';
@@ -22,6 +23,8 @@ interface Session {
  * and a spare machine.
  */
 export class ScenarioCluster extends LabCluster {
+  #token = '';
+
   private constructor(
     prepared: PreparedCluster,
     private readonly place: ClusterPlace,
@@ -60,6 +63,15 @@ export class ScenarioCluster extends LabCluster {
 
   get director(): LabMachine {
     return this.lab.machine(DIRECTOR.name);
+  }
+
+  /** The command that runs `directorate` on the client's machine. */
+  get cliArgv(): string[] {
+    return makeCliArgv(this.place.projectDir, {
+      address: MANAGER.quorumIp,
+      token: this.#token,
+      caFile: this.stack.caFile,
+    });
   }
 
   get hostContract(): string {
@@ -130,6 +142,7 @@ export class ScenarioCluster extends LabCluster {
     const body = { name: 'scenarios', spec: { scopes: session.body.scopes, expiresAt } };
     const token = await this.api.call<{ secret: string }>('POST', '/tokens', body);
     expect(token.status === 201, `make a token: ${token.status} ${JSON.stringify(token.body)}`);
-    this.api.useToken(token.body.secret);
+    this.#token = token.body.secret;
+    this.api.useToken(this.#token);
   }
 }

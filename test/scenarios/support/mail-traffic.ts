@@ -22,6 +22,14 @@ export async function sendMail(client: ProgramRunner, server: string, ...options
   return stdout + stderr;
 }
 
+/** Reads the inbox by IMAP, and returns the first word of each message's subject. */
+export async function listSubjects(client: ProgramRunner, { server, address, password }: Recipient): Promise<string[]> {
+  const headers = await mustRun(client, ['python3', '-c', LIST_SUBJECTS, server, address, password], {
+    timeoutMs: PATIENCE_MS,
+  });
+  return [...headers.matchAll(/Subject: ([\w-]+)/g)].map(([, subject = '']) => subject);
+}
+
 /** Sends numbered messages to one mailbox without pause, and checks that those which were accepted arrive. */
 export class MailTraffic {
   private readonly accepted: number[] = [];
@@ -52,11 +60,8 @@ export class MailTraffic {
 
   /** Call this when the queue is empty. Returns a line for the report. */
   async verify(): Promise<string> {
-    const { server, address, password } = this.to;
-    const subjects = await mustRun(this.client, ['python3', '-c', LIST_SUBJECTS, server, address, password], {
-      timeoutMs: PATIENCE_MS,
-    });
-    const received = [...subjects.matchAll(/number-(\d+)/g)].map(([, number]) => Number(number));
+    const subjects = await listSubjects(this.client, this.to);
+    const received = subjects.map((subject) => Number(subject.replace('number-', '')));
     const distinct = new Set(received);
     expectEqual(
       this.accepted.filter((number) => !distinct.has(number)),

@@ -1,19 +1,16 @@
 import type { Schemas } from '#libs/api-client';
+import { listSubjects } from '../../scenarios/support/mail-traffic.js';
 import { eventually, sleep } from '../../scenarios/support/scenario.js';
 import type { ClientKind } from '../clients/attempt.js';
 import type { Clients } from '../clients/clients.js';
-import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { readStored } from '../clients/visitor.js';
+import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { MAILBOX } from '../cluster/layout.js';
 import { compareStored } from './observations.js';
 
 /** How long an accepted SMS may wait for the provider once the cluster has recovered. */
 const SMS_DELAY_MS = 120_000;
 const POLL_MS = 3000;
-
-interface Stored {
-  readonly file: readonly string[];
-  readonly row: readonly string[];
-  readonly cronRuns: readonly string[];
-}
 
 const readAgain = async <T>(what: string, read: () => Promise<T>): Promise<T> =>
   (await eventually(`reading ${what}`, RECOVERY_MS, read, POLL_MS)).value;
@@ -25,6 +22,8 @@ const describe = (what: string, keys: readonly string[]): string[] =>
 export class Audit {
   /** The SMS that are missing or doubled at the provider, and that the cluster itself lists as being in doubt. */
   readonly textsInDoubt = new Set<string>();
+  /** A mail arrives again if its node fails between delivering it and deleting it from the queue, as the manual says. */
+  readonly doubledMails = new Set<string>();
 
   constructor(
     private readonly cluster: WholeCluster,
@@ -35,7 +34,7 @@ export class Audit {
   async findViolations(): Promise<string[]> {
     const succeeded = this.clients.attempts.filter(({ failure }) => failure === null);
     const keysOf = (kind: ClientKind): string[] => succeeded.filter((one) => one.kind === kind).map(({ key }) => key);
-    const site = await readAgain('the site', async () => JSON.parse(await this.clients.visit('/stored.php')) as Stored);
+    const site = await readAgain('the site', readStored);
     const results = {
       'lines in a file': compareStored(keysOf('file'), site.file),
       'database rows': compareStored(keysOf('row'), site.row),
@@ -43,6 +42,7 @@ export class Audit {
       uploads: compareStored(keysOf('upload'), await readAgain('the uploads', () => this.clients.listUploads())),
       changes: compareStored(keysOf('change'), await readAgain('the policies', () => this.listPolicies())),
       SMS: await this.compareMessages(keysOf('sms')),
+      mails: await this.compareMails(keysOf('mail')),
     };
     return Object.entries(results).flatMap(([what, { lost, doubled }]) => [
       ...describe(`Lost ${what}`, lost),
@@ -59,6 +59,18 @@ export class Audit {
       names.push(...items.map(({ name }) => name));
       if (page.next === null) return names;
       query = `&cursor=${encodeURIComponent(page.next)}`;
+    }
+  }
+
+  /** Waits for the mails that are still in the queue. */
+  private async compareMails(subjects: readonly string[]): Promise<ReturnType<typeof compareStored>> {
+    const deadlineMs = Date.now() + RECOVERY_MS;
+    for (;;) {
+      const inbox = await readAgain('the mailbox', () => listSubjects(outside, MAILBOX));
+      const { lost, doubled } = compareStored(subjects, inbox);
+      for (const subject of doubled) this.doubledMails.add(subject);
+      if (lost.length === 0 || Date.now() > deadlineMs) return { lost, doubled: [] };
+      await sleep(POLL_MS);
     }
   }
 

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,17 +6,18 @@ import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { SWITCH_ADDRESS } from '../../install/support/machine.js';
-import { eventually, sleep, waitUnless } from '../../scenarios/support/scenario.js';
+import { eventually, sleep } from '../../scenarios/support/scenario.js';
 import { SftpClient } from '../../scenarios/support/sftp-client.js';
 import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
-import { ROLE_ADDRESSES, SITE, SMS, VIRTUAL_IP } from '../cluster/layout.js';
-import { PAGE_TEXT, readUploadAccount, SITE_HOME, SITE_ROOT_FILE, UPLOAD_KEY_FILE } from '../cluster/site.js';
+import { ROLE_ADDRESSES, SMS, VIRTUAL_IP } from '../cluster/layout.js';
+import { PAGE_TEXT, readUploadAccount, SITE_HOME, UPLOAD_KEY_FILE } from '../cluster/site.js';
 import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
+import { resolveSite } from './dns.js';
 import { fetchOnce } from './http.js';
+import { deliverMail } from './mail.js';
+import { expectPage } from './visitor.js';
 
 const PROVIDER = fileURLToPath(new URL('../../scenarios/programs/sms-provider.js', import.meta.url));
-/** As long as a browser waits. */
-const PAGE_TIMEOUT_MS = 120_000;
 const SMS_TIMEOUT_MS = 8000;
 const HEALTH_EVERY_MS = 5000;
 
@@ -41,7 +42,6 @@ export class Clients {
   readonly messageIds = new Map<string, string>();
   /** Keeps the keys apart from those of an earlier run on the same disks. */
   private readonly keyPrefix = `k${Date.now().toString(36)}`;
-  private readonly siteRoot = readFileSync(SITE_ROOT_FILE, 'utf8');
 
   private constructor(
     private readonly cluster: WholeCluster,
@@ -55,18 +55,11 @@ export class Clients {
     const clients = new Clients(cluster, await SftpClient.open(outside, UPLOAD_KEY_FILE), account);
     await clients.startProvider();
     await cluster.untilProtected();
-    await eventually('the site to reach its database', RECOVERY_MS, () => clients.visit('/install.php'), 3000);
     await writeFile(clients.uploadSource, PAGE_TEXT);
     await clients.watchRoleAddresses();
     for (const [kind, client] of clients.describe()) void clients.repeat(kind, client);
     void clients.sampleHealth();
     return clients;
-  }
-
-  /** Requests a path of the site by HTTPS, and verifies the certificate. */
-  visit(path: string): Promise<string> {
-    const headers = { host: SITE.domain };
-    return fetchOnce({ host: VIRTUAL_IP, servername: SITE.domain, ca: this.siteRoot, path, headers }, PAGE_TIMEOUT_MS);
   }
 
   /** Returns the names of the uploaded files that are complete. */
@@ -87,10 +80,6 @@ export class Clients {
   }
 
   private describe(): readonly (readonly [ClientKind, Client])[] {
-    const expectPage = async (path: string, wanted: string): Promise<void> => {
-      const text = await this.visit(path);
-      waitUnless(text === wanted, `a wrong page: ${text.slice(0, 200)}`);
-    };
     // With -f, sftp waits until the server has flushed the file.
     const upload = (key: string): Promise<string> =>
       this.sftp.run(this.uploadAccount, `put -f ${this.uploadSource} ${SITE_HOME}/uploads/${key}\n`);
@@ -102,6 +91,8 @@ export class Clients {
       ['row', { everyMs: 2000, maxPending: 4, send: (key) => expectPage(`/row.php?key=${key}`, 'done') }],
       ['upload', { everyMs: 15_000, maxPending: 3, send: upload }],
       ['sms', { everyMs: 2000, maxPending: 1, isRetried: true, send: (key) => this.sendSms(key) }],
+      ['dns', { everyMs: 1000, maxPending: 4, send: resolveSite }],
+      ['mail', { everyMs: 10_000, maxPending: 3, send: deliverMail }],
       ['change', { everyMs: 15_000, maxPending: 1, isRetried: true, send: change }],
     ];
   }

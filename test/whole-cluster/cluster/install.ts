@@ -9,7 +9,12 @@ import { SERVERS, WITNESS } from './layout.js';
 
 const SERVER_PACKAGES =
   `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light php-fpm
-  mariadb-server mariadb-backup socat php-mysql proftpd-core proftpd-mod-crypto`.replaceAll(/\s+/g, ' ');
+  mariadb-server mariadb-backup socat php-mysql proftpd-core proftpd-mod-crypto knot
+  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd msmtp`.replaceAll(/\s+/g, ' ');
+
+/** With Debian's options, rspamd compiles its patterns for several minutes when it first starts on these servers. */
+const SLIM_RSPAMD = `mkdir -p /etc/rspamd/local.d && cd /etc/rspamd/local.d && echo example >suffixes &&
+  echo 'disable_hyperscan = true; url_tld = "/etc/rspamd/local.d/suffixes";' >options.inc`;
 
 /** Installs the packages on three empty Debian machines. */
 export async function installCluster(grounds: Grounds, say: (line: string) => void): Promise<WholeCluster> {
@@ -22,7 +27,7 @@ export async function installCluster(grounds: Grounds, say: (line: string) => vo
     installServer(grounds, SERVERS[1]),
   ]);
   await first.run(`directorate-setup --name main --topology one-nic --quorum-ip ${first.address} --yes`);
-  await second.run('directorate-setup --name spare --yes');
+  await second.run('directorate-setup --standby');
   const { token } = JSON.parse(await first.run('directorate-manager token whole-cluster')) as { token: string };
   await writeFile(TOKEN_FILE, token, { mode: 0o600 });
   await writeFile(CA_FILE, await first.run(`cat ${CA_ON_MANAGER}`));
@@ -44,7 +49,8 @@ async function installWitness(grounds: Grounds): Promise<Machine> {
 async function installServer(grounds: Grounds, { name, address }: (typeof SERVERS)[number]): Promise<Machine> {
   const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages);
+  await machine.run(SLIM_RSPAMD);
   await machine.run(`apt install ./directorate-*.deb ${SERVER_PACKAGES}`);
-  await machine.run('systemctl disable --now etcd mariadb proftpd');
+  await machine.run('systemctl disable --now etcd mariadb proftpd knot postfix dovecot rspamd php8.2-fpm');
   return machine;
 }

@@ -11,9 +11,15 @@ export const ROLE_ADDRESSES = {
   manager: '10.77.0.5',
   'store-main': '10.77.0.6',
   'database-main': '10.77.0.7',
+  'mail-main': '10.77.0.8',
 } as const;
 
 export const SITE = { name: 'shop', domain: 'shop.example', databasePassword: 'a-password-for-the-lab' } as const;
+export const MAILBOX = {
+  server: ROLE_ADDRESSES['mail-main'],
+  address: `info@${SITE.domain}`,
+  password: 'a-password-for-the-lab',
+} as const;
 export const SMS = { account: 'shop', password: 'secret-8', providerPort: 2775 } as const;
 
 /** Longer than the defaults, because each server has a single CPU and slow system calls. */

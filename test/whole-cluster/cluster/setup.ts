@@ -3,95 +3,45 @@ import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { SFTP_PORT } from '#libs/contracts';
 import { SWITCH_ADDRESS } from '../../install/support/machine.js';
-import { eventually, waitUnless } from '../../scenarios/support/scenario.js';
+import { eventually } from '../../scenarios/support/scenario.js';
 import { RECOVERY_MS, type WholeCluster } from './cluster.js';
-import { OUTAGE_TOLERANCE_SECONDS, ROLE_ADDRESSES, SMS, VIRTUAL_IP, VRRP_ADVERT_MS } from './layout.js';
+import { MAILBOX, SITE, SMS, VIRTUAL_IP } from './layout.js';
+import { addSecondServer } from './second-server.js';
 import { obtainCertificate, publishSite } from './site.js';
 
-const ALL_ROLES = 'director,storage,sms,app-server';
+const ALL_ROLES = 'director,storage,sms,app-server,dns,mail';
 const WAIT = `--wait ${RECOVERY_MS / 1000}`;
-const PAIR_MANAGERS = 'Pair the managers';
-const STEPS = {
-  'Add the nodes': addNodes,
-  [PAIR_MANAGERS]: pairManagers,
-  'Pair the directors': pairDirectors,
-  'Replicate a store': replicateStore,
-  'Pair the database servers': pairDatabases,
+const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
+const STEPS: Readonly<Record<string, (cluster: WholeCluster, say: (line: string) => void) => Promise<unknown>>> = {
+  'Let the first server host sites': ({ servers: [first] }) =>
+    first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
   'Publish a site': publishSite,
+  "Slow the site's health checks down": slowHealthChecks,
   'Obtain a certificate': obtainCertificate,
+  [MAKE_HIGHLY_AVAILABLE]: addSecondServer,
+  'Give both servers all roles': addRoles,
   'Balance the SMS gateways': balanceGateways,
-  'Slow the health checks down': slowHealthChecks,
+  'Give the site a DNS zone': addZone,
+  'Slow the other health checks down': slowHealthChecks,
+  'Give the site a mailbox': addMailbox,
 };
-
-const until = (what: string, probe: () => Promise<unknown>): Promise<unknown> =>
-  eventually(what, RECOVERY_MS, probe, 3000);
 
 /** Configures the cluster with the commands of the manual. Skips the steps that an earlier run on these disks finished. */
 export async function setUpCluster(cluster: WholeCluster, say: (line: string) => void): Promise<void> {
   const record = join(cluster.directory, 'finished-steps');
   const finished = (await readFile(record, 'utf8').catch(() => '')).split('\n');
-  if (!finished.includes(PAIR_MANAGERS)) cluster.managerAddress = cluster.servers[0].address;
+  if (!finished.includes(MAKE_HIGHLY_AVAILABLE)) cluster.managerAddress = cluster.servers[0].address;
   for (const [title, step] of Object.entries(STEPS)) {
     if (finished.includes(title)) continue;
-    await until('the manager to respond', () => cluster.api.get('/health'));
+    await eventually('the manager to respond', RECOVERY_MS, () => cluster.api.get('/health'), 3000);
     say(title);
-    await step(cluster);
+    await step(cluster, say);
     await appendFile(record, `${title}\n`);
   }
 }
 
-async function addNodes(cluster: WholeCluster): Promise<void> {
-  const [first, second] = cluster.servers;
-  // The first server becomes an app server once its store has a replica.
-  const members = [
-    [first, 'director,storage,sms'],
-    [second, ALL_ROLES],
-    [cluster.witness, 'witness'],
-  ] as const;
-  for (const [machine, roles] of members) {
-    const [key = ''] = /dk1\.\S+/.exec(await machine.run('directorate-agent setup')) ?? [];
-    await cluster.cli(`nodes add ${key} --name ${machine.name} --roles ${roles} --accept-warnings ${WAIT}`);
-  }
-  await cluster.cli(`redundancy update --outage-tolerance ${OUTAGE_TOLERANCE_SECONDS}s`);
-}
-
-async function pairManagers(cluster: WholeCluster): Promise<void> {
-  const [first, second] = cluster.servers;
-  await cluster.cli(`manager-pair setup ${first.name} ${second.name} --quorum-ip ${ROLE_ADDRESSES.manager}`);
-  cluster.managerAddress = ROLE_ADDRESSES.manager;
-  await until('the manager pair to be protected', async () => {
-    const { status } = await cluster.api.get<Schemas['ManagerPairView']>('/manager-pair');
-    waitUnless(status.state === 'protected', JSON.stringify(status));
-    return true;
-  });
-}
-
-async function pairDirectors(cluster: WholeCluster): Promise<void> {
-  await cluster.cli(`director-settings update --failover on --failover-advert ${VRRP_ADVERT_MS} ${WAIT}`);
-  await cluster.cli(`addresses add ${VIRTUAL_IP} --prefix-length 24 ${WAIT}`);
-}
-
-async function untilRoleIsProtected(cluster: WholeCluster, roleName: string): Promise<void> {
-  await until(`${roleName} to be protected`, async () => {
-    const role = (await cluster.readRoles()).find(({ name }) => name === roleName);
-    waitUnless(role?.isProtected === true, `${role?.reason ?? ''} ${role?.unprotectedReasons.join(' ') ?? ''}`);
-    return true;
-  });
-}
-
-async function replicateStore(cluster: WholeCluster): Promise<void> {
-  const [first, second] = cluster.servers;
-  await cluster.cli(`stores add main --node ${first.name} --size 256M ${WAIT}`);
-  await cluster.cli(`stores replicate main --node ${second.name} --address ${ROLE_ADDRESSES['store-main']}`);
-  await untilRoleIsProtected(cluster, 'store-main');
-  await cluster.cli(`nodes update ${first.name} --roles ${ALL_ROLES} ${WAIT}`);
-}
-
-async function pairDatabases(cluster: WholeCluster): Promise<void> {
-  const [first, second] = cluster.servers;
-  const pair = `--node ${first.name} --standby ${second.name} --address ${ROLE_ADDRESSES['database-main']}`;
-  await cluster.cli(`database-services add main ${pair} --memory 128M`);
-  await untilRoleIsProtected(cluster, 'database-main');
+async function addRoles(cluster: WholeCluster): Promise<void> {
+  for (const { name } of cluster.servers) await cluster.cli(`nodes update ${name} --roles ${ALL_ROLES} ${WAIT}`);
 }
 
 async function balanceGateways(cluster: WholeCluster): Promise<void> {
@@ -100,6 +50,19 @@ async function balanceGateways(cluster: WholeCluster): Promise<void> {
   await cluster.cli('sms routes add all --links provider');
   await cluster.cli(`services add sms-api ${VIRTUAL_IP} --template sms-http ${WAIT}`);
   for (const { name } of cluster.servers) await cluster.cli(`servers add sms-api --node ${name} ${WAIT}`);
+}
+
+async function addZone(cluster: WholeCluster): Promise<void> {
+  const names = '--name-servers ns1.hosting.example,ns2.hosting.example --contact hostmaster@hosting.example';
+  await cluster.cli(`sites dns-services add main --addresses ${VIRTUAL_IP} ${names} ${WAIT}`);
+  await cluster.cli(`sites dns add ${SITE.name} ${SITE.domain} ${WAIT}`);
+}
+
+async function addMailbox(cluster: WholeCluster): Promise<void> {
+  const service = `--host-name mail.hosting.example --address ${MAILBOX.server} --store main`;
+  await cluster.cli(`sites mail-services add main ${service}`);
+  await cluster.cli(`sites mail-domains add ${SITE.name} ${SITE.domain}`);
+  await cluster.cli(`sites mailboxes add ${SITE.name} ${MAILBOX.address} --password`, `${MAILBOX.password}\n`);
 }
 
 /** The default timeout of one second is too short for these servers, and each probe of SFTP starts a process. */

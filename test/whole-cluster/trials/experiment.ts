@@ -72,7 +72,9 @@ export class Experiment {
     const counts = CLIENT_KINDS.map(
       (kind) => `${kind} ${attempts.filter((one) => one.kind === kind && one.failure === null).length}`,
     );
-    return `acknowledged so far: ${counts.join(', ')}; SMS reported as in doubt: ${this.audit.textsInDoubt.size}`;
+    const { textsInDoubt, doubledMails } = this.audit;
+    const doubts = `SMS reported as in doubt: ${textsInDoubt.size}; mails that arrived twice: ${doubledMails.size}`;
+    return `acknowledged so far: ${counts.join(', ')}; ${doubts}`;
   }
 
   private async judgeObservations(): Promise<string[]> {

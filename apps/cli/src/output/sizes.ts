@@ -1,12 +1,13 @@
 import { InvalidArgumentError } from 'commander';
+import { parseByteSize } from '#libs/domain';
 
 const UNITS = ['', 'K', 'M', 'G', 'T', 'P'];
 
 /** Commander parser for a size such as 500M, 10G or 2T. Returns bytes, using powers of 1024. */
 export function byteSize(text: string): number {
-  const [, count, unit = ''] = /^(\d+(?:\.\d+)?)\s*([KMGTP]?)(?:i?B)?$/i.exec(text) ?? [];
-  if (count === undefined) throw new InvalidArgumentError('Expected a size such as 500M, 10G or 2T.');
-  return Math.round(Number(count) * 1024 ** UNITS.indexOf(unit.toUpperCase()));
+  const bytes = parseByteSize(text);
+  if (bytes === null) throw new InvalidArgumentError('Expected a size such as 500M, 10G or 2T.');
+  return bytes;
 }
 
 /** Formats bytes as, for example, `1.5G`. An unknown size is `-`. */

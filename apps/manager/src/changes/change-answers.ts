@@ -22,13 +22,16 @@ export interface OperationAnswer<V> {
   readonly hint?: string;
 }
 
+/** A suggested next step for the user who made a change, or null. */
+export type Advice = string | null | Promise<string | null>;
+
 export interface AnswerTerms<T, V> {
   readonly waitSeconds: number;
   readonly isCreation?: boolean;
   /** Reads the API view of the object after the wait. Returns null if the object was deleted. */
   readonly view: (object: T) => Promise<V | null>;
   /** Returns advice for the user who made the change, or null. */
-  readonly hint?: (object: T) => string | null;
+  readonly hint?: (object: T) => Advice;
 }
 
 const RETRY_SECONDS = '1';
@@ -61,7 +64,7 @@ export class ChangeAnswers {
   ): Promise<OperationAnswer<V>> {
     void reply.header('x-changed', String(result.isChanged));
     const { operation, revision, isChanged: changed } = result;
-    const advice = terms.hint?.(result.object) ?? null;
+    const advice = (await terms.hint?.(result.object)) ?? null;
     const hint = advice === null ? {} : { hint: advice };
     const impact = result.impact === null ? null : toImpactView(result.impact);
     if (operation === null) {

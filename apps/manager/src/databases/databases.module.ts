@@ -33,9 +33,12 @@ import { DatabaseServiceEntity } from './record/database-service.entity.js';
 import { databaseServiceApi } from './services/database-service.dto.js';
 import { DatabaseServices } from './services/database-services.service.js';
 import { readServiceRoles } from './services/service-roles.js';
+import { SiteDumpsController } from './site-dumps/site-dumps.controller.js';
+import { SiteDumps } from './site-dumps/site-dumps.service.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
+import { FailedInstallations } from './wordpress/failed-installations.js';
 import { WordpressController } from './wordpress/wordpress.controller.js';
 import { WordpressInstallations } from './wordpress/wordpress.service.js';
 
@@ -60,6 +63,7 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     siteObjectsController(databaseApi, Databases),
     siteObjectsController(databaseUserApi, DatabaseUsers),
     DatabaseTransfersController,
+    SiteDumpsController,
     RemovedDatabasesController,
     CpanelImportsController,
     WordpressController,
@@ -69,16 +73,18 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     Databases,
     DatabaseUsers,
     DatabaseTransfers,
+    SiteDumps,
     RemovedDatabases,
     CpanelImports,
     CpanelObjects,
     WordpressInstallations,
+    FailedInstallations,
     ServiceConditions,
     SiteAccounts,
     DatabaseMeasures,
     DatabaseWatch,
   ],
-  exports: [DatabaseMeasures, ServiceConditions],
+  exports: [DatabaseMeasures, DatabaseServices, ServiceConditions],
 })
 export class SiteDatabasesModule {
   constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, accounts: SiteAccounts) {

@@ -11,6 +11,8 @@ export interface Site {
   readonly runDir: string;
   readonly commands: CommandRunner;
   readonly now: () => Date;
+  /** The environment of the admin's shell, which says where the command line keeps its login. */
+  readonly environment?: Environment;
 }
 
 /** The paths that the Debian packages use. */

@@ -70,7 +70,7 @@ import { MailStatuses } from './objects/mail-statuses.js';
     MailStatuses,
     MailServiceWatch,
   ],
-  exports: [MailConditions],
+  exports: [MailConditions, MailDomains, Mailboxes, MailForwarders],
 })
 export class SiteMailModule {
   constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, sections: MailSections) {

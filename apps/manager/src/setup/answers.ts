@@ -1,5 +1,7 @@
+import { isIP } from 'node:net';
 import { parseArgs } from 'node:util';
 import { MANAGER_SETTINGS } from '#libs/config';
+import { canonicalAddress, parseByteSize } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { parseSettings } from '#libs/installation';
 
@@ -12,7 +14,17 @@ export interface Answers {
   readonly settings: ReadonlyMap<string, string>;
 }
 
+export interface HostingWish {
+  readonly virtualIp: string;
+  /** Null leaves the size of the store to the setup. */
+  readonly storeBytes: number | null;
+}
+
 export interface SetupWishes extends Answers {
+  /** Also make this host a node that hosts sites. */
+  readonly hosting: HostingWish | null;
+  /** Prepare this host as the second server of another cluster. */
+  readonly standby: boolean;
   /** Run only the preflight checks. */
   readonly check: boolean;
   /** False (`--no-start`) writes the configuration but starts no service. */
@@ -26,6 +38,9 @@ export const SETUP_USAGE = `directorate-manager setup: sets up this host as a ma
   --name NAME            the name of the cluster
   --topology KIND        one-nic: one network for everything; two-nic: a second, private one on which nodes reach the manager
   --quorum-ip ADDRESS    the address of this host at which nodes reach the manager
+  --hosting VIRTUAL-IP   also host sites and databases on this host; visitors connect to this free address
+  --store-size SIZE      with --hosting: the space for the files of sites, such as 50G (default: a third of the free space)
+  --standby              prepare this host as the second server of a cluster, and print its join key
   --database-url URL     use your own PostgreSQL server instead of the one on this host
   --redis-url URL        use your own Redis server instead of the one that setup configures
   --from FILE            read the answers from a file: CLUSTER_NAME=, TOPOLOGY=, QUORUM_IP=, and any manager setting
@@ -47,12 +62,17 @@ export async function readWishes(
       'quorum-ip': { type: 'string' },
       'database-url': { type: 'string' },
       'redis-url': { type: 'string' },
+      hosting: { type: 'string' },
+      'store-size': { type: 'string' },
+      standby: { type: 'boolean' },
       from: { type: 'string' },
       yes: { type: 'boolean', short: 'y' },
       check: { type: 'boolean' },
       'no-start': { type: 'boolean' },
     },
   });
+  if ([values.hosting, values.standby, values['no-start']].filter((one) => one !== undefined).length > 1)
+    throw new DomainError('invalid-input', 'Use only one of --hosting, --standby and --no-start.');
   const file = values.from === undefined ? undefined : parseAnswers(await readFile(values.from), values.from);
   const stores = { DATABASE_URL: values['database-url'], REDIS_URL: values['redis-url'] };
   const named = Object.entries(stores).filter((entry): entry is [string, string] => entry[1] !== undefined);
@@ -61,10 +81,22 @@ export async function readWishes(
     topology: values.topology ?? file?.topology,
     quorumIp: values['quorum-ip'] ?? file?.quorumIp,
     settings: new Map([...(file?.settings ?? []), ...named]),
+    hosting: parseHosting(values.hosting, values['store-size']),
+    standby: values.standby === true,
     check: values.check === true,
     start: values['no-start'] !== true,
     yes: values.yes === true,
   };
+}
+
+function parseHosting(virtualIp: string | undefined, size: string | undefined): HostingWish | null {
+  if (virtualIp === undefined && size === undefined) return null;
+  if (virtualIp === undefined) throw new DomainError('invalid-input', '--store-size needs --hosting.');
+  if (isIP(virtualIp) === 0) throw new DomainError('invalid-input', `--hosting needs an IP address, not ${virtualIp}.`);
+  const storeBytes = size === undefined ? null : parseByteSize(size);
+  if (size !== undefined && storeBytes === null)
+    throw new DomainError('invalid-input', `--store-size needs a size such as 50G, not ${size}.`);
+  return { virtualIp: canonicalAddress(virtualIp), storeBytes };
 }
 
 const OWN = ['CLUSTER_NAME', 'TOPOLOGY', 'QUORUM_IP'];

@@ -47,9 +47,13 @@ export async function nameCluster(site: Site, { config, owner, wish }: Naming, p
   print('\nThis host does not have the quorum IP. Assign that address to it, or choose another one with --quorum-ip.');
 }
 
-export function showPanel(config: ManagerConfig, { quorumIp }: ClusterWish, print: PrintLine): void {
+export function panelUrl(config: ManagerConfig, quorumIp: string): string {
   const host = quorumIp.includes(':') ? `[${quorumIp}]` : quorumIp;
   const port = config.apiPort === 443 ? '' : `:${config.apiPort}`;
-  print(config.apiPort === 0 ? '\nPanel         behind your proxy' : `\nPanel         https://${host}${port}`);
+  return `https://${host}${port}`;
+}
+
+export function showPanel(config: ManagerConfig, { quorumIp }: ClusterWish, print: PrintLine): void {
+  print(config.apiPort === 0 ? '\nPanel         behind your proxy' : `\nPanel         ${panelUrl(config, quorumIp)}`);
   print(`Certificate   issued by the cluster's own CA (${join(config.stateDir, 'pki', 'ca.pem')}); browsers warn once`);
 }

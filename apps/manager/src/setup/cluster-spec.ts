@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createApiClient, unwrap } from '#libs/api-client';
+import { type ApiClient, createApiClient, unwrap } from '#libs/api-client';
 import type { ManagerConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { asOwnerOf, type Owner, readIfThere } from '#libs/installation';
@@ -12,7 +12,7 @@ import { readLastLogLines, MANAGER_UNIT } from '../installation/units.js';
 import type { Topology } from '../fleet/cluster/cluster.js';
 import type { ClusterWish } from './questions.js';
 
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = 300_000;
 const POLL_MS = 300;
 /** The audit log records setup's changes under this user name. Nobody can log in with it. */
 const ACTOR = 'setup';
@@ -32,6 +32,19 @@ export async function presentCluster(config: ManagerConfig, owner: Owner): Promi
     return (await client.query<PresentCluster>(statement)).rows[0] ?? null;
   });
   return read.catch(() => null);
+}
+
+/** Refuses to offer a manager that is in use as a standby, because the pair would replace its keys and data. */
+export async function refuseClusterWithNodes(config: ManagerConfig, owner: Owner): Promise<void> {
+  const hasNodes = await withDatabase(
+    config,
+    owner,
+    async (client) => (await hasCluster(client)) && (await client.query('SELECT FROM machine LIMIT 1')).rows.length > 0,
+  );
+  if (!hasNodes) return;
+  throw new DomainError('conflict', 'This host already manages a cluster with nodes, so it cannot become a standby.', {
+    hint: 'Run "directorate-setup --standby" on a newly installed host.',
+  });
 }
 
 /** Refuses a database that holds another cluster, because newly created keys would not match it. */
@@ -57,31 +70,41 @@ export async function untilServing(site: Site, config: ManagerConfig): Promise<'
     if (state?.role === 'standby') return 'standby';
     if (Date.now() > deadline) {
       const words = await readLastLogLines(site, MANAGER_UNIT);
-      throw new DomainError('unavailable', `The manager is still not ready after one minute.${words && `\n${words}`}`, {
-        hint: 'Run directorate-manager doctor to find the cause. Then run setup again; it continues from here.',
-      });
+      throw new DomainError(
+        'unavailable',
+        `The manager is still not ready after five minutes.${words && `\n${words}`}`,
+        {
+          hint: 'Run directorate-manager doctor to find the cause. Then run setup again; it continues from here.',
+        },
+      );
     }
     await sleep(POLL_MS);
   }
 }
 
-/** Sets up the cluster through the public API, with a temporary token that is deleted afterwards. */
-export async function applyClusterSpec(
-  config: ManagerConfig,
-  owner: Owner,
-  wish: ClusterWish,
-  now: Date,
-): Promise<void> {
+/** Sets up the cluster through the public API. */
+export function applyClusterSpec(config: ManagerConfig, owner: Owner, wish: ClusterWish, now: Date): Promise<void> {
   const { name, topology, quorumIp } = wish;
-  const { token: secret } = await asOwnerOf(owner, () => token(config, ACTOR, now));
-  try {
-    const api = createApiClient({ ...(await ownApi(config)), token: secret, userAgent: 'directorate-setup' });
+  return withOwnApi(config, owner, now, async (api) => {
     const { etag } = unwrap(await api.GET('/api/v1/cluster'));
     const answer = await api.PUT('/api/v1/cluster', {
       params: { header: { 'If-Match': etag, Prefer: 'wait=30' } },
       body: { name, spec: { topology, quorumIp } },
     });
     unwrap(answer);
+  });
+}
+
+/** Uses the API of the local manager with a temporary token, which is deleted afterwards. */
+export async function withOwnApi(
+  config: ManagerConfig,
+  owner: Owner,
+  now: Date,
+  work: (api: ApiClient) => Promise<void>,
+): Promise<void> {
+  const { token: secret } = await asOwnerOf(owner, () => token(config, ACTOR, now));
+  try {
+    await work(createApiClient({ ...(await ownApi(config)), token: secret, userAgent: 'directorate-setup' }));
   } finally {
     await withDatabase(config, owner, (client) =>
       client.query('DELETE FROM api_token USING app_user WHERE user_id = app_user.id AND app_user.name = $1', [ACTOR]),

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { processEnvironment } from '#libs/config';
 import { installedSite } from '../installation/site.js';
 import { readWishes, SETUP_USAGE } from './answers.js';
 import { openTerminal } from './questions.js';
@@ -12,5 +13,6 @@ export async function runSetup(args: readonly string[]): Promise<number> {
     return 0;
   }
   const wishes = await readWishes(args, (path) => readFile(path, 'utf8'));
-  return (await setup(installedSite(), wishes, openTerminal(process.stdin, process.stdout), print)) ? 0 : 1;
+  const site = { ...installedSite(), environment: processEnvironment() };
+  return (await setup(site, wishes, openTerminal(process.stdin, process.stdout), print)) ? 0 : 1;
 }

@@ -1,16 +1,19 @@
-import { readManagerConfig, withPairDatabase } from '#libs/config';
-import { type Finding, findingText, ownerOf } from '#libs/installation';
+import { type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
+import { type Finding, findingText, type Owner, ownerOf } from '#libs/installation';
 import { backUpBeforeUpgrade } from '../backup/before-upgrade.js';
 import { type Site, storedSettings } from '../installation/site.js';
-import type { SetupWishes } from './answers.js';
+import type { HostingWish, SetupWishes } from './answers.js';
 import { decide, nameCluster, showPanel } from './cluster-name.js';
-import { refuseForeignCluster, untilServing } from './cluster-spec.js';
+import { refuseClusterWithNodes, refuseForeignCluster, untilServing, withOwnApi } from './cluster-spec.js';
 import { firstLogIn, forgetPassword } from './first-log-in.js';
+import { setUpFirstServer } from './first-server.js';
 import { completeSettings, writeSettings } from './manager-settings.js';
+import { assertAgentInstalled, createJoinKey } from './own-agent.js';
 import { preflight, refuseTakenAddress } from './preflight.js';
 import type { Terminal } from './questions.js';
 import { ownRedisUrl, writeRedis } from './redis-settings.js';
 import type { PrintLine } from './print-line.js';
+import { logRootIn } from './root-login.js';
 import { startUnits } from './start-units.js';
 
 /**
@@ -41,11 +44,13 @@ export async function setup(
     print('\nNothing was changed. Fix the faults above, then run setup again.');
     return false;
   }
+  if (wishes.standby || wishes.hosting !== null) await assertAgentInstalled(site);
   if (wishes.check) return true;
 
   const owner = await ownerOf(site.stateDir);
+  if (wishes.standby && !isNew) await refuseClusterWithNodes(draft, owner);
   // The cluster is named through the API, so that step is skipped when the manager is not started.
-  const wish = wishes.start ? await decide({ draft, isNew, owner }, wishes, terminal) : null;
+  const wish = wishes.start && !wishes.standby ? await decide({ draft, isNew, owner }, wishes, terminal) : null;
   if (wish !== null) await refuseTakenAddress(site, wish.quorumIp);
 
   const config = await completeSettings(site, settings, { owner, ownRedis }, print);
@@ -55,6 +60,10 @@ export async function setup(
   const password = await firstLogIn(site, config, owner, print);
   await writeSettings(site, settings, owner, print);
   await writeRedis(site, config, owner, print);
+  if (wishes.standby) {
+    await offerAsStandby(site, config, print);
+    return true;
+  }
   if (wish === null) {
     print(
       '\nNothing was started. With systemd, run setup again without --no-start. Without systemd, start Redis and the',
@@ -68,12 +77,34 @@ export async function setup(
     }
     print('Manager       running');
     await nameCluster(site, { config, owner, wish }, print);
+    if (wishes.hosting !== null) await setUpHosting(site, { config, owner, ...wish }, wishes.hosting, print);
     showPanel(config, wish, print);
   }
   const way = password === null ? 'with your existing password' : `with the one-time password ${password}`;
   print(`Log in        as admin, ${way}`);
   await forgetPassword(site);
   return true;
+}
+
+async function setUpHosting(
+  site: Site,
+  manager: { readonly config: ManagerConfig; readonly owner: Owner; readonly quorumIp: string },
+  wish: HostingWish,
+  print: PrintLine,
+): Promise<void> {
+  await logRootIn(site, manager, print);
+  const joinKey = await createJoinKey(site);
+  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, joinKey, wish, print));
+}
+
+/** The standby's own cluster is never used, so it gets no name, and its password is not shown. */
+async function offerAsStandby(site: Site, config: ManagerConfig, print: PrintLine): Promise<void> {
+  await startUnits(site, config);
+  await untilServing(site, config);
+  print(`\nJoin key of this server, valid for 30 minutes:\n\n${await createJoinKey(site)}\n`);
+  print(
+    'Give the key to "directorate ha enable" on the first server, or paste it into its panel under High availability.',
+  );
 }
 
 function showFindings(findings: readonly Finding[], isAsked: boolean, print: PrintLine): void {

@@ -26,6 +26,24 @@ export class RestoreSiteBackup extends SitePartsChoice {
   @MaxLength(20)
   @Matches(BACKUP_NAME, { message: 'must be the name of a backup, such as 2026-12-20 or 2026-12-20T14:05:00Z' })
   backup!: string;
+
+  /** Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
+  @ApiPropertyOptional({ type: Boolean })
+  @Optional()
+  @IsBoolean()
+  mail?: boolean;
+
+  /** Whether the site's DNS zones get the records that they had at the backup. The default is false. */
+  @ApiPropertyOptional({ type: Boolean })
+  @Optional()
+  @IsBoolean()
+  zones?: boolean;
+
+  /** Whether to replace a database even if its present contents cannot be dumped first. They are then lost. */
+  @ApiPropertyOptional({ type: Boolean })
+  @Optional()
+  @IsBoolean()
+  discardDamaged?: boolean;
 }
 
 export class SiteBackupView {

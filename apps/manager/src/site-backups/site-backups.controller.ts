@@ -50,8 +50,8 @@ export class SiteBackupsController {
   }
 
   /**
-   * Replaces the site's pages and databases with those of a backup. The log of the operation says where their previous
-   * contents are kept.
+   * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
+   * of the operation says where the previous pages and databases are kept.
    */
   @Post('restore')
   @HttpCode(202)

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { type BackupList, backupList, type SiteParts } from '#libs/contracts';
+import { type BackupList, backupList, type RestoredFiles, type SiteParts } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { MachinePlanView } from '../changes/change.dto.js';
 import { type ChangeResult, ChangesService } from '../changes/changes.service.js';
@@ -11,10 +11,11 @@ import { assertSiteIsIdle } from '../hosting/imports/open-imports.js';
 import type { SiteEntity } from '../hosting/sites/site.entity.js';
 import { SiteViews } from '../hosting/sites/site-views.js';
 import { SitesService } from '../hosting/sites/sites.service.js';
-import { type Actor, recordedActor } from '../platform/actor/actor.js';
+import type { Actor } from '../platform/actor/actor.js';
 import { Clock } from '../platform/config/clock.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
 import { OperationsService } from '../records/operations/operations.service.js';
+import { FormerObjects, type ObjectRestore } from './former-objects.js';
 import { assertBelowDailyLimit, assertWithinQuota } from './grant-limits.js';
 import type { RestoreSiteBackup, SiteBackupsView, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
 import { type Holder, SiteHolders } from './site-holders.js';
@@ -29,7 +30,18 @@ interface Order {
   readonly holders: readonly Holder[];
   readonly backup: string;
   readonly dryRun: boolean;
+  readonly terms?: { readonly restores: RestoredFiles; readonly discardsDamaged: boolean };
+  readonly objects?: ObjectRestore | undefined;
 }
+
+/** `times` says when each backup was made, by its name. */
+type Listed = SiteBackupsView & { readonly times: Readonly<Record<string, string>> };
+
+const FILE_PARTS: Readonly<Record<RestoredFiles, string>> = {
+  pages: 'the files',
+  mail: 'the mail',
+  'pages-and-mail': 'the files with any mail',
+};
 
 /** `preview` says what each node does. */
 type Sent = ChangeResult<SiteEntity> & { readonly preview: MachinePlanView[] };
@@ -41,6 +53,7 @@ export class SiteBackups {
     private readonly sites: SitesService,
     private readonly views: SiteViews,
     private readonly holders: SiteHolders,
+    private readonly formerObjects: FormerObjects,
     private readonly questions: MachineQuestions,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
@@ -71,38 +84,38 @@ export class SiteBackups {
 
   /** Nothing is restored unless the backup has every chosen part, because old files may not fit a current database. */
   async restore(actor: Actor, siteId: string, input: RestoreSiteBackup, dryRun: boolean): Promise<Sent> {
-    const { backup } = input;
+    const { backup, files = true, mail = false, zones = false } = input;
     const site = await this.sites.getUnarchived(siteId);
-    const holders = await this.requireHolders(site, input);
-    if (!actor.scopes.has('sites:write') && input.files !== false) assertWithinQuota(await this.views.view(site));
-    const { backups, warnings } = await this.queryHolders(actor, site, holders);
+    // The mailboxes are among the site's files.
+    const choice = { files: files || mail, ...(input.databases && { databases: input.databases }) };
+    const holders = await this.requireHolders(site, choice, { mayBeNone: zones });
+    if (!actor.scopes.has('sites:write') && choice.files) assertWithinQuota(await this.views.view(site));
+    // No node restores zones, but only the nodes know the time of the backup.
+    const asked = holders.length > 0 ? holders : (await this.holders.find(site, {})).holders;
+    const { backups, warnings, times } = await this.queryHolders(actor, site, asked);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
-    const found = backups.find(({ name }) => name === backup);
-    const hint = `"directorate sites backups list ${site.name}" shows the backups and their contents.`;
-    if (found === undefined)
-      throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, { hint });
-    const lacking = holders.flatMap(({ store, databases }) =>
-      nameParts({
-        store: found.hasFiles ? null : store,
-        databases: databases.filter(({ name }) => !found.databases.includes(name)),
-      }),
-    );
-    if (lacking.length > 0) {
-      const message = `The backup ${backup} does not have ${lacking.join(' and ')}. Nothing was restored.`;
-      throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
-    }
+    assertHasParts(backups, { site, holders, backup });
     const title = `Restore the site ${site.name} from the backup ${backup}`;
-    return this.send(actor, { type: 'backup.restore', title, site, holders, backup, dryRun });
+    const terms = { restores: chooseFiles(files, mail), discardsDamaged: input.discardDamaged === true };
+    const at = times[backup];
+    const objects = at === undefined ? undefined : { siteId: site.id, at, mail, zones };
+    return this.send(actor, { type: 'backup.restore', title, site, holders, backup, dryRun, terms, objects });
   }
 
-  private async requireHolders(site: SiteEntity, choice: SitePartsChoice): Promise<readonly Holder[]> {
+  private async requireHolders(
+    site: SiteEntity,
+    choice: SitePartsChoice,
+    { mayBeNone = false } = {},
+  ): Promise<readonly Holder[]> {
     const { holders, warnings } = await this.holders.find(site, choice);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
-    if (holders.length === 0) throw new DomainError('invalid-input', 'Choose the files or at least one database.');
+    if (holders.length === 0 && !mayBeNone)
+      throw new DomainError('invalid-input', 'Choose the files or at least one database.');
     return holders;
   }
 
-  private async queryHolders(actor: Actor, site: SiteEntity, holders: readonly Holder[]): Promise<SiteBackupsView> {
+  private async queryHolders(actor: Actor, site: SiteEntity, holders: readonly Holder[]): Promise<Listed> {
+    const times: Record<string, string> = {};
     const byName = new Map<string, SiteBackupView>();
     const entryOf = (name: string): SiteBackupView => {
       const entry = byName.get(name) ?? { name, hasFiles: false, databases: [] };
@@ -112,6 +125,7 @@ export class SiteBackups {
     const results = await Promise.allSettled(
       holders.map(async (holder) => {
         const list = await this.queryHolder(actor, site, holder);
+        Object.assign(times, list.times);
         for (const backup of list.files) entryOf(backup).hasFiles = true;
         for (const { id, name } of holder.databases) {
           for (const backup of list.databases[id] ?? []) entryOf(backup).databases.push(name);
@@ -119,6 +133,7 @@ export class SiteBackups {
       }),
     );
     return {
+      times,
       backups: [...byName.values()].sort((one, other) => (one.name < other.name ? 1 : -1)),
       warnings: results.flatMap((result) => (result.status === 'rejected' ? messageOf(result.reason) : [])),
     };
@@ -139,9 +154,10 @@ export class SiteBackups {
   }
 
   private async send(actor: Actor, order: Order): Promise<Sent> {
-    const { type, title, site, holders, backup, dryRun } = order;
+    const { type, title, site, holders, backup, dryRun, objects, terms } = order;
     const subject = { type: 'site', id: site.id, name: site.name };
-    const result = await this.changes.store({
+    let lines: string[] = [];
+    const result = await this.changes.apply({
       actor,
       action: type,
       title,
@@ -150,40 +166,62 @@ export class SiteBackups {
         await lockUntilCommit(tx, 'hosting');
         await assertSiteIsIdle(tx, site);
         if (!actor.scopes.has('sites:write')) await assertBelowDailyLimit(tx, type, site.name, this.clock.now());
-        const operation = await this.operations.create(tx, {
-          kind: type,
-          title,
-          steps: [],
-          subject,
-          actor: recordedActor(actor),
-        });
-        for (const holder of holders) await this.addCommand(tx, operation.id, order, holder);
-        return { subject, before: null, after: { backup, parts: holders.flatMap(nameParts) }, object: operation };
+        for (const { node } of holders) await assertNoTransfer(tx, node);
+        lines = objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects);
+        const parts = holders.flatMap((holder) => nameParts(holder, terms?.restores));
+        return { subject, before: null, after: { backup, parts, objects: lines }, object: site };
+      },
+      announce: async (tx, operationId) => {
+        for (const line of lines) await this.operations.log(operationId, line, tx);
+        for (const holder of holders) await this.addCommand(tx, operationId, order, holder);
+        return holders.length;
       },
     });
+    const reason = `the backup ${backup} was requested`;
     const preview = holders.map((holder) => ({
       machineId: holder.node.id,
       name: holder.node.name,
-      steps: [{ command: describeWork(type, holder), reason: `the backup ${backup} was requested` }],
+      steps: [{ command: describeWork(order, holder), reason }],
     }));
-    return { ...result, object: site, operation: dryRun ? null : result.object, preview };
+    if (lines.length > 0)
+      preview.push({ machineId: '', name: 'manager', steps: lines.map((command) => ({ command, reason })) });
+    return { ...result, preview };
   }
 
-  private async addCommand(
-    tx: EntityManager,
-    operationId: string,
-    { type, site, backup }: Order,
-    holder: Holder,
-  ): Promise<void> {
+  private async addCommand(tx: EntityManager, operationId: string, order: Order, holder: Holder): Promise<void> {
     const { id: machineId, name: machineName } = holder.node;
-    await assertNoTransfer(tx, holder.node);
-    const title = `${describeWork(type, holder)} on ${machineName}`;
+    const { type, site, backup, terms } = order;
+    const title = `${describeWork(order, holder)} on ${machineName}`;
     const command = { machineId, machineName, operationId, step: { name: `backup:${machineName}`, title } };
     const payload = { ...toSiteParts(site, holder), backup };
     const until = new Date(this.clock.now().getTime() + RESTORE_BEGINS_WITHIN_MS).toISOString();
     if (type === 'backup.create') await this.outbox.add(tx, { ...command, type, payload });
-    else await this.outbox.add(tx, { ...command, type, payload: { ...payload, until } });
+    else await this.outbox.add(tx, { ...command, type, payload: { ...payload, ...terms, until } });
   }
+}
+
+function assertHasParts(
+  backups: readonly SiteBackupView[],
+  { site, holders, backup }: Pick<Order, 'site' | 'holders' | 'backup'>,
+): void {
+  const found = backups.find(({ name }) => name === backup);
+  const hint = `"directorate sites backups list ${site.name}" shows the backups and their contents.`;
+  if (found === undefined)
+    throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, { hint });
+  const lacking = holders.flatMap(({ store, databases }) =>
+    nameParts({
+      store: found.hasFiles ? null : store,
+      databases: databases.filter(({ name }) => !found.databases.includes(name)),
+    }),
+  );
+  if (lacking.length === 0) return;
+  const message = `The backup ${backup} does not have ${lacking.join(' and ')}. Nothing was restored.`;
+  throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
+}
+
+function chooseFiles(pages: boolean, mail: boolean): RestoredFiles {
+  if (!mail) return 'pages';
+  return pages ? 'pages-and-mail' : 'mail';
 }
 
 const toSiteParts = ({ name }: SiteEntity, { store, databases }: Holder): SiteParts => ({
@@ -192,10 +230,10 @@ const toSiteParts = ({ name }: SiteEntity, { store, databases }: Holder): SitePa
   databaseIds: databases.map(({ id }) => id),
 });
 
-const nameParts = ({ store, databases }: Omit<Holder, 'node'>): string[] => [
-  ...(store === null ? [] : ['the files']),
+const nameParts = ({ store, databases }: Omit<Holder, 'node'>, files: RestoredFiles = 'pages'): string[] => [
+  ...(store === null ? [] : [FILE_PARTS[files]]),
   ...databases.map(({ name }) => `the database ${name}`),
 ];
 
-const describeWork = (type: Order['type'], holder: Holder): string =>
-  `${type === 'backup.create' ? 'Back up' : 'Restore'} ${nameParts(holder).join(' and ')}`;
+const describeWork = ({ type, terms }: Order, holder: Holder): string =>
+  `${type === 'backup.create' ? 'Back up' : 'Restore'} ${nameParts(holder, terms?.restores).join(' and ')}`;

@@ -3,7 +3,7 @@ import type { AgentConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { askAgent } from '../control/control-server.js';
 
-const outcome = z.object({ refusal: z.string().nullable() });
+const outcome = z.object({ refusal: z.string().nullable(), hasFreedRoles: z.boolean().default(false) });
 
 /**
  * Lets writer roles continue with only this voter. Works without the manager, which may have been on the failed node.
@@ -22,7 +22,9 @@ export async function voteAlone({ controlSocket }: AgentConfig, isOtherOff: bool
   if (answer === null) {
     throw new DomainError('unavailable', 'The agent is not running.', { hint: 'systemctl start directorate-agent' });
   }
-  const { refusal } = outcome.parse(answer);
+  const { refusal, hasFreedRoles } = outcome.parse(answer);
   if (refusal !== null) throw new DomainError('conflict', refusal);
+  if (hasFreedRoles)
+    return 'The voters have a majority. This server now frees the roles that the unreachable nodes held.\n';
   return 'This server now votes alone and takes over the roles that it is ready for. A voter that returns rejoins automatically.\n';
 }

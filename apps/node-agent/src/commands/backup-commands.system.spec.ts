@@ -1,10 +1,11 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { backupList, type SiteParts } from '#libs/contracts';
 import { DatabaseNode, newDatabase, newServer, newUser } from '../databases/testing/database-node.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
+import { asSiteUser } from '../shared/site-user.js';
 import { composeBackups } from '../storage/backup/compose-backups.js';
 import { StoreBackups } from '../storage/backup/store-backups.js';
 import { BackupRig, run } from '../testing/backup-rig.js';
@@ -14,6 +15,7 @@ const [shop, blog, empty] = [newDatabase('shop-wp'), newDatabase('blog'), newDat
 const server = newServer({ databases: [shop, blog, empty], users: [newUser('anna', shop), newUser('bert', blog)] });
 const SITE: SiteParts = { site: 'shop', store: 'main', databaseIds: [shop.id] };
 const BACKUP = '2026-12-20T14:05:00Z';
+const INBOX = 'mail/shop.example/ada/Maildir/cur';
 
 let rig: BackupRig;
 let node: DatabaseNode;
@@ -54,7 +56,11 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
   });
 
   it('has the files and the database under one name, although a view is broken', async () => {
-    expect(await commands['backup.list'](SITE, context)).toEqual({ files: [], databases: { [shop.id]: [] } });
+    expect(await commands['backup.list'](SITE, context)).toEqual({
+      files: [],
+      databases: { [shop.id]: [] },
+      times: {},
+    });
     await inShop(
       'ALTER DATABASE COLLATE utf8mb4_bin',
       'CREATE TABLE orders (item text, photo blob)',
@@ -69,6 +75,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     expect(await commands['backup.list'](SITE, context)).toEqual({
       files: [BACKUP],
       databases: { [shop.id]: [BACKUP] },
+      times: { [BACKUP]: expect.any(String) as string },
     });
   });
 
@@ -103,6 +110,34 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     lines.length = 0;
     await restore({ store: null });
     expect(lines.join(' ')).toContain('Its previous contents are in');
+  });
+
+  it('replaces a database that cannot be dumped only on request', async () => {
+    await inShop('ALTER TABLE orders DISCARD TABLESPACE');
+    await expect(restore({ store: null })).rejects.toThrow('could not be saved first');
+    await restore({ store: null, discardsDamaged: true });
+    expect(lines.at(-1)).toContain('were discarded');
+    expect(await readOrders()).toMatchObject([{ item: 'tea 🍵' }]);
+  });
+
+  it('brings lost mail back beside newer mail, with or without the pages', async () => {
+    const filesOnly = { databaseIds: [], backup: '2026-12-21T09:00:00Z' };
+    const home = `${rig.root}/shop`;
+    const { uid } = await stat(home);
+    const inInbox = (script: string) =>
+      asSiteUser(uid)('/bin/sh', ['-ec', `mkdir -p ${home}/${INBOX}; cd ${home}/${INBOX}; ${script}`]);
+    await expect(restore({ databaseIds: [], restores: 'mail' })).rejects.toThrow('has no mail');
+    // restic rounds this time up, so the copy from the backup looks newer.
+    await inInbox('touch -d @1700000000.9 kept:2, lost:2, read:2,');
+    await commands['backup.create']({ ...SITE, ...filesOnly }, context);
+    await inInbox('mv read:2, read:2,S; touch newer:2,');
+    await rig.write('shop', 'html/index.html', 'edited');
+    for (const [restores, page] of Object.entries({ mail: 'edited', 'pages-and-mail': 'shop' })) {
+      await inInbox('rm lost:2,');
+      await restore({ ...filesOnly, restores });
+      expect(await readdir(`${home}/${INBOX}`)).toEqual(['kept:2,', 'lost:2,', 'newer:2,', 'read:2,S']);
+      expect(await rig.read('shop', 'html/index.html')).toBe(page);
+    }
   });
 
   it('goes on at night without a dump that would fill the disk, and skips empty databases', async () => {

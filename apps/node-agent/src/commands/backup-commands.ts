@@ -29,23 +29,27 @@ export function backupCommands(parts: BackupParts): Pick<CommandHandlers, `backu
         context.progress(99, await requireBackups(parts.storeBackups).backUpSite(store, site, backup));
       return { backup };
     },
-    'backup.restore': async ({ site, store, databaseIds, backup, until }, context) => {
+    'backup.restore': async (
+      { site, store, databaseIds, backup, until, restores = 'pages', discardsDamaged },
+      context,
+    ) => {
       if (Date.parse(until) < parts.clock.now().getTime())
         throw new DomainError('conflict', 'The request reached this node too late, so nothing was restored here.');
       if (databaseIds.length > 0) {
         const databases = requireBackups(parts.databaseBackups);
         const selection = databases.select(databaseIds);
         await databases.fetchDumps(selection, backup, async ({ name }, path) => {
-          const { previousDump } = await parts.databaseTransfers.replace(
+          const { previousDump, notes } = await parts.databaseTransfers.replace(
             { serviceId: selection.id, database: name },
             path,
+            { discardsDamaged },
           );
-          const kept = previousDump === null ? '' : ` Its previous contents are in ${previousDump}.`;
-          context.progress(50, `The database ${name} was restored.${kept}`);
+          const kept = previousDump === null ? [] : [`Its previous contents are in ${previousDump}.`];
+          context.progress(50, [`The database ${name} was restored.`, ...notes, ...kept].join(' '));
         });
       }
       if (store !== null)
-        context.progress(99, await requireBackups(parts.storeBackups).restorePages(store, site, backup));
+        context.progress(99, await requireBackups(parts.storeBackups).restoreFiles(store, site, backup, restores));
       return { backup };
     },
   };
@@ -59,13 +63,21 @@ function requireBackups<T>(backups: T | null): T {
 const listNames = (snapshots: readonly Snapshot[]): string[] =>
   [...new Set(snapshots.map(backupNameOf))].slice(0, BACKUPS_LISTED);
 
+/** A restore uses the newest snapshot of a name, which is listed first. */
+function listTimes(snapshots: readonly Snapshot[]): Record<string, string> {
+  const names = new Set(listNames(snapshots));
+  const listed = snapshots.filter((one) => names.has(backupNameOf(one)));
+  return Object.fromEntries(listed.toReversed().map((one) => [backupNameOf(one), one.at.toISOString()]));
+}
+
 async function listBackups(parts: BackupParts, { site, store, databaseIds }: SiteParts): Promise<BackupList> {
   const files = store === null ? [] : await requireBackups(parts.storeBackups).listSnapshotsOf(store, site);
-  const list: BackupList = { files: listNames(files), databases: {} };
+  const list: BackupList = { files: listNames(files), databases: {}, times: listTimes(files) };
   if (databaseIds.length === 0) return list;
   const databases = requireBackups(parts.databaseBackups);
   const snapshots = await databases.listSnapshots(databases.select(databaseIds));
   for (const id of databaseIds)
     list.databases[id] = listNames(snapshots.filter((one) => one.databaseIds?.includes(id)));
-  return list;
+  const own = snapshots.filter((one) => one.databaseIds?.some((id) => databaseIds.includes(id)));
+  return { ...list, times: { ...listTimes(own), ...list.times } };
 }

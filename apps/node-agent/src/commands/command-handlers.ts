@@ -40,6 +40,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'wordpress.install': false,
   'database.dump': true,
   'database.import': false,
+  'database.site-dump': false,
   'cpanel.examine': true,
   'cpanel.import': false,
   'mail.list-queue': true,

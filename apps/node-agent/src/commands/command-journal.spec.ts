@@ -42,6 +42,16 @@ describe(CommandJournal.name, () => {
     await rm(path, { recursive: true });
   });
 
+  it('sends a result with password hashes, but never writes it to the disk', async () => {
+    const outcome = outcomeOf(ulid(), { passwordHash: 'a secret' });
+    await journal.start(outcome.commandId, 'cpanel.examine', at);
+    await journal.finish(outcome);
+    expect(journal.undelivered()).toEqual([outcome]);
+    expect(await readFile(join(path, 'commands.jsonl'), 'utf8')).not.toContain('a secret');
+    await reload();
+    expect(journal.hasOutcome(outcome.commandId), 'the command must run again').toBe(false);
+  });
+
   it('remembers across a restart which commands were started, finished and reported', async () => {
     const [begun, ended, told] = [ulid(), ulid(), ulid()];
     for (const id of [begun, ended, told]) await journal.start(id, 'service.control', at);

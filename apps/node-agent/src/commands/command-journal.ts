@@ -1,6 +1,13 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { z } from 'zod';
-import { commandOutcome, COMMAND_TYPES, id, type CommandOutcome, type CommandType } from '#libs/contracts';
+import {
+  commandOutcome,
+  COMMAND_TYPES,
+  hasSecretResult,
+  id,
+  type CommandOutcome,
+  type CommandType,
+} from '#libs/contracts';
 import { Mutex } from '../shared/mutex.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 
@@ -76,8 +83,10 @@ export class CommandJournal {
     await this.append({ started: commandId, type, at: at.toISOString() });
   }
 
+  /** A secret result stays in memory. If the agent restarts before it was sent, the command simply runs again. */
   async finish(outcome: CommandOutcome): Promise<void> {
-    await this.append({ finished: outcome });
+    if (hasSecretResult(this.entries.get(outcome.commandId)?.type ?? null)) this.remember({ finished: outcome });
+    else await this.append({ finished: outcome });
   }
 
   /** Marks an outcome that `undelivered()` returned as sent, unless `askForRedelivery` has queued it again since then. */
@@ -180,7 +189,7 @@ function parseLine(text: string): JournalLine | null {
 function linesOf(entry: JournalEntry): JournalLine[] {
   return [
     ...(entry.type === null ? [] : [{ started: entry.commandId, type: entry.type, at: entry.startedAt }]),
-    ...(entry.outcome === null ? [] : [{ finished: entry.outcome }]),
+    ...(entry.outcome === null || hasSecretResult(entry.type) ? [] : [{ finished: entry.outcome }]),
     ...(entry.isDelivered ? [{ delivered: entry.commandId }] : []),
   ];
 }

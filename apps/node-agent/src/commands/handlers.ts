@@ -1,6 +1,7 @@
 import type { ProbeResult, ProbeTarget } from '#libs/checks';
 import type { HealthCheckSpec } from '#libs/contracts';
 import type { CpanelBackups } from '../databases/cpanel/cpanel-backups.js';
+import type { SiteDumps } from '../databases/transfers/site-dumps.js';
 import type { MailCommands } from '../mail/mail-commands.js';
 import type { Segment } from '../network/segment.js';
 import type { Director } from '../director/director.js';
@@ -43,6 +44,7 @@ export interface HandlerParts extends BackupParts {
   readonly diagnosis: Diagnosis;
   readonly leaveCluster: LeaveCluster;
   readonly segment: Segment;
+  readonly siteDumps: SiteDumps;
   readonly cpanel: CpanelBackups;
   readonly mail: MailCommands;
   readonly imports: SiteImports;
@@ -116,6 +118,7 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
 
     'database.dump': (order) => parts.databaseTransfers.dump(order),
     'database.import': (order) => parts.databaseTransfers.import(order),
+    'database.site-dump': (order) => parts.siteDumps.transfer(order),
     'cpanel.examine': (question) => parts.cpanel.examine(question),
     'cpanel.import': (order, context) =>
       parts.cpanel.importDatabases(order, (percent, line) => context.progress(percent, line)),

@@ -5,7 +5,9 @@ import { installPackages } from './install-packages.js';
 function nodeLacking(...missing: string[]) {
   const system = new FakeSystem();
   const findMissing = () => Promise.resolve(missing.filter((name) => !system.installed.includes(name)));
-  return { system, findMissing, restartPhp: vi.fn(() => Promise.resolve()) };
+  const findMissingOf = (sets: readonly string[]) =>
+    Promise.resolve(sets.includes('voter') && !system.installed.includes('etcd-server') ? ['etcd-server'] : []);
+  return { system, findMissing, findMissingOf, restartPhp: vi.fn(() => Promise.resolve()) };
 }
 
 describe('installing packages', () => {
@@ -14,6 +16,12 @@ describe('installing packages', () => {
     await installPackages(node, { packages: ['php8.2-mysql', 'telnetd'] });
     expect(node.system.installed).toEqual(['php8.2-mysql']);
     expect(node.restartPhp).toHaveBeenCalledOnce();
+  });
+
+  it('installs the packages of a set in advance, and only once', async () => {
+    const node = nodeLacking('socat');
+    expect(await installPackages(node, { packages: [], sets: ['voter'] })).toEqual({ installed: ['etcd-server'] });
+    expect(await installPackages(node, { packages: [], sets: ['voter'] })).toEqual({ installed: [] });
   });
 
   it('goes on if a source cannot be reached, and fails with the words of apt', async () => {

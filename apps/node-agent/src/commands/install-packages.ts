@@ -1,4 +1,4 @@
-import type { CommandPayload } from '#libs/contracts';
+import type { CommandPayload, PackageSet } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { INSTALL_LOG, type SystemPort } from '#libs/host';
 import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
@@ -7,6 +7,7 @@ import { lastLinesOf } from './system-commands.js';
 export interface PackageParts {
   readonly system: SystemPort;
   readonly findMissing: () => Promise<readonly string[]>;
+  readonly findMissingOf: (sets: readonly PackageSet[]) => Promise<readonly string[]>;
   /** A running PHP does not load a new extension. */
   readonly restartPhp: () => Promise<void>;
 }
@@ -14,6 +15,7 @@ export interface PackageParts {
 /** The services that Debian starts with these packages. They would occupy the ports of the agent's own servers. */
 const UNWANTED_UNITS: Readonly<Record<string, string>> = {
   'dovecot-imapd': 'dovecot.service',
+  'etcd-server': 'etcd.service',
   knot: 'knot.service',
   'mariadb-server': 'mariadb.service',
   'proftpd-core': 'proftpd.service',
@@ -23,10 +25,12 @@ const UNWANTED_UNITS: Readonly<Record<string, string>> = {
 
 /** Installs only those of the packages that the agent itself finds missing, so the command cannot install any other. */
 export async function installPackages(
-  { system, findMissing, restartPhp }: PackageParts,
-  { packages }: CommandPayload<'packages.install'>,
+  { system, findMissing, findMissingOf, restartPhp }: PackageParts,
+  { packages, sets = [] }: CommandPayload<'packages.install'>,
 ): Promise<{ readonly installed: readonly string[] }> {
-  const listMissing = async (): Promise<string[]> => (await findMissing()).filter((name) => packages.includes(name));
+  const listMissing = async (): Promise<string[]> => [
+    ...new Set([...(await findMissing()).filter((name) => packages.includes(name)), ...(await findMissingOf(sets))]),
+  ];
   const wanted = await listMissing();
   if (wanted.length === 0) return { installed: [] };
   if (!(await system.abilities()).includes('upgrade')) {

@@ -1,15 +1,17 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { chown, mkdir, readdir, stat, symlink, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type DatabaseServer, observedDatabaseServer, withDatabaseSocket } from '#libs/contracts';
+import { systemClock } from '../shared/clock.js';
 import { withSql } from './server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from './testing/database-node.js';
+import { SiteDumps } from './transfers/site-dumps.js';
 
 const run = promisify(execFile);
 const PATIENT = { timeout: 60_000, interval: 100 };
@@ -238,6 +240,84 @@ DELIMITER ;
 
   it('are refused if the file is cut off', async () => {
     await expect(importText('cut.sql.gz', gzipSync('SELECT 1;').subarray(0, 15))).rejects.toThrow(/unexpected end/);
+  });
+});
+
+describe("dumps in a site's directory", { timeout: 120_000 }, () => {
+  const uid = 58_410;
+  const inDumps = (file = ''): string => join(node.directory, 'www/shop/dumps', file);
+  const transfer = (file: string | null, change: object = {}) => {
+    const places = { www: join(node.directory, 'www'), runDirectory: join(node.directory, 'run') };
+    const dumps = new SiteDumps({
+      ...places,
+      sites: () => [{ user: 'shop', uid, state: 'active' }],
+      clock: systemClock,
+    });
+    const login = { serviceId: base.id, database: shop.name, user: 'anna', password: PASSWORD };
+    return dumps.transfer({ ...login, site: 'shop', store: 'main', until: '2999-01-01T00:00:00Z', file, ...change });
+  };
+
+  beforeAll(async () => {
+    await mkdir(inDumps('..'), { recursive: true });
+    await chown(inDumps('..'), uid, uid);
+  });
+
+  it('belong to the site, and bring the database back', async () => {
+    await transfer(null);
+    const [file = ''] = await readdir(inDumps());
+    expect(await stat(inDumps(file))).toMatchObject({ uid, mode: 0o100_600 });
+    await node.asUser('anna', 'DELETE FROM my_shop.orders');
+    expect(await transfer(file)).toMatchObject({ previousDump: expect.stringContaining(inDumps()) as string });
+    expect(await readOrders()).toEqual([{ item: 'tea' }]);
+  });
+
+  it('are adapted, and say if the routines of another user were left out', async () => {
+    await node.asRoot('CREATE PROCEDURE my_shop.of_root() SELECT 1');
+    await writeFile(inDumps('old.sql'), 'CREATE DEFINER=old@localhost VIEW items AS SELECT item FROM orders;');
+    expect((await transfer('old.sql')).notes.join(' ')).toMatch(/no stored routines.*DEFINER/);
+    expect(await node.asUser('anna', 'SELECT * FROM my_shop.items')).toEqual([{ item: 'tea' }]);
+  });
+
+  it('also mention those routines if the import fails', async () => {
+    await writeFile(inDumps('broken.sql'), 'SELECT nothing;');
+    await expect(transfer('broken.sql')).rejects.toThrow(/previous contents are in.*no stored routines/);
+  });
+
+  it('are not imported over the quota, when tables can be dropped but not created', async () => {
+    onTestFinished(async () => {
+      await apply();
+    });
+    await apply({ databases: [{ ...shop, quotaBytes: 1 }, blog] });
+    await writeFile(inDumps('smaller.sql'), 'DROP TABLE orders; CREATE TABLE orders (item text);');
+    await expect(transfer('smaller.sql')).rejects.toThrow('over its quota');
+    expect(await readOrders()).toEqual([{ item: 'tea' }]);
+  });
+
+  it('reach no file and no database that the site cannot', async () => {
+    await writeFile(join(node.directory, 'private.sql'), 'SELECT 1;', { mode: 0o600 });
+    await symlink(join(node.directory, 'private.sql'), inDumps('link.sql'));
+    await run('mkfifo', [inDumps('pipe.sql')]);
+    for (const file of ['link.sql', 'pipe.sql']) await expect(transfer(file)).rejects.toThrow('no readable file');
+    await writeFile(inDumps('other.sql'), `CREATE TABLE myxshop.other (a int);\n${'SELECT 1;\n'.repeat(100_000)}`);
+    await expect(transfer('other.sql')).rejects.toThrow(/at line 1: CREATE command denied/);
+    for (const change of [{ password: 'wrong' }, { database: blog.name }])
+      await expect(transfer(null, change)).rejects.toThrow(/cannot open the database.*denied/);
+  });
+
+  it('are refused with an endless line, or if the request is late', async () => {
+    await writeFile(inDumps('endless.sql.gz'), gzipSync(Buffer.alloc(33 * 2 ** 20, 'x'), { level: 1 }));
+    await expect(transfer('endless.sql.gz')).rejects.toThrow('a line of more than 32 MiB');
+    await expect(transfer('old.sql', { until: '2020-01-01T00:00:00Z' })).rejects.toThrow('too late');
+  });
+
+  it('change nothing if the site has no space for the previous contents', async () => {
+    await run('mount', ['-t', 'tmpfs', '-o', 'size=4k', 'dumps', inDumps()]);
+    onTestFinished(async () => {
+      await run('umount', [inDumps()]);
+    });
+    await writeFile(inDumps('drop.sql'), 'DROP TABLE orders;');
+    await expect(transfer('drop.sql')).rejects.toThrow(/was not changed.*No space left/);
+    expect([await readdir(inDumps()), await readOrders()]).toEqual([['drop.sql'], [{ item: 'tea' }]]);
   });
 });
 

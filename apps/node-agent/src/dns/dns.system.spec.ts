@@ -111,6 +111,19 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     expect(await first.dig('shop.example')).toBe('192.0.2.1');
   });
 
+  it.each([
+    ['an unsigned', null],
+    ['a signed', key.privateKeyPem],
+  ])('report %s zone that Knot refuses, although its serial is older', async (_what, pem) => {
+    const older = zoneOf('older.example', '@ A 192.0.2.1', pem);
+    const bad = { ...older, records: [...older.records, { name: 'x', type: 'A' as const, ttl: 1, value: 'nothing' }] };
+    await serve(first, [zoneOf('older.example', '@ A 192.0.2.2', pem)]);
+    expect((await serve(first, [bad])).failedZones).toMatchObject([{ id: bad.id }]);
+    await first.restartAgent();
+    expect((await serve(first, [bad, blog])).failedZones).toMatchObject([{ id: bad.id }]);
+    expect([(await serve(first, [older])).failedZones, await first.dig('older.example')]).toEqual([[], '192.0.2.1']);
+  });
+
   it('report a zone that Knot refuses, keep its previous records, and still update the others', async () => {
     const good = zoneOf('shop.example', '@ A 192.0.2.3');
     await serve(first, [blog, good]);

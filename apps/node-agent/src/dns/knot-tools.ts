@@ -16,9 +16,14 @@ export class KnotTools {
     await this.control(['reload'], [0]);
   }
 
-  /** A zone that fails to load keeps its previous contents, which `readSerials` shows. */
-  async reloadZones(domains: readonly string[]): Promise<void> {
-    for (const batch of inBatches(domains)) await this.control(['--blocking', 'zone-reload', ...batch]);
+  /** Returns the domains of the zones that failed to load. They keep their previous contents. */
+  async reloadZones(domains: readonly string[]): Promise<Set<string>> {
+    const refused = new Set<string>();
+    for (const batch of inBatches(domains)) {
+      const output = await this.control(['--blocking', 'zone-reload', ...batch]);
+      for (const [, domain = ''] of output.matchAll(/^error: \[(\S+?)\.?\]/gm)) refused.add(domain);
+    }
+    return refused;
   }
 
   /** Returns the serials of those zones that are loaded. */

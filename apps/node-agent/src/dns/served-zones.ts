@@ -81,12 +81,16 @@ export class ServedZones {
     if (this.unloaded.size === 0 && this.unchecked.size === 0) return;
     const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
     const domains = due.map(({ domain }) => domain);
-    await this.tools.reloadZones(domains.filter((domain) => this.unloaded.has(domain)));
+    const refused = await this.tools.reloadZones(domains.filter((domain) => this.unloaded.has(domain)));
     const serials = await this.tools.readSerials(domains);
     for (const zone of due) {
-      if (this.failed.has(zone.domain) || (serials.get(zone.domain) ?? -1) >= zone.serial) continue;
+      // The serial alone proves nothing after a restore of the manager, when the previous contents have a higher one.
+      const isLoaded = !refused.has(zone.domain) && (serials.get(zone.domain) ?? -1) >= zone.serial;
+      if (this.failed.has(zone.domain) || isLoaded) continue;
       const fault = this.failed.size < FAILED_ZONES_REPORTED ? await this.tools.checkZone(zone.domain) : null;
       this.failed.set(zone.domain, { zone, message: fault ?? NOT_LOADED });
+      // Without its file, the zone is loaded again by the next write, also by another agent.
+      await this.files.distrust(zone);
     }
     this.unloaded.clear();
     this.unchecked.clear();

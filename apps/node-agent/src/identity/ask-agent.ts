@@ -17,6 +17,7 @@ export function askAgent(
   { machineId, address, port }: AgentTarget,
   path: string,
   timeoutMs: number,
+  body?: object,
 ): Promise<string> {
   const { clusterId, caPem, certificatePem, keyPem } = member;
   return new Promise((resolve, reject) => {
@@ -25,6 +26,7 @@ export function askAgent(
         host: address,
         port,
         path,
+        method: body === undefined ? 'GET' : 'POST',
         agent: false,
         servername: nodeServerName(machineId, clusterId),
         ca: caPem,
@@ -51,6 +53,6 @@ export function askAgent(
     outgoing.on('error', (error) =>
       reject(error.name === 'AbortError' ? new Error(`no answer in ${timeoutMs} ms`) : error),
     );
-    outgoing.end();
+    outgoing.end(body === undefined ? undefined : JSON.stringify(body));
   });
 }

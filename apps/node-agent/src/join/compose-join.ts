@@ -31,6 +31,7 @@ export interface JoinParts {
   readonly clock: Clock;
   readonly log: Log;
   readonly arrivals: JoinServerOptions['arrivals'];
+  readonly confirmTerms: JoinServerOptions['confirmTerms'];
   readonly watchdogStatus: JoinServerOptions['watchdogStatus'];
   readonly siteLogs: JoinServerOptions['siteLogs'];
   readonly requestCertificate: () => Promise<string>;
@@ -84,6 +85,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     test: (request) => runChecks(checks, request),
     load: () => load.read(),
     arrivals: parts.arrivals,
+    confirmTerms: parts.confirmTerms,
     watchdogStatus: parts.watchdogStatus,
     siteLogs: parts.siteLogs,
     log,

@@ -4,6 +4,8 @@ import type { Duplex } from 'node:stream';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import type { z } from 'zod';
 import {
+  CONFIRM_TERMS_PATH,
+  confirmTermsRequest,
   enrolment,
   JOIN_PATHS,
   JOIN_SECRET_HEADER,
@@ -22,6 +24,7 @@ import {
   type SiteLogAnswer,
   type SiteLogQuestion,
   type SiteTrafficAnswer,
+  type TermToConfirm,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { isMachineName, managerServerName, nodeServerName } from '#libs/pki';
@@ -45,6 +48,7 @@ export interface JoinServerOptions {
   readonly test: (request: JoinTestRequest) => Promise<CheckResult[]>;
   readonly load: () => Promise<NodeLoad>;
   readonly watchdogStatus: () => ManagerWatchdogStatus;
+  readonly confirmTerms: (holderId: string, terms: readonly TermToConfirm[]) => boolean[];
   readonly siteLogs: {
     search(question: SiteLogQuestion): Promise<SiteLogAnswer>;
     listTraffic(cursor: string): Promise<SiteTrafficAnswer>;
@@ -173,13 +177,29 @@ export class JoinServer {
       case MANAGER_WATCHDOG_PATH:
         this.admitMachine(request, 'when it last heard from the manager');
         return options.watchdogStatus();
+      case CONFIRM_TERMS_PATH:
+        return this.confirmTerms(request);
       default:
         throw new JoinRefusal('invalid-input', 'There is no such path', NEW_KEY_HINT);
     }
   }
 
+  private async confirmTerms(request: IncomingMessage): Promise<{ confirmed: boolean[] }> {
+    const { clusterId } = this.admitMachine(request, 'to confirm a role');
+    const names = peerNames(request);
+    const { holderId, terms } = await bodyOf(request, confirmTermsRequest);
+    if (!names.includes(nodeServerName(holderId, clusterId))) {
+      throw new JoinRefusal(
+        'join-key-foreign',
+        'A node may ask only about its own roles',
+        "Connect with the holder's certificate.",
+      );
+    }
+    return { confirmed: this.options.confirmTerms(holderId, terms) };
+  }
+
   /** Refuses callers that are not nodes of this cluster. */
-  private admitMachine(request: IncomingMessage, what: string): void {
+  private admitMachine(request: IncomingMessage, what: string): Membership {
     const member = this.options.identity.member();
     if (member === null || !peerNames(request).some((name) => isMachineName(name, member.clusterId))) {
       throw new JoinRefusal(
@@ -188,6 +208,7 @@ export class JoinServer {
         "Connect with a node certificate, and use this node's TLS server name.",
       );
     }
+    return member;
   }
 
   /** Refuses callers other than the manager of this cluster. */

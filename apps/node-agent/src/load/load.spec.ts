@@ -24,6 +24,7 @@ import { EnrolmentService } from '../join/enrolment.service.js';
 import { JoinGate } from '../join/join-gate.js';
 import { JoinOfferStore } from '../join/join-offer.store.js';
 import { JoinServer } from '../join/join-server.js';
+import { askCandidate } from '../redundancy/roles/ask-candidate.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
@@ -137,7 +138,7 @@ describe(LoadReader.name, () => {
   });
 });
 
-describe('the load of a node, over TLS', () => {
+describe('the load of a node and its confirmation of a holder, over TLS', () => {
   const clusterId = ulid();
   const nodeId = ulid();
   let ca: CaFiles;
@@ -163,6 +164,7 @@ describe('the load of a node, over TLS', () => {
     const offers = new JoinOfferStore(state, (days) => createSelfSigned({ commonName: 'node', now: new Date(), days }));
     const unused = (): never => expect.unreachable('only the load is asked for');
     server = new JoinServer({
+      confirmTerms: (_, terms) => terms.map(({ epoch }) => epoch === 7),
       watchdogStatus: () => ({ heardAgoMs: null, hasTold: false }),
       port: 0,
       identity,
@@ -206,6 +208,18 @@ describe('the load of a node, over TLS', () => {
       expect(await ask(member)).toEqual({ ok: false, reason: 'it answered with status 403' });
     }
     expect(await ask(null)).toEqual({ ok: false, reason: 'this host is not a member of a cluster' });
+  });
+
+  it('confirms terms only between the nodes that the certificates name', async () => {
+    const candidate = { machineId: nodeId, addresses: ['127.0.0.1'], agentPort: server.port() };
+    const terms = [7, 6].map((epoch) => ({ roleId: ulid(), claimId: '1', epoch, seconds: 3 }));
+    expect(await askCandidate(director, candidate, terms, 20_000)).toEqual([true, false]);
+    await expect(askCandidate({ ...director, machineId: ulid() }, candidate, terms, 20_000)).rejects.toMatchObject({
+      errors: [{ message: 'it answered with status 403' }],
+    });
+    await expect(askCandidate(director, { ...candidate, machineId: ulid() }, terms, 20_000)).rejects.toThrow(
+      AggregateError,
+    );
   });
 
   it('is accepted only from the intended node', async () => {

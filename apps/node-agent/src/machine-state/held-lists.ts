@@ -17,7 +17,7 @@ const VERSIONS_PER_LIST = 4;
 
 /** The shared lists of the latest documents, from which the agent completes a document that was sent as edits. */
 export class HeldLists {
-  /** By hash, with the most recently used list last. */
+  /** The cached lists by their hash, with the most recently used list last. */
   private readonly lists = new Map<string, readonly unknown[]>();
 
   remember(document: MachineState): void {

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
-import type { DocumentSections, SitesSection } from '#libs/contracts';
+import type { DocumentSections, PackageSet, SitesSection } from '#libs/contracts';
 import { missingPackagesOf, type SitePort } from '#libs/host';
 import { COPYING_PROGRAMS, KEEPING_PROGRAMS, USING_PROGRAMS } from '#libs/storage';
 import { listMailNeeds } from '#libs/mail';
 
 /** Programs or absolute paths, with the Debian package of each. */
 type Needs = Readonly<Record<string, string>>;
+
+const UPLOAD_NEEDS: Needs = { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' };
 
 const when = (isNeeded: boolean, needs: Needs): Needs => (isNeeded ? needs : {});
 
@@ -36,7 +38,7 @@ export function listNeeds(sections: DocumentSections, newestPhp: string | undefi
       { 'mariadb-backup': 'mariadb-backup' },
     ),
     ...when(databaseSockets.length > 0, { socat: 'socat' }),
-    ...when(uploads !== undefined, { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' }),
+    ...when(uploads !== undefined, UPLOAD_NEEDS),
     ...when(dns !== undefined, { knotd: 'knot' }),
     ...(mail === undefined ? {} : listMailNeeds(mail)),
     ...(sites === undefined ? {} : listNeedsOfSites(sites, newestPhp)),
@@ -69,7 +71,35 @@ export async function findMissingPackages(
 ): Promise<string[]> {
   if (sections === undefined) return [];
   const versions = sections.sites === undefined ? [] : [...(await port.programs()).phpFpm.keys()];
-  const needs = Object.entries(listNeeds(sections, versions.at(-1)));
+  return listMissing(Object.entries(listNeeds(sections, versions.at(-1))));
+}
+
+/** Lists the Debian packages that this node lacks for work that is not in its document yet. */
+export async function findMissingOfSets(
+  sets: readonly PackageSet[],
+  port: Pick<SitePort, 'programs'>,
+): Promise<string[]> {
+  const php = [...(await port.programs()).phpFpm.keys()].at(-1) ?? '';
+  const needs: Record<PackageSet, Needs> = {
+    sites: {
+      ...USING_PROGRAMS,
+      nginx: 'nginx-light',
+      socat: 'socat',
+      [`php-fpm${php}`]: `php${php}-fpm`,
+      [`/usr/share/php${php}-mysql`]: `php${php}-mysql`,
+    },
+    uploads: UPLOAD_NEEDS,
+    store: KEEPING_PROGRAMS,
+    database: { mariadbd: 'mariadb-server', 'mariadb-dump': 'mariadb-client' },
+    voter: { '/usr/bin/etcd': 'etcd-server' },
+    'director-pair': { keepalived: 'keepalived' },
+    'store-replica': { drbdadm: 'drbd-utils' },
+    'database-pair': { 'mariadb-backup': 'mariadb-backup' },
+  };
+  return listMissing(sets.flatMap((set) => Object.entries(needs[set])));
+}
+
+async function listMissing(needs: readonly (readonly [string, string])[]): Promise<string[]> {
   const programs = needs.filter(([name]) => !name.startsWith('/'));
   const missingFiles = needs.filter(([name]) => name.startsWith('/') && !existsSync(name));
   return [...(await missingPackagesOf(Object.fromEntries(programs))), ...missingFiles.map(([, name]) => name)].sort();

@@ -1,4 +1,5 @@
 import { mkdir } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { MailSection, ServedSite } from '#libs/contracts';
 import type { CommandRunner } from '#libs/host';
 import {
@@ -23,7 +24,8 @@ import {
 } from './mail-directories.js';
 import { assertMailPackages } from './mail-packages.js';
 import type { MailServers, MailServersOptions } from './mail-servers.js';
-import { findRevokedSites, toMailSites } from './mail-sites.js';
+import { type StorageFaults, toMailSites } from './mail-sites.js';
+import { findRevokedSites, recordSessionTerms } from './session-terms.js';
 
 export interface MailConfigurationOptions extends Pick<MailServersOptions, 'state' | 'places' | 'clock'> {
   readonly host: MailHost;
@@ -41,6 +43,8 @@ export class MailConfiguration {
   private readonly files: ConfigFiles;
   private readonly pendingReloads = new Set<MailProgram>();
   private inputs: readonly unknown[] = [];
+  /** The part of the inputs that the files depend on. Most changes of sites leave it as it is. */
+  private rendered: readonly unknown[] = [];
   private prepared: { readonly groups: MailGroups; readonly brake: LoginBrake } | null = null;
 
   constructor(
@@ -51,7 +55,7 @@ export class MailConfiguration {
   }
 
   /** Returns true if a file has changed. */
-  async apply(section: MailSection, served: readonly ServedSite[], failedStores: readonly string[]): Promise<boolean> {
+  async apply(section: MailSection, served: readonly ServedSite[], faults: StorageFaults): Promise<boolean> {
     const { state, places, host } = this.options;
     assertMailPackages(section);
     // This directory shows a later agent that there is something to remove.
@@ -61,16 +65,23 @@ export class MailConfiguration {
       brake: this.createBrake(),
     };
     await this.prepared.brake.check();
-    const inputs = [section, served, failedStores.join()];
+    const inputs = [section, served, JSON.stringify(faults)];
     if (inputs.every((input, index) => input === this.inputs[index])) return false;
-    const plan = planMail(section, toMailSites(served, places.stores, failedStores));
+    const sites = toMailSites(section, served, places.stores, faults);
+    if (isDeepStrictEqual([section, sites], this.rendered)) {
+      this.inputs = inputs;
+      return false;
+    }
+    // A write that fails halfway leaves files that match no inputs.
+    [this.inputs, this.rendered] = [[], []];
+    const plan = planMail(section, sites);
     const hasChanged = await this.write(plan, this.prepared.groups);
-    [this.plan, this.inputs] = [plan, inputs];
+    [this.plan, this.inputs, this.rendered] = [plan, inputs, [section, sites]];
     return hasChanged;
   }
 
   async remove(): Promise<void> {
-    [this.plan, this.inputs, this.prepared] = [null, [], null];
+    [this.plan, this.inputs, this.rendered, this.prepared] = [null, [], [], null];
     this.files.forget();
     await removeMailDirectories(this.options.places, this.options.host);
   }
@@ -85,11 +96,12 @@ export class MailConfiguration {
     });
     for (const program of pendingReloads) await servers.reload(program);
     pendingReloads.clear();
-    const revoked = findRevokedSites(this.plan, plan);
+    const revoked = await findRevokedSites(this.options.places, plan);
     if (revoked.size > 0 && (await servers.isRunning('dovecot'))) {
       await this.options.clock.sleep(ACCOUNTS_MS);
       await servers.endSessionsOf(revoked);
     }
+    await recordSessionTerms(this.options.places, plan);
     return hasChanged;
   }
 

@@ -3,6 +3,7 @@ import type { MailPlaces, MailPlan } from '#libs/mail';
 import type { Clock } from '../shared/clock.js';
 import { replaceFile } from '../shared/run-files.js';
 import { until } from '../sites/until.js';
+import { findFullSites } from './free-space.js';
 import type { MailQueue } from './mail-queue.js';
 import { type MailServers, PROGRAM_TITLES } from './mail-servers.js';
 import type { ServerChecks } from './server-checks.js';
@@ -31,6 +32,8 @@ export class MailHolder {
   isActive = false;
   /** Moving the role would not help with this, because every node uses the same store. */
   isQueueFull = false;
+  /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
+  fullSites: readonly string[] = [];
   private flushesAtMs: number[] = [];
   private countAtMs = 0;
 
@@ -52,24 +55,25 @@ export class MailHolder {
   }
 
   /** Returns why mail is not being served, or null. */
-  async serve(service: MailPlan['service']): Promise<string | null> {
-    const trouble = await this.keepRunning(service);
+  async serve(plan: MailPlan): Promise<string | null> {
+    const trouble = await this.keepRunning(plan.service);
     const [silence] = PROGRAMS.flatMap((program) => this.parts.checks.check(program) ?? []);
-    this.tendQueue(service);
+    this.startUpkeep(plan);
     return trouble ?? silence?.reason ?? null;
   }
 
   async deactivate(): Promise<void> {
     [this.isActive, this.isQueueFull, this.queuedCount, this.countAtMs] = [false, false, null, 0];
+    this.fullSites = [];
     for (const program of PROGRAMS) this.parts.checks.forget(program);
     await this.parts.servers.stopServing();
   }
 
-  /** The programs can change neither their address nor their queue while they run. */
+  /** The programs cannot change their address, their queue or the host name in their lock files while they run. */
   private async keepRunning(service: MailPlan['service']): Promise<string | null> {
-    const { address, store } = service;
+    const { address, store, hostName } = service;
     const { servers, queue, places } = this.parts;
-    const [record, placement] = [`${places.run}/placement`, `${address} ${store.name}`];
+    const [record, placement] = [`${places.run}/placement`, `${address} ${store.name} ${hostName}`];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
       await servers.stopServing();
@@ -79,8 +83,8 @@ export class MailHolder {
     return servers.serve(service);
   }
 
-  /** This runs in the background. If it fails, Postfix still retries its messages every minute. */
-  private tendQueue(service: MailPlan['service']): void {
+  /** Flushes and measures the queue, and ends stuck deliveries, in the background. A failure waits for the next turn. */
+  private startUpkeep(plan: MailPlan): void {
     const { servers, queue, clock } = this.parts;
     const nowMs = clock.monotonicMs();
     if ((this.flushesAtMs[0] ?? Infinity) <= nowMs) {
@@ -90,8 +94,11 @@ export class MailHolder {
     if (this.countAtMs > nowMs) return;
     this.countAtMs = nowMs + COUNT_MS;
     void Promise.allSettled([
-      queue.list().then(({ total }) => (this.queuedCount = total)),
-      queue.hasSpace(service).then((hasSpace) => (this.isQueueFull = !hasSpace)),
+      queue.measure().then(async ({ total, bytesByDomain }) => {
+        this.queuedCount = total;
+        this.fullSites = await findFullSites(plan, bytesByDomain);
+      }),
+      queue.hasSpace(plan.service).then((hasSpace) => (this.isQueueFull = !hasSpace)),
       servers.endStuckDeliveries(),
     ]);
   }

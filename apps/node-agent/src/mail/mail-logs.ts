@@ -1,20 +1,14 @@
 import { createReadStream, existsSync } from 'node:fs';
-import { copyFile, stat, truncate } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import type { MailTraceAnswer } from '#libs/contracts';
 import { type MailPaths, MessageTrace } from '#libs/mail';
 import { oneLine } from '../shared/one-line.js';
+import { rotateIfLarge } from '../shared/rotate-log.js';
 
 const LOG_MAX_BYTES = 32 * 2 ** 20;
 
-/** Keeps one earlier part of each log. The programs append, so they need no signal after their log was emptied. */
 export async function rotateMailLogs({ postfixLog, dovecotLog, rspamdLog }: MailPaths): Promise<void> {
-  for (const log of [postfixLog, dovecotLog, rspamdLog]) {
-    if (((await stat(log).catch(() => null))?.size ?? 0) < LOG_MAX_BYTES) continue;
-    // On a full disk the copy fails, and emptying the log matters even more.
-    await copyFile(log, `${log}.1`).catch(() => undefined);
-    await truncate(log);
-  }
+  for (const log of [postfixLog, dovecotLog, rspamdLog]) await rotateIfLarge(log, LOG_MAX_BYTES);
 }
 
 /** Returns what this node has logged about the messages that mention a text, such as an address or a Message-ID. */

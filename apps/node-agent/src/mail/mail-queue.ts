@@ -1,6 +1,5 @@
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import {
   type CommandPayload,
   MAIL_ANSWER_MAX,
@@ -12,10 +11,11 @@ import {
 } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { type CommandRunner, pipeProgram } from '#libs/host';
-import { type MailPlaces, mailPathsOf, QUEUE_DIRECTORIES, readQueueLine } from '#libs/mail';
+import { domainOf, type MailPlaces, mailPathsOf, QUEUE_DIRECTORIES, readQueueLine } from '#libs/mail';
 import { oneLine } from '../shared/one-line.js';
 import { replaceLink } from '../shared/run-files.js';
 import { asSiteUser } from '../shared/site-user.js';
+import { measureFreeBytes } from './free-space.js';
 import type { MailHost } from './mail-directories.js';
 
 /** The store may be in a failover of its own. */
@@ -48,11 +48,12 @@ export class MailQueue {
   }
 
   /** Lists the first messages, and counts as many as it can in the time. */
-  async list(): Promise<MailQueueAnswer> {
+  async list(onMessage?: (message: QueuedMessage) => void): Promise<MailQueueAnswer> {
     const answer: MailQueueAnswer = { total: 0, messages: [] };
     const output = async (lines: Readable): Promise<void> => {
       for await (const line of createInterface({ input: lines })) {
         answer.total += 1;
+        onMessage?.(readQueueLine(line));
         if (answer.total <= MAIL_ANSWER_MAX) answer.messages.push(toSafeMessage(readQueueLine(line)));
       }
     };
@@ -64,15 +65,19 @@ export class MailQueue {
     return answer;
   }
 
-  /** Asks another process, because a store that hangs would block a thread of the agent. */
-  async hasSpace({ store, queueUid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<boolean> {
-    let printed = '';
-    await asSiteUser(queueUid)('/usr/bin/stat', ['-f', '-c', '%a %S', this.homeOn(store)], {
-      output: async (stream) => void (printed = await text(stream)),
-      signal: AbortSignal.timeout(LIST_MS),
+  /** Counts the messages, and adds up their sizes by the domains of their recipients. */
+  async measure(): Promise<{ readonly total: number; readonly bytesByDomain: ReadonlyMap<string, number> }> {
+    const bytesByDomain = new Map<string, number>();
+    const { total } = await this.list(({ recipients, sizeBytes }) => {
+      for (const domain of recipients.map((address) => domainOf(address.toLowerCase())))
+        bytesByDomain.set(domain, (bytesByDomain.get(domain) ?? 0) + sizeBytes);
     });
-    const [blocks = 0, blockBytes = 0] = printed.split(' ').map(Number);
-    return blocks * blockBytes >= MESSAGE_MAX_MEGABYTES * 2 ** 20;
+    return { total, bytesByDomain };
+  }
+
+  async hasSpace({ store, queueUid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<boolean> {
+    const [freeBytes = 0] = (await measureFreeBytes(queueUid, [this.homeOn(store)])).values();
+    return freeBytes >= MESSAGE_MAX_MEGABYTES * 2 ** 20;
   }
 
   async change({ action, queueId }: CommandPayload<'mail.change-queue'>): Promise<void> {

@@ -20,6 +20,7 @@ import { MailHolder } from './mail-holder.js';
 import { rotateMailLogs } from './mail-logs.js';
 import { MailQueue } from './mail-queue.js';
 import { MailServers, type MailServersOptions } from './mail-servers.js';
+import { isBeingMoved } from './mail-sites.js';
 import { ServerChecks } from './server-checks.js';
 
 export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {
@@ -55,7 +56,7 @@ export class MailPart implements MachinePart {
       await this.holder.activate(this.requirePlan().service, signal);
     },
     serve: async () => {
-      this.holderTrouble = await this.holder.serve(this.requirePlan().service).catch(messageOf);
+      this.holderTrouble = await this.holder.serve(this.requirePlan()).catch(messageOf);
       const trouble = this.findTrouble();
       // After a restart of the agent, rspamd counts as starting until it was asked.
       return this.holderTrouble ?? (trouble === null || trouble.isStarting ? null : trouble.reason);
@@ -106,12 +107,13 @@ export class MailPart implements MachinePart {
     const { mail: section, sites } = document?.sections ?? {};
     const served = sites?.served ?? [];
     const failedStores = section === undefined ? [] : this.listFailedStores(served);
-    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${failedStores.join()}`;
+    const faults = { failedStores, fullSites: this.holder.fullSites };
+    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${JSON.stringify(faults)}`;
     this.section = section;
     if (section === undefined) return { aim, steps: await this.remove(), failures: [] };
     const steps: string[] = [];
     try {
-      if (await this.configuration.apply(section, served, failedStores)) steps.push('update the mail configuration');
+      if (await this.configuration.apply(section, served, faults)) steps.push('update the mail configuration');
       await rotateMailLogs(mailPathsOf(this.options.places));
       this.fault =
         (await this.servers.setFiltering(true)) ??
@@ -120,7 +122,7 @@ export class MailPart implements MachinePart {
     } catch (error) {
       this.fault = messageOf(error);
       // Dovecot may still deliver to a site that is about to move, so the move has to wait.
-      const isSiteMoving = served.some(({ state, isMoving }) => state === 'paused' || isMoving === true);
+      const isSiteMoving = served.some(isBeingMoved);
       if (this.isHolder && isSiteMoving) return { aim, steps, failures: [{ subject: this.name, message: this.fault }] };
     }
     return { aim, steps, failures: [] };

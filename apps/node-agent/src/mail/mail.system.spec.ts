@@ -21,6 +21,8 @@ import { MailRig, QUEUE_UID } from '../testing/mail-rig.js';
 import { ADDRESSES } from '../testing/mail-world.js';
 
 const SOON = { timeout: 120_000, interval: 250 };
+/** rspamd compiles its rules first, which takes minutes on a busy host. */
+const FIRST_START = { timeout: 360_000, interval: 500 };
 const PASSWORD = 'correct horse';
 const ACCEPTED = /250 2\.0\.0 Ok: queued as/;
 const HOST_NAME = 'mail.hosting.example';
@@ -98,7 +100,7 @@ const DOMAINS = [
   ]),
 ];
 
-describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', { timeout: 240_000 }, () => {
+describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', { timeout: 480_000 }, () => {
   let rig: MailRig;
   let section: MailSection;
 
@@ -158,7 +160,7 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
   });
   const listQueue = async () => mailQueueAnswer.parse(await rig.commands['mail.list-queue']({}));
   const awaitStandby = () =>
-    expect.poll(() => rig.reconcile(), SOON).toEqual({ state: 'standby', detail: '', queuedCount: null });
+    expect.poll(() => rig.reconcile(), FIRST_START).toEqual({ state: 'standby', detail: '', queuedCount: null });
   const listPids = async () => Object.fromEntries((await rig.part.programs()).map(({ name, pid }) => [name, pid]));
 
   beforeAll(async () => {
@@ -391,6 +393,52 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
       execFileSync('umount', ['--lazy', home]);
     }
     await expect.poll(readDetail, SOON).toBe('');
+  });
+
+  it('refuses mail in the dialogue while a site is over its quota, and only for that site', async () => {
+    const home = `${rig.places.stores}/main/blog`;
+    const offer = async (to: string) => {
+      rig.passedMs += 60_000;
+      await rig.serve();
+      await rig.reconcile();
+      return receive(to, 'over the quota', '--quit-after', 'RCPT');
+    };
+    // A directory with a project quota reports its free space in the same way.
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'site', home]);
+    try {
+      await expect.poll(() => offer('bob@blog.example'), SOON).toMatch(/RCPT TO.*\n<\*\* 452 4\.2\.2/);
+      expect(await offer('ada@shop.example')).toContain('250 2.1.5');
+    } finally {
+      execFileSync('umount', ['--lazy', home]);
+    }
+    await expect.poll(() => offer('bob@blog.example'), SOON).toContain('250 2.1.5');
+  });
+
+  it('does not render its files again for a change that mail does not depend on', async () => {
+    const plan = rig.part.requireServedPlan();
+    await rig.apply({ ...section }, [{ ...shop, php: false }, blog, siteOf('wiki', 58_403, ['wiki.example'])]);
+    expect(rig.part.requireServedPlan() === plan).toBe(true);
+  });
+
+  it('restarts Dovecot for a new host name, which its lock files have', async () => {
+    for (const hostName of ['mx.hosting.example', HOST_NAME]) {
+      const { Dovecot: formerPid } = await listPids();
+      await rig.apply({ ...section, hostName }, [shop, blog]);
+      await rig.activate();
+      expect((await listPids())['Dovecot']).not.toBe(formerPid);
+    }
+  });
+
+  it('ends an open session whose password was changed while the agent was down', async () => {
+    const mark = `${rig.root}/logged-in`;
+    const script = `import imaplib; client = imaplib.IMAP4_SSL('${ADDRESSES.mail}', timeout=${SOON.timeout / 2000})
+client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.readline(); print('ended')`;
+    const session = rig.world.runClient(['python3', '-c', script]);
+    await expect.poll(() => existsSync(mark), SOON).toBe(true);
+    rig.setDocument(changeMailbox('eve@blog.example', { passwordHash: hashOf('-6') }), [shop, blog]);
+    await rig.restartAgent();
+    await rig.activate();
+    expect(await session).toBe('ended\n');
   });
 
   it('sends through a relay if there is one', async () => {

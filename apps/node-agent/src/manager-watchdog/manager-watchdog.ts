@@ -38,7 +38,7 @@ export class ManagerWatchdog {
   private heardMs: number | null = null;
   /** When a manager was last known to be working, or the watchdog was last disabled. */
   private calmMs: number;
-  /** Since when an alarm has been due. */
+  /** The time at which an alarm became due. Null while none is due. */
   private dueMs: number | null = null;
   private retryMs = 0;
   private isLeftToOther = false;

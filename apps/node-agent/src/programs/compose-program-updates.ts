@@ -17,7 +17,7 @@ export function composeProgramUpdates({ parts, services, ...rest }: ProgramUpdat
   return new ProgramUpdates({ ...rest, programs, isOutdated });
 }
 
-/** Only the admin knows what the restart of a service from the catalogue costs. */
+/** A service from the catalogue is never restarted automatically, because only the admin knows when that is safe. */
 function catalogueProgram({ name, pid }: { readonly name: string; readonly pid: number }): RunningProgram {
   const remedy = `Restart it at a quiet time with "directorate commands service NODE ${name} --action restart".`;
   return { name: `service ${name}`, pid, restartIfHarmless: () => Promise.resolve({ remedy }) };

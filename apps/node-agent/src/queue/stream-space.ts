@@ -7,7 +7,7 @@ import { isLaterEntry, type Report } from '#libs/contracts';
 export type Shelf = 'snapshot' | 'record' | 'statistics';
 
 export interface StoredReport {
-  /** Its id in the stream. */
+  /** The entry's id in the Redis stream. */
   readonly id: string;
   readonly shelf: Shelf;
   readonly bytes: number;

@@ -25,6 +25,7 @@ import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
+import { askCandidate } from './roles/ask-candidate.js';
 import { GapMeter } from './roles/gap-meter.js';
 import type { RoleFilter } from './roles/hand-over-roles.js';
 import { RestartNoteFile } from './roles/restart-note-file.js';
@@ -57,7 +58,7 @@ export interface RedundancyContext {
 }
 
 /** The agent's writer roles, which only one node may hold at a time, and the arbiter that decides which node. */
-export interface Redundancy {
+export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseAbandonedRoles'> {
   readonly parts: readonly MachinePart[];
   readonly gate: Pick<KernelGate, 'isGuarded' | 'opened'>;
   readonly identities: Pick<IdentityDriver, 'wants'>;
@@ -160,6 +161,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
         killers: { identity: (role) => identities.kill(role) },
         clock,
         lacksWitness: () => partnership.lacksWitness(),
+        askCandidate: (candidate, terms, timeoutMs) => askCandidate(context.member(), candidate, terms, timeoutMs),
         aloneBy: () => arbiter.aloneBy(),
         deadPortLagMs: (role) => checks.deadPortLagMs(role),
         hasNoLink: (role) => checks.hasNoLink(role),
@@ -212,6 +214,8 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     passLead: () => arbiter.part.passLead(readHolderIds()),
     programs: async () => [...(await arbiter.part.programs(readHolderIds())), ...(await managerPair.programs())],
     readEtcdVersion,
+    confirmTerms: (holderId, terms) => roles.confirmTerms(holderId, terms),
+    releaseAbandonedRoles: () => roles.releaseAbandonedRoles(),
     testFence: () => fences.test(),
     voteAlone: () => arbiter.part.voteAlone(),
     describeLostMajority: () => {

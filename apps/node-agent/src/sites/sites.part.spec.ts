@@ -1,8 +1,11 @@
+import { once } from 'node:events';
 import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
 import type { BackgroundProcess, BackgroundStart } from '#libs/host';
 import { DomainError } from '#libs/errors';
@@ -77,9 +80,9 @@ describe(SitesPart.name, () => {
     document = documentOf(document.revision + 1, { sections: { sites: { served } } });
     return part.reconcile(document);
   };
-  const makePart = async (): Promise<void> => {
+  const makePart = async (httpPort = 80): Promise<void> => {
     const web = join(path, 'web');
-    const places = { state: web, run: '/run/web', www: '/srv/www', http: ['80'], https: ['443'] };
+    const places = { state: web, run: '/run/web', www: '/srv/www', http: [String(httpPort)], https: ['443'] };
     part = new SitesPart({
       port: host.sites,
       stores,
@@ -432,6 +435,28 @@ describe(SitesPart.name, () => {
     expect(host.sites.shared.has('/run/web/health/well')).toBe(false);
     expect(await nginxText()).toContain('"one unavailable stay"');
     expect(part.report().sites).toMatchObject([{ state: 'failed', detail: 'Its server does not answer.' }]);
+  });
+
+  it('stays in service for its other stores while no other app server reaches a store', async () => {
+    let page = 's1: Its server does not answer.\n';
+    const peer = createServer((_request, response) => response.end(page)).listen(0, '127.0.0.1');
+    await once(peer, 'listening');
+    onTestFinished(() => void peer.close());
+    await makePart((peer.address() as AddressInfo).port);
+    stores.see('s1', 'Its server does not answer.');
+    stores.see('s2', null);
+    const sites = { served: [one, { ...two, store: 's2' }], peerAddresses: ['127.0.0.1'] };
+    const readGoodPage = async () => {
+      await part.reconcile(documentOf(1, { sections: { sites } }));
+      return host.sites.shared.get('/run/web/health/well');
+    };
+    const shared = page;
+    for (const other of ['all stores work\n', 'this node is shutting down\n']) {
+      page = shared;
+      await expect.poll(readGoodPage).toBe(shared);
+      page = other;
+      await expect.poll(readGoodPage).toBeUndefined();
+    }
   });
 
   it('asks the directors for no visitors while no site can run PHP', async () => {

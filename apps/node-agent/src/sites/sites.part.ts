@@ -22,6 +22,7 @@ import { ApacheSecrets } from './htaccess/apache-secrets.js';
 import { HtaccessWatch } from './htaccess/htaccess-watch.js';
 import { ExternalDirectories } from './external-directories.js';
 import { OutgoingMail } from './mail/outgoing-mail.js';
+import { PeerHealth } from './peer-health.js';
 import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
 import { describeMissingProgram, findPhpProgram } from './php/php-versions.js';
 import { ResourceLimits } from './php/resource-limits.js';
@@ -73,6 +74,14 @@ const LACK_OF_NGINX = 'nginx is not installed: apt install nginx-light';
 /** Why each unavailable store cannot be used, by store name. */
 type Troubles = ReadonlyMap<string, string>;
 
+interface StorageState {
+  readonly troubles: Troubles;
+  /** The unavailable stores that are expected back soon. */
+  readonly awaited: ReadonlySet<string>;
+  /** False if the directors should prefer other nodes because of the troubles. */
+  readonly wantsVisitors: boolean;
+}
+
 interface LastCheck {
   readonly sites: SitesSection;
   readonly troubles: string;
@@ -90,6 +99,7 @@ export class SitesPart implements MachinePart {
   readonly name = 'sites';
   private readonly certificates: CertificateFiles;
   private readonly health: HealthFile;
+  private readonly peers: PeerHealth;
   private readonly steps: SiteSteps;
   private readonly serving: SiteServing;
   private readonly outside: ExternalDirectories;
@@ -112,6 +122,7 @@ export class SitesPart implements MachinePart {
     const { port, records, servers, places, clock } = options;
     this.certificates = new CertificateFiles(port, `${places.run}/tls`);
     this.health = new HealthFile(port, `${places.run}/health`);
+    this.peers = new PeerHealth(Number(places.http[0]?.split(':').at(-1)));
     this.steps = new SiteSteps(port, records, clock);
     // The hash keeps the groups of two agents on one kernel apart.
     const cgroups = port.cgroups(
@@ -183,7 +194,8 @@ export class SitesPart implements MachinePart {
     await this.mail.sample();
     const troubles = this.troublesOf(sites.served);
     const awaited = new Set([...troubles.keys()].filter((store) => this.options.stores.isAwaited(store)));
-    const told = [inWords(troubles), ...awaited].join(' ');
+    const wantsVisitors = this.peers.isAsGoodAsPeers(sites, troubles.size) || troubles.size === 0;
+    const told = [inWords(troubles), ...awaited, wantsVisitors].join(' ');
     const htaccessRevision = this.htaccess.revision;
     // A step counts as a repair of drift unless the aim has changed, and a new .htaccess file is no drift.
     const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${htaccessRevision} ${told}`;
@@ -199,7 +211,8 @@ export class SitesPart implements MachinePart {
     this.listHash = document?.listHashes?.[SERVED_SITES_PATH];
     this.challenges = document?.sections?.challenges;
     const steps: string[] = [];
-    const failures = await this.applySites(sites, troubles, awaited, steps).catch((error: unknown): Failure[] => {
+    const storage = { troubles, awaited, wantsVisitors };
+    const failures = await this.applySites(sites, storage, steps).catch((error: unknown): Failure[] => {
       this.reports.observe(sites.served, () => messageOf(error), clock.now(), this.listHash);
       return [{ subject: 'sites', message: messageOf(error) }];
     });
@@ -216,8 +229,7 @@ export class SitesPart implements MachinePart {
 
   private async applySites(
     { served, mailRelay }: SitesSection,
-    troubles: Troubles,
-    awaited: ReadonlySet<string>,
+    { troubles, awaited, wantsVisitors }: StorageState,
     steps: string[],
   ): Promise<Failure[]> {
     const { port, servers, records, places, clock } = this.options;
@@ -237,7 +249,7 @@ export class SitesPart implements MachinePart {
       await this.prepareDirectories(group);
       this.preparedAtMs = clock.monotonicMs();
     }
-    if (troubles.size > 0) await this.health.write(inWords(troubles));
+    if (!wantsVisitors) await this.health.write(inWords(troubles));
     await servers.renew();
     if (!(await servers.isRunning('nginx'))) await freePorts(places, port, records, steps);
 
@@ -271,7 +283,7 @@ export class SitesPart implements MachinePart {
     }));
     const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps, this.challenges);
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
-    if (troubles.size === 0) await this.health.write(withoutPhp);
+    if (wantsVisitors) await this.health.write(withoutPhp, inWords(troubles) || undefined);
     await this.options.waitingRoom.keep(web.waiting);
     if (this.hasLongTroubleEnded(troubles)) await servers.freePools();
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));

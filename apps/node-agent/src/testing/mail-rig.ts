@@ -107,8 +107,12 @@ export class MailRig {
     await this.reconcile();
   }
 
-  apply(mail: MailSection, served: ServedSite[]): Promise<ObservedMailServer | undefined> {
+  setDocument(mail: MailSection, served: ServedSite[]): void {
     this.document = documentOf(this.document.revision + 1, { sections: { mail, sites: { served } } });
+  }
+
+  apply(mail: MailSection, served: ServedSite[]): Promise<ObservedMailServer | undefined> {
+    this.setDocument(mail, served);
     return this.reconcile();
   }
 

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { copyFile, stat, truncate } from 'node:fs/promises';
 import type { UploadProtocol } from '#libs/contracts';
 import { killProftpdSession, listProftpdSessions, type SitePort } from '#libs/host';
 import { type ProftpdPlaces, renderProftpd, type UploadLogin } from '#libs/uploads';
@@ -13,6 +12,7 @@ import { StateDirectory } from '../shared/state-directory.js';
 import { AccountFiles } from './account-files.js';
 import { RevokedSessions } from './revoked-sessions.js';
 import { replaceFile } from '../shared/run-files.js';
+import { rotateIfLarge } from '../shared/rotate-log.js';
 
 export interface UploadServerOptions extends Pick<
   ServiceSupervisorOptions,
@@ -117,7 +117,7 @@ export class UploadServer {
       if (obstacle !== null) return obstacle;
       for (const [path, text] of files) await replaceFile(path, text);
     }
-    for (const log of [this.places.errorLog, this.places.transferLog]) await rotateIfLarge(log);
+    for (const log of [this.places.errorLog, this.places.transferLog]) await rotateIfLarge(log, LOG_MAX_BYTES);
     const [failure] = await this.supervisor.reconcile([{ name: protocol, enabled: true }]);
     return failure === undefined ? null : `ProFTPD ${failure.message}`;
   }
@@ -190,12 +190,4 @@ export class UploadServer {
       stopTimeoutSeconds: STOP_SECONDS,
     };
   }
-}
-
-/** Copies the log instead of renaming it, because sessions cannot open it again. */
-async function rotateIfLarge(log: string): Promise<void> {
-  const size = await stat(log).then((found) => found.size, () => 0); // prettier-ignore
-  if (size <= LOG_MAX_BYTES) return;
-  await copyFile(log, `${log}.1`);
-  await truncate(log);
 }

@@ -31,6 +31,16 @@ export const rollingRunQuery = queryOptions({
   queryFn: () => answerOf(api.GET('/api/v1/rolling-run')),
   refetchInterval: POLL_MS,
 });
+export const haRunQuery = queryOptions({
+  queryKey: ['high-availability', 'run'],
+  queryFn: () => answerOf(api.GET('/api/v1/high-availability')),
+  refetchInterval: POLL_MS,
+});
+export const haRequirementsQuery = queryOptions({
+  queryKey: ['high-availability', 'requirements'],
+  queryFn: () => answerOf(api.GET('/api/v1/high-availability/requirements')),
+  refetchInterval: 10_000,
+});
 export const whatIfQuery = queryOptions({
   queryKey: ['redundancy', 'what-if'],
   queryFn: () => answerOf(api.GET('/api/v1/redundancy/what-if/nodes')),

@@ -54,6 +54,7 @@ const NAVIGATION: readonly Group[] = [
     text: texts.redundancy.group,
     entries: [
       { to: '/redundancy/takeover', text: texts.redundancy.title },
+      { to: '/redundancy/two-servers', text: texts.twoServers.title },
       { to: '/redundancy/groups', text: texts.redundancyGroups.nav },
       { to: '/redundancy/manager-pair', text: texts.managerPair.title },
       { to: '/redundancy/heartbeats', text: texts.heartbeats.title },

@@ -156,6 +156,10 @@ const sms = [
 
 const redundancy = [
   page(
+    '/redundancy/two-servers',
+    lazyPage(() => import('../pages/two-servers.js'), 'TwoServersPage'),
+  ),
+  page(
     '/redundancy/manager-pair',
     lazyPage(() => import('../pages/redundancy/manager-pair.js'), 'ManagerPairPage'),
   ),

@@ -20,6 +20,7 @@ import { moves } from './en/moves.js';
 import { people } from './en/people.js';
 import { redundancy } from './en/redundancy.js';
 import { rolling } from './en/rolling.js';
+import { twoServers } from './en/two-servers.js';
 import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
@@ -66,6 +67,7 @@ export const en = {
   ...people,
   ...redundancy,
   ...rolling,
+  ...twoServers,
   ...services,
   ...settings,
   ...shared,

@@ -13,6 +13,7 @@ const PAGES = [
   ['standby-data', '/redundancy/groups'],
   ['standby-', '/redundancy/takeover'],
   ['heartbeat-', '/redundancy/heartbeats'],
+  ['ha-', '/redundancy/two-servers'],
   ['rolling-', '/rolling'],
 ] as const;
 

@@ -15,5 +15,5 @@ export function describeMajority({
   if (voting < needed) return `${count} ${t.alone}`;
   // Without a witness, the effect of a failure depends on the casting vote, which has its own explanation.
   if (voters.length < 3) return count;
-  return `${count} ${voting > needed ? t.spare(needed) : t.noSpare}`;
+  return `${count} ${voting > needed ? t.spare(needed, voting - needed) : t.noSpare}`;
 }

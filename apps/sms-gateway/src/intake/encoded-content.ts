@@ -8,7 +8,7 @@ import type { Submission } from './intake.js';
 
 type Content = Pick<Submission, 'text' | 'piece'> & { readonly options: MessageOptions };
 
-/** From this value on, a coding scheme says more than the alphabet. */
+/** Lower values of `data_coding` name only an alphabet. From this one on, they also carry flags such as a class. */
 const FIRST_SCHEME = 0x10;
 
 /**

@@ -25,7 +25,7 @@ const TRUSTED_MS = 2400;
 export class BindPromises {
   /** What the other gateways last reported. */
   private readonly heard = new Map<string, { readonly status: PeerStatus; readonly atMs: number }>();
-  /** Until when this gateway has promised each link, by the gateway that asked. */
+  /** For each link and each gateway that has asked for it, the time at which this gateway's promise expires. */
   private readonly given = new Map<string, Map<string, number>>();
   private readonly received = new Map<string, Promised>();
   private readonly startedMs: number;

@@ -120,7 +120,7 @@ export class DurableMap<Value> {
   }
 
   private async append(text: string): Promise<void> {
-    if (this.file === null) throw new Error('the file is not open');
+    if (this.file === null) throw new Error(`the file ${this.path} is not open`);
     try {
       await this.file.appendFile(text);
       await this.file.datasync();

@@ -6,6 +6,8 @@ export const HEARTBEAT_KINDS = ['icmp', 'http', 'smpp', 'arbiter', 'vrrp'] as co
 
 /** With three voters, a majority survives the loss of any one. */
 export const VOTERS_NEEDED = 3;
+/** Larger clusters have five voters, of which any two may fail. */
+export const MOST_VOTERS = 5;
 /** The reasons for which a voter may continue without the others. */
 export const LONE_GROUNDS = ['casting-vote', 'fence', 'confirmation'] as const;
 export type LoneGround = (typeof LONE_GROUNDS)[number];
@@ -41,9 +43,9 @@ export const arbiterSection = z.object({
   id,
   /** Grows whenever the voters change. */
   generation: z.int().min(1),
-  voters: z.array(voter).min(1).max(5),
+  voters: z.array(voter).min(1).max(MOST_VOTERS),
   /** The voters that may bootstrap the arbiter. The list is empty once the arbiter has answered for the first time. */
-  founders: z.array(voter).max(5),
+  founders: z.array(voter).max(MOST_VOTERS),
   /** etcd's election timeout, if it is longer than etcd's default of one second. Agents of release 0.2 ignore it. */
   electionSeconds: z.int().min(1).max(50).optional(),
   /** This node's credentials, issued by a CA that is used only for the arbiter. */

@@ -67,7 +67,22 @@ export const writerRolesSection = z.object({
   roles: z.array(writerRole).max(256),
   /** Until this time, no role moves automatically. */
   disabledUntil: instant.nullable(),
+  /** Whether holders may keep their roles without the arbiter. Set only if no agent would ignore their reservations. */
+  hasFailsafe: z.boolean().optional(),
 });
+
+/** Where a holder that cannot reach the arbiter asks another candidate's agent to confirm its terms. */
+export const CONFIRM_TERMS_PATH = '/v1/confirm-terms';
+const termToConfirm = z.object({
+  roleId: id,
+  claimId: z.string().max(64),
+  epoch: z.int().min(1),
+  /** For how long the candidate is to leave the role to the holder. */
+  seconds: writerRole.shape.leaseSeconds,
+});
+export const confirmTermsRequest = z.object({ holderId: id, terms: z.array(termToConfirm).max(256) });
+/** Has one value for each term of the request. */
+export const confirmTermsAnswer = z.object({ confirmed: z.array(z.boolean()) });
 
 /** A move of a role to the reporting node. */
 export const roleSwitch = z.object({
@@ -88,7 +103,7 @@ export const observedWriterRole = z.object({
   id,
   state: z.enum(['standby', 'starting', 'active', 'stopping']),
   since: instant,
-  /** The holder according to the arbiter. Null if there is none or the arbiter is unreachable. */
+  /** The holder according to the arbiter or, without the arbiter, the holder that this node confirms. Otherwise null. */
   holderId: id.nullable(),
   /** The epoch of the current or last holder. 0 if the role has never been held. */
   epoch: z.int().min(0),
@@ -106,5 +121,6 @@ export type WriterRoleKind = (typeof WRITER_ROLE_KINDS)[number];
 export type RoleCandidate = z.infer<typeof roleCandidate>;
 export type WriterRole = z.infer<typeof writerRole>;
 export type WriterRolesSection = z.infer<typeof writerRolesSection>;
+export type TermToConfirm = z.infer<typeof termToConfirm>;
 export type RoleSwitch = z.infer<typeof roleSwitch>;
 export type ObservedWriterRole = z.infer<typeof observedWriterRole>;

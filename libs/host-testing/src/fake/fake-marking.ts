@@ -1,11 +1,5 @@
 import type { MarkingPort } from '#libs/host';
-import type { MarkingStep, MarkingTable } from '#libs/net';
-
-/** Directorate's chains as they appear in a parsed listing. */
-const CHAINS = ['prerouting', 'output'].map(
-  (hook) =>
-    `${hook} filter -150 accept: marks ipv4 packets of virtual services, marks ipv6 packets of virtual services`,
-);
+import { MARKING_CHAINS, type MarkingStep, type MarkingTable } from '#libs/net';
 
 /** The table in memory. */
 export class FakeMarking implements MarkingPort {
@@ -16,7 +10,7 @@ export class FakeMarking implements MarkingPort {
   }
 
   apply(step: MarkingStep): Promise<void> {
-    this.table = step.kind === 'remove-marks' ? null : { chains: CHAINS, marks: step.marks };
+    this.table = step.kind === 'remove-marks' ? null : { chains: MARKING_CHAINS, marks: step.marks };
     return Promise.resolve();
   }
 }

@@ -165,7 +165,7 @@ export class FakeKeeper implements StoreServerPort {
 
   apply(step: StoreServerStep): Promise<void> {
     return new Promise((resolve) => {
-      this.do(step);
+      this.applyStep(step);
       resolve();
     });
   }
@@ -177,7 +177,7 @@ export class FakeKeeper implements StoreServerPort {
     );
   }
 
-  private do(step: StoreServerStep): void {
+  private applyStep(step: StoreServerStep): void {
     switch (step.kind) {
       case 'make-root':
         this.mount(EXPORT_ROOT, 'stores');

@@ -6,8 +6,13 @@ export const REMOVE_MAILDIR_TWINS_SCRIPT = String.raw`use strict;
 
 open my $found, '-|', '/usr/bin/find', $ARGV[0], qw{-type f -regex .*/\(cur\|new\)/[^/]* -printf %C@/%p\0} or die "find: $!\n";
 local $/ = "\0";
-my (%seen, @messages);
+my (%first, @messages);
 while (<$found>) { push @messages, [$1, $2, "$3/$4"] if m{^([\d.]+)/((.*)/(?:cur|new)/([^:/\0]+)[^/\0]*)\0}s }
 close $found or die "the mailboxes cannot be read\n";
-unlink map { $_->[1] } grep { $seen{ $_->[2] }++ } sort { $a->[0] <=> $b->[0] } @messages;
+for (sort { $a->[0] <=> $b->[0] } @messages) {
+  my (undef, $path, $message) = @$_;
+  my $kept = $first{$message} //= $path;
+  # A file that was renamed during the search is listed twice, but exists only once.
+  unlink $path if $path ne $kept && -e $kept;
+}
 `;

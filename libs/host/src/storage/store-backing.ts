@@ -45,6 +45,6 @@ async function isBlank(runner: CommandRunner, path: string): Promise<boolean> {
 
 async function fileSystemBytes(runner: CommandRunner, path: string): Promise<number> {
   const { stdout } = await runner.run({ program: 'dumpe2fs', args: ['-h', path] });
-  const of = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(stdout)?.[1] ?? 0);
-  return of('Block count') * of('Block size');
+  const readField = (name: string): number => Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(stdout)?.[1] ?? 0);
+  return readField('Block count') * readField('Block size');
 }

@@ -83,7 +83,8 @@ export class LinuxSystem implements SystemPort {
   ): ReturnType<SystemPort['installPackages']> {
     const unit = [
       '--unit=directorate-install.service',
-      '--wait',
+      // systemd-run waits for the end of such a unit. Its option --wait needs D-Bus, which a minimal Debian lacks.
+      '--service-type=oneshot',
       '--collect',
       '--quiet',
       `--property=StandardOutput=append:${INSTALL_LOG}`,
@@ -98,8 +99,8 @@ export class LinuxSystem implements SystemPort {
       program: 'systemd-run',
       args: [...unit, '--', 'apt-get', 'install', '--no-install-recommends', ...UNATTENDED_INSTALL, ...packages],
       timeoutMs: INSTALL_TIMEOUT_MS,
-      // systemd-run ends with 1 if another installation is running, and apt with 100.
-      expectedExitCodes: [0, 1, 100],
+      // systemd-run ends with 1 if apt fails, or if another installation is running.
+      expectedExitCodes: [0, 1],
     });
     return { hasSucceeded: exitCode === 0, output: stderr || ((await this.files.read(INSTALL_LOG)) ?? '') };
   }

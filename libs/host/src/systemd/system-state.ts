@@ -5,8 +5,8 @@ import type { CommandRunner } from '../command/command-runner.js';
 export const hasSystemd = (): boolean => existsSync('/run/systemd/system');
 
 /**
- * Whether systemd runs this process as the packaged agent. An agent in the lab or in a terminal is not, and may be in
- * namespaces that a unit would not share.
+ * Whether systemd runs this process as the packaged agent. An agent in the lab or in a terminal may be in
+ * namespaces that a new systemd unit would not share.
  */
 export const isAgentUnit = (): boolean =>
   hasSystemd() && /\/directorate-agent\.service$/m.test(readFileSync('/proc/self/cgroup', 'utf8'));

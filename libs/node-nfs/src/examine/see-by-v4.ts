@@ -46,7 +46,11 @@ async function takesChanges(conversation: Conversation, handle: Buffer): Promise
   return answer.error instanceof NfsStatusError && answer.error.status === 'NFS4ERR_ROFS' ? false : null;
 }
 
-async function see(conversation: Conversation, minor: MinorVersion, names: readonly string[]): Promise<ExportView> {
+async function inspectExport(
+  conversation: Conversation,
+  minor: MinorVersion,
+  names: readonly string[],
+): Promise<ExportView> {
   const [, ...found] = await conversation.run([putRootHandle, ...names.map(lookUp), getHandle]);
   const handle = found.at(-1) as Buffer;
   const [, attributes] = await conversation.run([putHandle(handle), getAttributes()]);
@@ -102,7 +106,7 @@ async function during<Value>(
 }
 
 export const seeByV4 = (caller: Caller, minor: MinorVersion, names: readonly string[]): Promise<ExportView> =>
-  during(caller, minor, (conversation) => see(conversation, minor, names));
+  during(caller, minor, (conversation) => inspectExport(conversation, minor, names));
 
 async function entryAt(conversation: Conversation, path: string): Promise<Entry | null> {
   const way = [putRootHandle, ...path.split('/').filter(Boolean).map(lookUp)];

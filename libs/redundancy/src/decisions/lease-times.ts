@@ -7,6 +7,11 @@ export function trustedMs(leaseSeconds: number): number {
   return leaseMs - Math.max(500, leaseMs / 50);
 }
 
+/** The lease of a reservation. A stalled etcd leader revokes only leases that are shorter than its stall. */
+export const LONG_LEASE_SECONDS = 30 * 86_400;
+/** The failsafe mode relies on the reservation, so it ends well before an arbiter elsewhere could let that expire. */
+export const LONGEST_FAILSAFE_MS = 28 * 86_400_000;
+
 /**
  * With two voters, fencing must start within `begin` milliseconds after the role's lease time has passed, and must end
  * within another `limit` milliseconds.

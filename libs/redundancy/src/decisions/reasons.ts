@@ -45,3 +45,12 @@ export function moveReason(role: WriterRole, move: Move & { readonly isAfterStop
   const why = move.isAfterStop === true ? "after its holder's agent was stopped" : CAUSE_WORDS[move.cause];
   return `The role moves to ${nameOf(role, move.machineId)} ${why}.`;
 }
+
+export function failsafeReason(role: WriterRole, holderId: string): string {
+  return `${nameOf(role, holderId)} keeps the role without a majority of the voters, as long as all other candidates confirm it (failsafe mode).`;
+}
+
+export function expiryReason(role: WriterRole, silentIds: readonly string[]): string {
+  const names = silentIds.map((id) => nameOf(role, id)).join(' and ');
+  return `The arbiter did not confirm the lease in time${names === '' ? '' : `, and ${names} did not confirm this node as the holder`}.`;
+}

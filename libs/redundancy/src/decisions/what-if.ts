@@ -1,5 +1,5 @@
-import type { WriterRolesSection } from '#libs/contracts';
-import { placeReason } from './reasons.js';
+import type { RoleCandidate, WriterRolesSection } from '#libs/contracts';
+import { failsafeReason, placeReason } from './reasons.js';
 import { nameOf, type RoleSnapshot } from './role-snapshot.js';
 import { successions } from './succession.js';
 
@@ -14,6 +14,8 @@ export interface Situation {
    * because one voter already votes alone.
    */
   readonly needsNoMajority?: boolean;
+  /** The nodes that could confirm a holder, or be confirmed, in failsafe mode. */
+  readonly runningIds?: readonly string[];
   readonly now: Date;
 }
 
@@ -33,6 +35,17 @@ export function whatIf(section: WriterRolesSection, situation: Situation, deadMa
   return snapshots.map(({ role, holderId, reason }): Fate => {
     const from = { roleId: role.id, fromMachineId: holders.get(role.id) ?? null };
     if (living * 2 <= voters.length && situation.needsNoMajority !== true) {
+      const isRunning = ({ machineId }: RoleCandidate): boolean =>
+        machineId !== deadMachineId && situation.runningIds?.includes(machineId) === true;
+      const isConfirmed =
+        section.hasFailsafe === true && role.candidates.length > 1 && role.candidates.every(isRunning);
+      if (isConfirmed && from.fromMachineId !== null)
+        return {
+          ...from,
+          toMachineId: from.fromMachineId,
+          outcome: 'stays',
+          reason: failsafeReason(role, from.fromMachineId),
+        };
       const why = `With ${living} of ${voters.length} voters there is no majority, so no node may hold the role until you confirm that the other voters are off.`;
       return { ...from, toMachineId: null, outcome: 'lost', reason: why };
     }

@@ -1,5 +1,6 @@
+import { Confirmations } from '../failsafe/confirmations.js';
 import type { Write } from '../ports.js';
-import type { ClusterState, Claim, Reservation, Win } from '../state/cluster-state.js';
+import type { ClusterState, Claim, FailsafeRule, Reservation, Win } from '../state/cluster-state.js';
 import type { Decision } from './role-election.js';
 import type { ElectorOptions } from './options.js';
 import type { RoleRunner } from './role-runner.js';
@@ -60,8 +61,9 @@ export class ClaimWriter {
     }
 
     for (const { role, heldTerm } of decisions.keys()) {
-      if (heldTerm !== null)
-        heldTerm.addresses = heldTerm.addresses.filter((one) => addressesIn(claim, role.id).includes(one));
+      if (heldTerm === null) continue;
+      heldTerm.addresses = heldTerm.addresses.filter((one) => addressesIn(claim, role.id).includes(one));
+      if (heldTerm.confirmations?.follows(ruleIn(claim, role.id)) === false) heldTerm.confirmations = null;
     }
     session.isInDoubt = true;
     if (!this.enforce()) return false;
@@ -73,8 +75,12 @@ export class ClaimWriter {
     this.unanswered = undefined;
     if (campaign !== undefined)
       this.begin(campaign, clusterState, fresh === undefined ? undefined : clusterState.offset + revision, claim);
-    for (const { role, heldTerm } of decisions.keys())
-      if (heldTerm !== null) heldTerm.addresses = addressesIn(claim, role.id);
+    for (const { role, heldTerm } of decisions.keys()) {
+      if (heldTerm === null) continue;
+      heldTerm.addresses = addressesIn(claim, role.id);
+      const rule = ruleIn(claim, role.id);
+      if (rule !== undefined) heldTerm.confirmations ??= new Confirmations(rule);
+    }
     this.enforce();
     return true;
   }
@@ -94,14 +100,14 @@ export class ClaimWriter {
     const claim: Claim = { machineId: this.options.machineId, holds: [], readyFor: [], offers: [], accepts: [] };
     const held = clusterState.holdsOf(this.session.claimId);
     const addressOwners = clusterState.addressOwners();
-    for (const [runner, { offer, isAccepting }] of decisions) {
+    for (const [runner, { offer, isAccepting, failsafe }] of decisions) {
       const roleId = runner.role.id;
       const { epoch } = runner.view;
       if (runner === campaign?.runner || (runner.keepsRole() && held.some((hold) => hold.roleId === roleId))) {
         const wanted = runner.role.addresses.map(({ address }) => address);
         const addresses = wanted.filter((address) => (addressOwners.get(address) ?? roleId) === roleId);
         for (const address of addresses) addressOwners.set(address, roleId);
-        claim.holds.push({ roleId, addresses });
+        claim.holds.push({ roleId, addresses, failsafe });
       } else if (runner.isReady() && this.session.isTrusted()) claim.readyFor.push(roleId);
       if (offer) {
         const { machineId, cause, troubledMs } = offer;
@@ -137,6 +143,10 @@ export class ClaimWriter {
     };
     runner.begin(new HeldTerm(store, won));
   }
+}
+
+function ruleIn(claim: Claim, roleId: string): FailsafeRule | undefined {
+  return claim.holds.find((hold) => hold.roleId === roleId)?.failsafe;
 }
 
 function addressesIn(claim: Claim, roleId: string): readonly string[] {

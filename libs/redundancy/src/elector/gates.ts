@@ -73,20 +73,27 @@ export class Gates {
   }
 
   /**
-   * Opens the gate for exactly these addresses until `untilMs`. Returns false if the kernel refused the change, in
-   * which case an address that should be blocked may still be open.
+   * Opens the gate for exactly these addresses until `leaseMs`, or until their own time in `confirmedMs`. Returns
+   * false if the kernel refused the change, in which case an address that should be blocked may still be open.
    */
-  allow(addresses: readonly RoleAddress[], untilMs: number): boolean {
+  allow(addresses: readonly RoleAddress[], leaseMs: number, confirmedMs?: ReadonlyMap<string, number>): boolean {
+    const endOf = ({ address }: RoleAddress): number => confirmedMs?.get(address) ?? leaseMs;
     const allowed = addresses.filter((one) => includes(this.carried, one) && includes(this.guarded, one));
     const excess = (): RoleAddress[] =>
       [...this.opened.values()]
         .filter((one) => one.untilMs > this.clock.monotonicMs())
-        .filter((one) => !includes(allowed, one.address) || one.untilMs > untilMs)
+        .filter((one) => !includes(allowed, one.address) || one.untilMs > endOf(one.address))
         .map((one) => one.address);
     this.shut(excess().filter((one) => !includes(allowed, one)));
     if (this.isInherited) return excess().every((one) => includes(allowed, one));
-    const due = allowed.filter((one) => this.openFault !== null || this.opened.get(one.address)?.untilMs !== untilMs);
-    if (due.length > 0) this.open(due, untilMs);
+    const due = allowed.filter(
+      (one) => this.openFault !== null || this.opened.get(one.address)?.untilMs !== endOf(one),
+    );
+    for (const untilMs of new Set(due.map(endOf)))
+      this.open(
+        due.filter((one) => endOf(one) === untilMs),
+        untilMs,
+      );
     return excess().length === 0;
   }
 

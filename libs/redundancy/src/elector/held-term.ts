@@ -1,3 +1,4 @@
+import type { Confirmations } from '../failsafe/confirmations.js';
 import type { Win } from '../state/cluster-state.js';
 import type { NotedTerm } from '../state/restart-note.js';
 import { writeRecord } from '../state/write-record.js';
@@ -25,6 +26,8 @@ export class HeldTerm {
    * included them.
    */
   addresses: readonly string[] = [];
+  /** Null unless the reservation is certain to state the rule under which they are collected. */
+  confirmations: Confirmations | null = null;
   /** The services that the driver has started, comma-separated; null while the role is starting. */
   services: string | null = null;
   /** For a term of the previous agent process that the arbiter has not confirmed yet: when its gate closes. */
@@ -73,6 +76,23 @@ export class HeldTerm {
 
   awaitsConfirmation(): boolean {
     return this.inheritedUntilMs !== null && !this.isOver();
+  }
+
+  /** Until when no other node can get the role, because of the lease or because the other candidates confirm this one. */
+  trustedUntilMs(): number {
+    const { session } = this.won;
+    return session.isOver
+      ? -Infinity
+      : Math.max(session.trustedUntilMs(), this.confirmations?.trustedUntilMs() ?? -Infinity);
+  }
+
+  isRelyingOnConfirmations(): boolean {
+    return this.trustedUntilMs() > this.won.session.trustedUntilMs();
+  }
+
+  /** Whether only the confirmations keep the term going. */
+  isInFailsafe(): boolean {
+    return !this.isOver() && this.confirmations !== null && !this.won.session.isTrusted();
   }
 
   isOver(): boolean {

@@ -1,4 +1,11 @@
-import type { LoneGround, ObservedWriterRole, WriterRole, WriterRoleKind } from '#libs/contracts';
+import type {
+  LoneGround,
+  ObservedWriterRole,
+  RoleCandidate,
+  TermToConfirm,
+  WriterRole,
+  WriterRoleKind,
+} from '#libs/contracts';
 import type { Clock, Gate, LeaseStore, RoleDriver, RoleKiller } from '../ports.js';
 import type { RestartNote } from '../state/restart-note.js';
 
@@ -23,6 +30,15 @@ export interface ElectorOptions {
    * restarts etcd as the only member.
    */
   readonly lacksWitness?: () => boolean;
+  /**
+   * Calls `confirmTerms` on another candidate's elector. Both nodes must be authenticated, and the answer must belong to
+   * this request. Without this function, there is no failsafe mode.
+   */
+  readonly askCandidate?: (
+    candidate: RoleCandidate,
+    terms: readonly TermToConfirm[],
+    timeoutMs: number,
+  ) => Promise<readonly boolean[]>;
   /** Why this node votes alone; undefined if it does not. */
   readonly aloneBy?: () => LoneGround | undefined;
   /** How long the role's network port had been dead when the driver noticed; null if the port is not the problem. */

@@ -1,10 +1,12 @@
 import type { ObservedWriterRole } from '#libs/contracts';
-import type { ClusterState, Win } from '../state/cluster-state.js';
+import type { ClusterState, FailsafeRule, Win } from '../state/cluster-state.js';
 import { CALM, dampedForMs, dampingAfter } from '../decisions/damping.js';
 import { offerOf } from '../decisions/offer.js';
-import { moveReason, placeReason } from '../decisions/reasons.js';
+import { failsafeReason, moveReason, placeReason } from '../decisions/reasons.js';
 import { rankOf, type Cause, type Move, type RoleSnapshot } from '../decisions/role-snapshot.js';
 import type { Successor } from '../decisions/succession.js';
+import type { Confirmer } from '../failsafe/confirmer.js';
+import { chooseFailsafeRule } from '../failsafe/failsafe-rule.js';
 import { Stopwatch } from './durations.js';
 import type { ElectorOptions } from './options.js';
 import type { RoleRunner } from './role-runner.js';
@@ -18,6 +20,7 @@ export interface PollResult {
   readonly addressOwners: ReadonlyMap<string, string>;
   /** How long the arbiter has been reachable from this node without an outage. */
   readonly reachableMs: number;
+  readonly hasFailsafe: boolean;
   readonly runnerOf: (roleId: string) => RoleRunner | undefined;
 }
 
@@ -26,6 +29,8 @@ export interface Decision {
   readonly offer?: Move | null;
   readonly isAccepting?: boolean;
   readonly win?: Win;
+  /** Applies if this node holds or wins the role. */
+  readonly failsafe?: FailsafeRule | undefined;
 }
 
 /**
@@ -41,6 +46,8 @@ const OFFERED_SUCCESSOR_WAIT_MS = 30_000;
 /** After an outage of the arbiter, the previous holders get this long to reclaim their roles. */
 const GRACE_MS = 2000;
 const UNREACHABLE = 'The arbiter is unreachable.';
+const ABANDONED =
+  'The previous holder and its standbys are unreachable, and may still be serving in failsafe mode. If they are powered off, run "directorate-agent vote-alone --other-is-off" on this node.';
 
 const asLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 500);
 
@@ -58,6 +65,7 @@ export class RoleElection {
   constructor(
     private readonly options: ElectorOptions,
     readonly runner: RoleRunner,
+    private readonly confirmer: Confirmer,
   ) {
     this.epochAge = new Stopwatch(options.clock);
     this.waiting = new Stopwatch(options.clock);
@@ -81,9 +89,11 @@ export class RoleElection {
     this.reason = placeReason(snapshot, next, isDamped);
     this.runner.gap.observe(snapshot);
     const waitedMs = this.waiting.msAt([epoch, holderId, next?.machineId].join());
-    if (this.runner.state === 'active') return { offer: this.offer(snapshot, poll, isDamped) };
+    const failsafe = this.failsafeRule(poll);
+    if (this.runner.state === 'active') return { failsafe, offer: this.offer(snapshot, poll, isDamped) };
     // The offer stays until the next epoch, so that other candidates leave the role to the chosen successor.
     return {
+      failsafe,
       ...this.decideAsSuccessor(snapshot, poll, waitedMs),
       offer: lastHolderId === this.options.machineId ? offer : null,
     };
@@ -92,20 +102,31 @@ export class RoleElection {
   report(arbiterFault: string | null): ObservedWriterRole {
     const { role, state, since, view, switches, heldTerm, reason } = this.runner;
     const fault = heldTerm === null && arbiterFault !== null ? `The arbiter is unreachable: ${arbiterFault}` : null;
-    const trouble = fault ?? this.runner.trouble() ?? this.contested;
+    const abandoned = heldTerm === null && this.confirmer.isAbandoned(role) ? ABANDONED : null;
+    const trouble = fault ?? this.runner.trouble() ?? abandoned ?? this.contested;
     const isHeld = heldTerm?.isOver() === false;
-    const settledReason = view.isKnown ? this.reason : UNREACHABLE;
+    const otherId = view.isKnown ? undefined : this.confirmer.findConfirmedHolder(role.id);
+    const confirmedId = heldTerm?.isInFailsafe() === true ? this.options.machineId : otherId;
+    const usualReason = view.isKnown ? this.reason : UNREACHABLE;
+    const settledReason = confirmedId === undefined ? usualReason : failsafeReason(role, confirmedId);
     return {
       id: role.id,
       state,
       since: since.toISOString(),
-      holderId: isHeld ? this.options.machineId : view.holderId,
+      holderId: isHeld ? this.options.machineId : (confirmedId ?? view.holderId),
       epoch: isHeld ? heldTerm.won.epoch : view.epoch,
       trouble: trouble === null ? null : asLine(trouble),
       reason: asLine(state === 'starting' || state === 'stopping' ? reason : settledReason),
       dampedUntil: this.dampedUntil,
       switches,
     };
+  }
+
+  /** A new rule voids the confirmations, so the rule stays as it is while they are needed. */
+  private failsafeRule({ hasFailsafe, clusterState }: PollResult): FailsafeRule | undefined {
+    const { role, heldTerm } = this.runner;
+    if (heldTerm?.isRelyingOnConfirmations() === true) return heldTerm.confirmations?.rule;
+    return hasFailsafe ? chooseFailsafeRule(role, this.options.machineId, clusterState) : undefined;
   }
 
   /** The holder serves until the successor has accepted, so an offer to a dead or unwilling node causes no outage. */
@@ -144,7 +165,7 @@ export class RoleElection {
     const successors = poll.successorsByRole.get(role.id) ?? [];
     const place = successors.findIndex((one) => one.machineId === machineId);
     const own = successors[place];
-    if (own === undefined || this.contested !== null) return {};
+    if (own === undefined || this.contested !== null || this.confirmer.mustWaitFor(role, poll.hasFailsafe)) return {};
     const displaced = own.displacedId === null ? undefined : poll.runnerOf(own.displacedId);
     if (displaced !== undefined && displaced.heldMs() < displaced.role.minimumHoldSeconds * 1000) return {};
     if (holderId !== null) return { isAccepting: true };

@@ -1,4 +1,4 @@
-import type { ObservedWriterRole, WriterRole, WriterRolesSection } from '#libs/contracts';
+import type { ObservedWriterRole, TermToConfirm, WriterRole, WriterRolesSection } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import { ClusterState } from '../state/cluster-state.js';
@@ -7,6 +7,8 @@ import { PREFIX } from '../state/versioned-value.js';
 import { NO_WITNESS_EXTRA_SECONDS } from '../decisions/lease-times.js';
 import { rankOf, type RoleSnapshot } from '../decisions/role-snapshot.js';
 import { successions } from '../decisions/succession.js';
+import { Confirmer } from '../failsafe/confirmer.js';
+import { ConfirmationRequests } from './confirmation-requests.js';
 import { RoleElection, type Decision, type PollResult } from './role-election.js';
 import { Deadlines } from './durations.js';
 import { Gates } from './gates.js';
@@ -43,6 +45,8 @@ export class RoleElector {
   private readonly elections = new Map<string, RoleElection>();
   private readonly gates: Gates;
   private readonly restarts: Restarts;
+  private readonly confirmer: Confirmer;
+  private readonly confirmationRequests: ConfirmationRequests;
   private readonly deadlines: Deadlines;
   private readonly pause: Pause;
   private clusterState = new ClusterState([]);
@@ -62,6 +66,8 @@ export class RoleElector {
       guarded: this.ownRoles().flatMap((role) => role.addresses),
       carried: this.runners().flatMap((runner) => (runner.needsAddresses() ? runner.role.addresses : [])),
     }));
+    this.confirmer = new Confirmer(options.machineId, options.clock);
+    this.confirmationRequests = new ConfirmationRequests(options, this.confirmer, () => this.runners(), this.enforce);
     this.restarts = new Restarts(options, this.gates, () => this.runners());
   }
 
@@ -119,6 +125,28 @@ export class RoleElector {
     return this.clusterState.nodesWithoutLink(roleId);
   }
 
+  /** Answers a holder that cannot renew its lease. The caller must have verified that the request is from that node. */
+  confirmTerms(holderId: string, terms: readonly TermToConfirm[]): boolean[] {
+    return terms.map((term) => {
+      const runner = this.elections.get(term.roleId)?.runner;
+      const isStandby = runner?.departure === null && runner.heldTerm?.isOver() !== false;
+      return isStandby && this.hasFailsafe() && this.confirmer.confirm(holderId, term);
+    });
+  }
+
+  /** Frees the roles of unreachable nodes that an admin has confirmed to be off. Returns whether there were any. */
+  releaseAbandonedRoles(): boolean {
+    const abandoned = this.runners().filter(({ role, view }) => view.isKnown && this.confirmer.isAbandoned(role));
+    for (const { role } of abandoned) this.confirmer.declareOff(role);
+    return abandoned.length > 0;
+  }
+
+  /** Two voters have the casting vote instead. */
+  private hasFailsafe(): boolean {
+    const { askCandidate, lacksWitness } = this.options;
+    return this.section.hasFailsafe === true && askCandidate !== undefined && lacksWitness?.() !== true;
+  }
+
   private replaceSection(section: WriterRolesSection): void {
     this.section = section;
     const ends = [section.disabledUntil, ...section.roles.map(({ lock }) => lock?.until)];
@@ -140,7 +168,7 @@ export class RoleElector {
 
   private addElection(role: WriterRole): RoleElection {
     const context = { ...this.options, gates: this.gates, enforce: this.enforce, wake: () => this.pause.wake() };
-    const election = new RoleElection(this.options, new RoleRunner(context, role));
+    const election = new RoleElection(this.options, new RoleRunner(context, role), this.confirmer);
     this.elections.set(role.id, election);
     return election;
   }
@@ -150,7 +178,12 @@ export class RoleElector {
     for (const runner of runners) runner.endIfOverdue();
     if (!this.restarts.awaitsConfirmation()) this.gates.takeControl();
     const open = runners.flatMap((runner) => runner.openAddresses());
-    return this.gates.allow(open, this.writer?.session.trustedUntilMs() ?? -Infinity);
+    const confirmedMs = new Map<string, number>();
+    for (const { heldTerm } of runners) {
+      if (heldTerm === null || heldTerm.isOver() || !heldTerm.isRelyingOnConfirmations()) continue;
+      for (const address of heldTerm.addresses) confirmedMs.set(address, heldTerm.trustedUntilMs());
+    }
+    return this.gates.allow(open, this.writer?.session.trustedUntilMs() ?? -Infinity, confirmedMs);
   };
 
   private async run(): Promise<void> {
@@ -171,7 +204,10 @@ export class RoleElector {
     if (writer === null) return ROUND_MS;
     const { session } = writer;
     const entries = await store.read(PREFIX);
+    const { offset } = this.clusterState;
     if (!this.clusterState.isMadeOf(entries)) this.clusterState = new ClusterState(entries);
+    this.confirmer.observe(this.clusterState);
+    this.endOutdatedTerms(offset !== this.clusterState.offset);
     this.readMs = clock.monotonicMs();
     const isClaimMissing = this.clusterState.claim(session.claimId) === undefined;
     if (isClaimMissing) this.handleMissingClaim(session);
@@ -183,9 +219,12 @@ export class RoleElector {
     const decisions = this.decide(session);
     const revival = session.isTrusted() ? null : session.renew();
     const hasWritten = await writer.write(this.clusterState, decisions);
+    void this.confirmationRequests.run();
     // If this node's own claim is missing, restoring it comes first, or the node's addresses would be blocked. Roles
     // that other nodes left behind are freed in a later round.
-    const hasReleased = !isClaimMissing && (await releaseOrphans(store, this.clusterState));
+    const hasReleased =
+      !isClaimMissing &&
+      (await releaseOrphans(store, this.clusterState, (orphan, hold) => this.confirmer.mayBeConfirmed(orphan, hold)));
     this.answeredMs = clock.monotonicMs();
     this.arbiterFault = null;
     if (hasWritten) this.wroteMs = this.answeredMs;
@@ -197,6 +236,19 @@ export class RoleElector {
     return hasWritten || (isAcceptingOffer && this.answeredMs - this.wroteMs < QUICK_FOR_MS)
       ? QUICK_ROUND_MS
       : ROUND_MS;
+  }
+
+  /** Ends the terms that the arbiter does not know as this node does. A voter that continued alone may lack records. */
+  private endOutdatedTerms(isNewEra: boolean): void {
+    for (const runner of this.runners()) {
+      if (runner.heldTerm === null) continue;
+      const { session, roleId } = runner.heldTerm.won;
+      const reserved = this.clusterState.restorable(session.claimId)?.holds;
+      if (isNewEra && runner.heldTerm.isInFailsafe())
+        runner.end('A voter has continued alone, so the role is elected again.');
+      else if (reserved?.some((hold) => hold.roleId === roleId) === false)
+        runner.end('Another node has freed the role.');
+    }
   }
 
   /** While its reservation stands, a holder keeps serving and writes its claim again, on a new lease. */
@@ -238,6 +290,7 @@ export class RoleElector {
       snapshots,
       successorsByRole: successions(snapshots),
       addressOwners: clusterState.addressOwners(),
+      hasFailsafe: this.hasFailsafe(),
       reachableMs: nowMs - this.reachableSinceMs,
       runnerOf: (roleId) => this.elections.get(roleId)?.runner,
     };

@@ -1,7 +1,7 @@
 import type { ObservedWriterRole, RoleSwitch, WriterRole } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { KILL_AFTER_MS } from '../decisions/lease-times.js';
-import { moveReason } from '../decisions/reasons.js';
+import { expiryReason, moveReason } from '../decisions/reasons.js';
 import { rankOf } from '../decisions/role-snapshot.js';
 import type { RoleAddress, RoleDriver, ArbiterView } from '../ports.js';
 import type { NotedTerm } from '../state/restart-note.js';
@@ -166,9 +166,9 @@ export class RoleRunner {
 
   endIfOverdue(): void {
     if (this.heldTerm === null) return;
-    const { won, inheritedUntilMs } = this.heldTerm;
-    if (!won.session.isTrusted() || this.nowMs() >= (inheritedUntilMs ?? Infinity))
-      this.end('The arbiter did not confirm the lease in time.');
+    const { confirmations, inheritedUntilMs } = this.heldTerm;
+    if (this.nowMs() >= Math.min(this.heldTerm.trustedUntilMs(), inheritedUntilMs ?? Infinity))
+      this.end(expiryReason(this.role, confirmations?.listMissing(this.nowMs()) ?? []));
     this.killIfStuck(this.heldTerm);
     if (this.state !== 'starting') return;
     // A check that began while the node was a standby may still be blocking the start.

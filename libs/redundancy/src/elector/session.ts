@@ -1,4 +1,4 @@
-import { trustedMs } from '../decisions/lease-times.js';
+import { LONG_LEASE_SECONDS, trustedMs } from '../decisions/lease-times.js';
 import type { RestartNote } from '../state/restart-note.js';
 import type { ElectorOptions } from './options.js';
 import { Pause } from './pause.js';
@@ -22,8 +22,6 @@ const URGENT_RENEWAL_MS = 200;
 const URGENT_BELOW_MS = 1500;
 /** Renewals overlap only when less time than this is left, because each one adds to the load of a slow arbiter. */
 const OVERLAP_BELOW_MS = 5000;
-/** A stalled etcd leader revokes only leases that are shorter than its stall. */
-const LONG_LEASE_SECONDS = 86_400;
 
 async function grant({ store, clock }: Ports, seconds: number): Promise<Lease> {
   const sentMs = clock.monotonicMs();

@@ -9,10 +9,13 @@ import { stopMarkKey } from './stop-mark.js';
 const ofTerm = z.object({ roleId: z.string(), epoch: z.int() });
 const cause = z.enum(SWITCH_CAUSES).catch('failure');
 
+/** The holder may serve without the arbiter for `seconds` after all of these nodes have confirmed it (ADR 0045). */
+const failsafeRule = z.object({ confirmerIds: z.array(z.string()), seconds: z.number() });
+
 /** The roles that a running agent holds, is ready for, offers and accepts. etcd deletes it when the lease ends. */
 const claim = z.object({
   machineId: z.string(),
-  holds: z.array(z.object({ roleId: z.string(), addresses: z.array(z.string()) })),
+  holds: z.array(z.object({ roleId: z.string(), addresses: z.array(z.string()), failsafe: failsafeRule.optional() })),
   readyFor: z.array(z.string()),
   offers: z.array(ofTerm.extend({ machineId: z.string(), cause, troubledMs: z.number().optional() })),
   accepts: z.array(ofTerm),
@@ -37,10 +40,12 @@ export const win = z.object({
 });
 
 export type Claim = z.infer<typeof claim>;
+export type Hold = Claim['holds'][number];
+export type FailsafeRule = z.infer<typeof failsafeRule>;
 export type Reservation = z.infer<typeof reservation>;
 export type Win = z.infer<typeof win>;
 
-interface StoredReservation extends Reservation {
+export interface StoredReservation extends Reservation {
   readonly claimId: string;
   readonly longLeaseId: string;
   readonly createRevision: number;
@@ -111,10 +116,12 @@ export class ClusterState {
    */
   restorable(claimId: string): StoredReservation | undefined {
     const orphan = this.orphans.find((one) => one.claimId === claimId);
-    const isIntact = orphan?.holds.every(
-      ({ roleId }) => (this.versioned('win', roleId).entry?.createRevision ?? 0) <= orphan.createRevision,
-    );
+    const isIntact = orphan?.holds.every((hold) => !this.isOvertaken(orphan, hold));
     return isIntact === true ? orphan : undefined;
+  }
+
+  isOvertaken(orphan: StoredReservation, { roleId }: Hold): boolean {
+    return (this.versioned('win', roleId).entry?.createRevision ?? 0) > orphan.createRevision;
   }
 
   holdsOf(claimId: string): Claim['holds'] {

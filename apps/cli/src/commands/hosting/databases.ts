@@ -8,6 +8,7 @@ import {
   idempotent,
   reportChange,
   WAIT_OPTION,
+  type ChangeAnswer,
   type ChangeOptions,
   type ControlledOptions,
 } from '../../change.js';
@@ -34,6 +35,11 @@ interface Transferred {
 
 const [database, user] = [kindOf('database'), kindOf('database-user')];
 
+const USER_OPTION = [
+  '--database-user <name>',
+  'log in as this user, and use the directory "dumps" of the site instead; a grant needs this',
+] as const;
+
 const DATABASE_COLUMNS: readonly Column<Database>[] = [
   ...fieldColumns(database),
   { heading: 'SIZE', cell: ({ status }) => sizeText(status.sizeBytes) },
@@ -59,7 +65,7 @@ export function addDatabases(sites: Command, sessionOf: SessionOf, prompt: Promp
     flags: { ...fieldFlags(database, prompt), example: '--quota-megabytes 2048' },
     help: { remove: 'remove databases; their data is kept until it is purged' },
   });
-  addTransfers(databases, sessionOf);
+  addTransfers(databases, sessionOf, prompt);
   addRemoved(databases, sessionOf);
 
   const users = sites
@@ -73,14 +79,23 @@ export function addDatabases(sites: Command, sessionOf: SessionOf, prompt: Promp
   });
 }
 
-function addTransfers(databases: Command, sessionOf: SessionOf): void {
+function addTransfers(databases: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const transfer = async (command: Command, site: string, name: string, file: string | null): Promise<void> => {
     const session = sessionOf(command);
     const params = { path: { id: await new KindRequests(session, database, site).findId(name) }, header: idempotent() };
-    const answer = await (file === null
-      ? session.api.POST('/api/v1/databases/{id}/dump', { params })
-      : session.api.POST('/api/v1/databases/{id}/import', { params, body: { file } }));
-    const operation = await reportChange(session, unwrap(answer).body, command.opts<ChangeOptions>());
+    const { databaseUser, ...options } = command.opts<ChangeOptions & { databaseUser?: string }>();
+    const send = async (): Promise<ChangeAnswer> => {
+      const { api } = session;
+      if (databaseUser === undefined) {
+        if (file === null) return unwrap(await api.POST('/api/v1/databases/{id}/dump', { params })).body;
+        return unwrap(await api.POST('/api/v1/databases/{id}/import', { params, body: { file } })).body;
+      }
+      const body = { user: databaseUser, password: await prompt.secret(`Password of ${databaseUser}: `) };
+      if (file === null) return unwrap(await api.POST('/api/v1/databases/{id}/site-dumps', { params, body })).body;
+      const request = { params, body: { ...body, file } };
+      return unwrap(await api.POST('/api/v1/databases/{id}/site-dumps/import', request)).body;
+    };
+    const operation = await reportChange(session, await send(), options);
     const { file: dump, previousDump, notes = [] } = (operation?.result ?? {}) as Transferred;
     if (dump !== undefined) session.printer.note(safeText(`The dump is in ${dump}.`));
     for (const note of notes) session.printer.note(safeText(note));
@@ -90,11 +105,13 @@ function addTransfers(databases: Command, sessionOf: SessionOf): void {
   databases
     .command('dump <site> <name>')
     .description('write a dump into the import directory of the node that serves the database')
+    .option(...USER_OPTION)
     .option(...WAIT_OPTION)
     .action((site: string, name: string, _options: unknown, command: Command) => transfer(command, site, name, null));
   databases
     .command('import <site> <name> <file>')
     .description('load a .sql or .sql.gz file from the import directory of the node that serves the database')
+    .option(...USER_OPTION)
     .option(...WAIT_OPTION)
     .action((site: string, name: string, file: string, _options: unknown, command: Command) =>
       transfer(command, site, name, file),

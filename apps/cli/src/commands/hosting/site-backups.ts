@@ -16,6 +16,8 @@ interface PartOptions extends ChangeOptions {
   readonly databases?: string | false;
 }
 
+type RestoreOptions = PartOptions & Pick<Schemas['RestoreSiteBackup'], 'mail' | 'zones' | 'discardDamaged'>;
+
 interface SiteParams {
   readonly path: { readonly id: string };
   readonly header: ReturnType<typeof idempotent>;
@@ -65,10 +67,14 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
     });
   asChange(withPartOptions(backups.command('restore <site> <backup>')))
     .description("replace a site's pages and databases with those of a backup; the current ones are kept")
-    .action(async (site: string, backup: string, options: PartOptions, command: Command) => {
+    .option('--mail', 'also bring back deleted messages, forwarders, and mailboxes with their former passwords')
+    .option('--zones', 'also give the DNS zones the records that they had')
+    .option('--discard-damaged', 'replace a database even if its current contents cannot be dumped first')
+    .action(async (site: string, backup: string, options: RestoreOptions, command: Command) => {
+      const { mail = false, zones = false, discardDamaged = false } = options;
       const session = sessionOf(command);
       const params = { ...(await findParams(session, site)), query: changeQuery(options) };
-      const request = { params, body: { ...chooseParts(options), backup } };
+      const request = { params, body: { ...chooseParts(options), backup, mail, zones, discardDamaged } };
       const answer = await session.api.POST('/api/v1/sites/{id}/backups/restore', request);
       await reportChange(session, unwrap(answer).body, options);
     });

@@ -10,7 +10,9 @@ async function verify(lists: Record<string, object[]>, { status = 200, https = '
     const data = { items: lists[path.slice('/api/v1/'.length)] ?? [], page: { next: null } };
     return Promise.resolve({ response: new Response(null, { status }), data });
   };
-  const session = { api: { GET }, printer: { note: (text: string) => notes.push(text) } } as unknown as Session;
+  const delegation = { state: 'broken', reason: 'The DS record does not match.' };
+  const POST = () => Promise.resolve({ response: new Response(), data: delegation });
+  const session = { api: { GET, POST }, printer: { note: (text: string) => notes.push(text) } } as unknown as Session;
   const site = {
     id: 'shop',
     status: { certificate: null, automaticHttps: { state: https, reason: 'The CA is down.' } },
@@ -41,6 +43,15 @@ describe('sites verify', () => {
       'Upload accounts: No FTPS on node-2',
       expect.stringContaining('port 2222'),
       'These parts of the site do not work: upload accounts.',
+    ]);
+  });
+
+  it('fails for a zone that is served, but whose delegation is broken', async () => {
+    const zone = { spec: { domain: 'shop.example' }, status: { state: 'up', reason: 'It is served.' } };
+    expect(await verify({ 'dns-zones': [zone] })).toEqual([
+      'DNS zone shop.example: It is served.',
+      'The DS record does not match.',
+      'These parts of the site do not work: DNS.',
     ]);
   });
 

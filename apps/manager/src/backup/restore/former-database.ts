@@ -101,6 +101,8 @@ function newTerm(former: string | null): string[] {
     // The backup before a migration is made in the middle of a rolling upgrade, which must not undo a downgrade.
     `DO $$ BEGIN IF to_regclass('public.rolling_run') IS NOT NULL THEN
        UPDATE public.rolling_run SET is_restored = true WHERE state = 'running'; END IF; END $$`,
+    // The finished steps of a restored run say nothing about the nodes as they are now.
+    `DO $$ BEGIN IF to_regclass('public.ha_run') IS NOT NULL THEN DELETE FROM public.ha_run; END IF; END $$`,
   ];
 }
 

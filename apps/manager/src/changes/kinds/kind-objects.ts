@@ -13,6 +13,7 @@ import type { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { type Condition, type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import type { Change, ChangeTerms } from '../change.js';
+import type { Advice } from '../change-answers.js';
 import { withReadableSpec } from '../readable-spec.js';
 import { hideSecrets } from '../hide-secrets.js';
 import { type ConfigurationKind, editsOf } from './configuration-kind.js';
@@ -99,7 +100,7 @@ export abstract class KindObjects<Row extends SpecEntity, Written extends object
   }
 
   /** Returns advice for the user who created or changed the object, or null. */
-  hint(_row: Row): string | null {
+  hint(_row: Row): Advice {
     return null;
   }
 
@@ -233,7 +234,7 @@ export abstract class KindObjects<Row extends SpecEntity, Written extends object
     return Promise.resolve({ type: this.api.kind.type, id, name });
   }
 
-  private async assertNameFree(tx: EntityManager, row: Row, name: string): Promise<void> {
+  protected async assertNameFree(tx: EntityManager, row: Row, name: string): Promise<void> {
     const siteId = this.siteIdOf(row);
     const taken = await (siteId === null
       ? this.readWhere(tx, 't.name = $1', [name])

@@ -102,7 +102,6 @@ export class CpanelImports {
         payload: { site: site.name, domains: [...site.domains], source },
         title: `Inspect ${source} on ${node.name}`,
         step: 'Read the settings of the account',
-        isSecret: true,
       });
       return cpanelAccount.parse(answer);
     } catch (error) {

@@ -43,6 +43,7 @@ export class DatabaseTransfers {
         if (!writer) throw new DomainError('node-unreachable', `No node serves the database ${name}. ${reason}`.trim());
         const { id: machineId, name: machineName } = writer.node;
         await assertNoTransfer(tx, writer.node);
+        await assertDatabaseIsIdle(tx, database);
         const site = (await readOwningSites(tx, [database]))(database);
         const subject = { type: 'database', id, name: `${site.name}/${name}` };
         const title = file === null ? `Dump the database ${name}` : `Import ${file} into the database ${name}`;
@@ -76,4 +77,18 @@ export async function assertNoTransfer(tx: EntityManager, { id, name }: Reportin
   if (open.length === 0) return;
   const hint = 'Wait until it has finished. A node runs one at a time.';
   throw new DomainError('node-busy', `${name} is already running a dump, an import, a backup or a restore.`, { hint });
+}
+
+/** A customer's dump runs on an app server, and the other transfers on the database's node, so they could overlap. */
+export async function assertDatabaseIsIdle(tx: EntityManager, { id, name, spec }: Database): Promise<void> {
+  const open = await rowsOf(
+    tx,
+    `SELECT FROM command WHERE state IN ('pending', 'sent')
+       AND type IN ('database.dump', 'database.import', 'database.site-dump', 'backup.create', 'backup.restore')
+       AND (payload ->> 'serviceId' = $1 AND payload ->> 'database' = $2 OR (payload -> 'databaseIds')::jsonb ? $3)`,
+    [spec.service, name, id],
+  );
+  if (open.length === 0) return;
+  const hint = 'Wait until that has finished.';
+  throw new DomainError('conflict', `The database ${name} is being dumped, imported or restored.`, { hint });
 }

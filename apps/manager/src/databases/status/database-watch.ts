@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type ReportingNode, Reports } from '../../hosting/reports.js';
-import { raiseOrUpdateAlarm } from '../../hosting/watch/raise-or-update-alarm.js';
+import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
 import { describeMissingBackup } from '../../hosting/watch/storage-alarms.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { groupBy } from '../../platform/common/group-by.js';
@@ -63,18 +63,8 @@ export class DatabaseWatch extends BackgroundLoop {
     );
   }
 
-  /** Clears the other alarms with this code, except for the subjects whose state is not known. */
-  private async keepRaised(
-    code: NewAlarm['code'],
-    wanted: readonly NewAlarm[],
-    unknownIds: readonly string[],
-  ): Promise<void> {
-    const raised = await this.alarms.raised(code);
-    const parts = { alarms: this.alarms, transactor: this.transactor };
-    for (const alarm of wanted) await raiseOrUpdateAlarm(parts, alarm, raised.get(alarm.subject.id));
-    const kept = new Set([...wanted.map(({ subject }) => subject.id), ...unknownIds]);
-    for (const id of raised.keys())
-      if (!kept.has(id)) await this.transactor.run((tx) => this.alarms.clear(tx, code, id));
+  private keepRaised(code: NewAlarm['code'], wanted: readonly NewAlarm[], unknownIds: string[]): Promise<void> {
+    return keepAlarms({ alarms: this.alarms, transactor: this.transactor }, code, wanted, unknownIds);
   }
 }
 

@@ -47,10 +47,12 @@ export class WordpressInstallations {
     const node = await this.findNodeWith(actor, input.source);
     const [action, subject] = ['site.install-wordpress', { type: 'site', id: siteId, name: site.name }];
     const after = { source: input.source, database: input.database };
-    const audit: Change<unknown>['work'] = () => Promise.resolve({ subject, before: null, after, object: site });
-    const cronJob = (await this.owns(site, 'cron-job', CRON_JOB.name))
-      ? []
-      : [this.cronJobs.creation(actor, { site: siteId, ...CRON_JOB }, { dryRun })];
+    // This runs under the lock, because the job of a failed installation may be removed at any moment.
+    const work: Change<unknown>['work'] = async (tx) => {
+      if (!(await tx.existsBy(SiteObjectEntity, { siteId, kind: 'cron-job', name: CRON_JOB.name })))
+        await this.cronJobs.creation(actor, { site: siteId, ...CRON_JOB }, { dryRun }).work(tx);
+      return { subject, before: null, after, object: site };
+    };
     const result = await this.changes.applyAll({
       actor,
       action,
@@ -62,7 +64,7 @@ export class WordpressInstallations {
         await assertNodeIsIdle(tx, node);
         await assertSiteIsIdle(tx, site);
       },
-      changes: [...cronJob, { action, work: audit }],
+      changes: [{ action, work }],
       announce: async (tx, operationId) => {
         const step = { name: `install:${node.name}`, title: `Install WordPress on ${node.name}` };
         await this.outbox.add(tx, {

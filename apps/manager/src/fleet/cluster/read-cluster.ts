@@ -7,7 +7,7 @@ import { ClusterEntity } from './cluster.entity.js';
 export async function readCluster(tx: EntityManager): Promise<ClusterRecord> {
   const [row] = await tx.find(ClusterEntity, { take: 1 });
   if (row === undefined) {
-    throw new DomainError('unavailable', 'The database has no cluster yet.', {
+    throw new DomainError('unavailable', 'The database is not initialized.', {
       hint: 'Run the manager with `init` first.',
     });
   }

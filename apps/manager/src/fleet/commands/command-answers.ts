@@ -1,11 +1,13 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { type CommandOutcome, type CommandType, UNKNOWN_BASE } from '#libs/contracts';
+import { type CommandOutcome, type CommandType, hasSecretResult, UNKNOWN_BASE } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { type Command, lineOf, pointedRevision } from './command.js';
 import { endingOf, failureOf, isResent } from './command-ending.js';
 import { CommandOutbox } from './command-outbox.js';
 import { CommandRepository } from './command.repository.js';
+import { withEncryptedResult } from './secret-results.js';
 import { SupersededCommands } from './superseded-commands.js';
 
 /** Commands whose result becomes the result of their operation. */
@@ -25,6 +27,7 @@ const ASKED: readonly CommandType[] = [
   'wordpress.install',
   'database.dump',
   'database.import',
+  'database.site-dump',
   'cpanel.examine',
   'mail.list-queue',
   'mail.trace',
@@ -58,6 +61,7 @@ export class CommandAnswers {
     private readonly superseded: SupersededCommands,
     private readonly outbox: CommandOutbox,
     private readonly operations: OperationsService,
+    private readonly cipher: SecretCipher,
   ) {}
 
   /** Returns false if the command was not sent to this node. Only the addressed node may report its outcome. */
@@ -109,7 +113,8 @@ export class CommandAnswers {
 
   private async conclude(tx: EntityManager, command: Command, outcome: CommandOutcome): Promise<void> {
     const state = command.state === 'superseded' ? 'superseded' : 'acknowledged';
-    await this.commands.finish(tx, command.id, state, outcome);
+    const stored = hasSecretResult(command.type) ? await withEncryptedResult(this.cipher, outcome) : outcome;
+    await this.commands.finish(tx, command.id, state, stored);
     const { isGood, detail } = endingOf(outcome);
     const { operationId, step } = command;
     this.logger.log(`${lineOf(command)}: ${outcome.outcome}`);

@@ -43,7 +43,7 @@ export function failureOf(
 }
 
 /**
- * True if the agent refused a command for a reason that sending it again removes. Either the agent has seen a manager
+ * True if the agent refused a command but may accept it when it is sent again. Either the agent has seen a manager
  * with a higher epoch, or it lacks a list that the document's edits refer to. The repeated command decides the result.
  */
 export function isResent({ outcome, error }: Pick<CommandOutcome, 'outcome' | 'error'>): boolean {

@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import type { CommandPayload, CommandType } from '#libs/contracts';
+import { type CommandPayload, type CommandType, hasSecretResult } from '#libs/contracts';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { CommandOutbox } from './command-outbox.js';
+import { decryptResult } from './secret-results.js';
 
 export interface MachineQuestion<T extends CommandType> {
   readonly machineId: string;
@@ -15,8 +17,6 @@ export interface MachineQuestion<T extends CommandType> {
   readonly title: string;
   readonly step: string;
   readonly patienceMs: number;
-  /** True if the result has secrets. It is then erased from the database as soon as it has been read. */
-  readonly isSecret?: boolean;
 }
 
 /** Sends a command to a node and waits for its result. */
@@ -26,6 +26,7 @@ export class MachineQuestions {
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
     private readonly transactor: Transactor,
+    private readonly cipher: SecretCipher,
   ) {}
 
   /** Returns the node's result. Rejects with a readable message if the command fails or times out. */
@@ -52,8 +53,9 @@ export class MachineQuestions {
     const { state, result, error } = await this.operations.waitFor(id, patienceMs);
     if (state === 'running') throw new Error(`${machineName} did not answer within ${patienceMs / 1000} s.`);
     if (state !== 'succeeded') throw new Error(error?.message ?? `${machineName} could not answer.`);
-    if (question.isSecret === true) await this.eraseResult(id);
-    return result;
+    if (!hasSecretResult(type)) return result;
+    await this.eraseResult(id);
+    return decryptResult(this.cipher, result);
   }
 
   private async eraseResult(operationId: string): Promise<void> {

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { DatabaseModule } from '../../platform/database/database.module.js';
+import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
 import { CommandOutbox } from './command-outbox.js';
 import { CommandEntity } from './command.entity.js';
@@ -12,7 +13,7 @@ import { MachinesModule } from '../machines/machines.module.js';
 
 /** Lets other modules issue commands to nodes. RelayModule delivers the commands. */
 @Module({
-  imports: [DatabaseModule, OperationsModule, MachinesModule, TypeOrmModule.forFeature([CommandEntity])],
+  imports: [DatabaseModule, OperationsModule, MachinesModule, SecretsModule, TypeOrmModule.forFeature([CommandEntity])],
   providers: [
     CommandOutbox,
     MachineQuestions,

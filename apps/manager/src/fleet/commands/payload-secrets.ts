@@ -27,6 +27,7 @@ const isSecretive = (type: CommandType, _payload: unknown): _payload is Secretiv
 /** The fields of other payloads that hold an encrypted password. */
 const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
   'wordpress.install': ['databasePassword', 'adminPassword'],
+  'database.site-dump': ['password'],
 };
 
 const listPasswords = (type: CommandType, payload: unknown): [field: string, encrypted: string][] =>

@@ -101,15 +101,25 @@ function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool
     return { state: 'degraded', reason: `Visitors get a sorry server, not the service. ${sentence(pool.reason)}` };
   }
   if (expected.length === 0) return { state: 'down', reason: 'No real server is set to accept new connections.' };
-  const of = (...standings: Standing[]): readonly Judged[] =>
+  const filterByStanding = (...standings: Standing[]): readonly Judged[] =>
     expected.filter(({ standing }) => standings.includes(standing));
-  const [serving, bad, awaited] = [of('answers', 'unchecked'), of('failing', 'unknown'), of('awaited')];
-  const inUse = countsText(expected.length, of('answers').length, of('unchecked').length, awaited.length);
-  const counts = resting === 0 ? inUse : withResting(expected.length, resting, inUse, of('answers').length);
-  const first = of('failing')[0]?.reason ?? bad[0]?.reason ?? '';
+  const [serving, bad, awaited] = [
+    filterByStanding('answers', 'unchecked'),
+    filterByStanding('failing', 'unknown'),
+    filterByStanding('awaited'),
+  ];
+  const inUse = countsText(
+    expected.length,
+    filterByStanding('answers').length,
+    filterByStanding('unchecked').length,
+    awaited.length,
+  );
+  const counts =
+    resting === 0 ? inUse : withResting(expected.length, resting, inUse, filterByStanding('answers').length);
+  const first = filterByStanding('failing')[0]?.reason ?? bad[0]?.reason ?? '';
   const why = pool?.state === 'panic' ? `${sentence(first)} ${PANIC}` : first;
   if (serving.length === 0) {
-    const undecided = awaited[0] ?? of('unknown')[0];
+    const undecided = awaited[0] ?? filterByStanding('unknown')[0];
     if (undecided !== undefined) return { state: 'unknown', reason: undecided.reason };
     return { state: 'down', reason: `No real server answers. ${why}` };
   }

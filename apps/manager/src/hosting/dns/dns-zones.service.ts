@@ -21,7 +21,7 @@ import type { NewObject } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
-import { SiteObjects } from '../site-objects/site-objects.js';
+import { type FormerObject, SiteObjects } from '../site-objects/site-objects.js';
 import { SiteEntity } from '../sites/site.entity.js';
 import { readField } from './dns-input.js';
 import { type DnsServiceSpec, readDnsService } from './dns-service.entity.js';
@@ -61,6 +61,13 @@ export class DnsZones extends SiteObjects<DnsZone> {
       return changed;
     };
     return { ...change, work };
+  }
+
+  override async addAgain(tx: EntityManager, actor: Actor, former: FormerObject): Promise<void> {
+    const { domain } = former.spec as DnsZoneSpec;
+    await assertDomainIsFree(tx, domain, await tx.findOneByOrFail(SiteEntity, { id: former.siteId }));
+    await assertMayOwnZone(tx, actor, domain, await requireService(tx));
+    await super.addAgain(tx, actor, former);
   }
 
   async exportFile(id: string): Promise<string> {

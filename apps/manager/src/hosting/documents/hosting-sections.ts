@@ -7,7 +7,9 @@ import {
   type OutsideCopy,
   type ServedMailRelay,
   type ServedSite,
+  SITE_PEERS_MAX,
   type SiteCopy,
+  type SitesSection,
   type StoreDirectory,
 } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
@@ -71,15 +73,24 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
             : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, machine, view), store)) }),
           ...replicaSection(machine, kept, machines),
           ...(isServer ? { mounts: stores.flatMap((store) => mountedStore(store, machine, view)) } : {}),
-          ...(isServer
-            ? { sites: { served, ...(view.mailRelay === undefined ? {} : { mailRelay: view.mailRelay }) } }
-            : {}),
+          ...(isServer ? { sites: sitesSectionOf(machine, served, view) } : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
         },
       ];
     }),
   );
+}
+
+function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: HostingView): SitesSection {
+  const { stores, machines, borrowed, mailRelay } = view;
+  const section = { served, ...(mailRelay === undefined ? {} : { mailRelay }) };
+  if (stores.length === 1) return section;
+  const peerAddresses = machines
+    .filter(({ id, roles }) => id !== machine.id && roles.includes('app-server'))
+    .slice(0, SITE_PEERS_MAX)
+    .flatMap((peer) => nearestFirst(peer, machine, borrowed).slice(0, 1));
+  return { ...section, peerAddresses };
 }
 
 function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): KeptStore {

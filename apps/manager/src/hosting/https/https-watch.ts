@@ -6,7 +6,7 @@ import type { AlarmCode, NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { readCertificateRecords, readSiteCertificateRecords } from '../https-record/read-certificates.js';
 import { readServiceDomains, SERVICE_TITLES } from '../https-record/service-certificates.js';
-import { raiseOrUpdateAlarm } from '../watch/raise-or-update-alarm.js';
+import { keepAlarms } from '../watch/keep-alarms.js';
 import { type AuthorityEntity, readEnabledAuthorities } from './authority.js';
 import { AuthoritySessions } from './authority-sessions.js';
 import { PATIENCE_MS, serviceHttpsAlarm, siteHttpsAlarm } from './https-alarms.js';
@@ -65,11 +65,7 @@ export class HttpsWatch extends BackgroundLoop {
     };
   }
 
-  private async keepRaised(code: AlarmCode, wanted: readonly NewAlarm[]): Promise<void> {
-    const { alarms, transactor } = this;
-    const raised = await alarms.raised(code);
-    for (const alarm of wanted) await raiseOrUpdateAlarm({ alarms, transactor }, alarm, raised.get(alarm.subject.id));
-    const kept = new Set(wanted.map(({ subject }) => subject.id));
-    for (const id of raised.keys()) if (!kept.has(id)) await transactor.run((tx) => alarms.clear(tx, code, id));
+  private keepRaised(code: AlarmCode, wanted: readonly NewAlarm[]): Promise<void> {
+    return keepAlarms({ alarms: this.alarms, transactor: this.transactor }, code, wanted);
   }
 }

@@ -3,7 +3,7 @@ import { DomainError } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readOpenMoves } from '../move-record/site-move.repository.js';
 
-/** An import, or a restore of files from a backup, that a node has not finished yet. */
+/** An import, a restore or a dump that uses a site's directory, and that a node has not finished yet. */
 export interface OpenImport {
   readonly machineId: string;
   /** Name of the site. */
@@ -14,7 +14,7 @@ export const openImports = (tx: EntityManager): Promise<OpenImport[]> =>
   rowsOf<OpenImport>(
     tx,
     `SELECT machine_id AS "machineId", payload->>'site' AS site FROM command
-     WHERE type IN ('site.import', 'wordpress.install', 'backup.restore')
+     WHERE type IN ('site.import', 'wordpress.install', 'backup.restore', 'database.site-dump')
        AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')`,
   );
 
@@ -28,7 +28,7 @@ export async function assertSiteIsIdle(
     throw new DomainError('conflict', `The site ${name} is being moved to another store.`, { hint });
   }
   if ((await openImports(tx)).some(({ site }) => site === name))
-    throw new DomainError('conflict', `The pages of ${name} are being imported or restored.`, {
+    throw new DomainError('conflict', `An import, a restore or a dump of ${name} is running.`, {
       hint: 'Wait until that has finished.',
     });
 }

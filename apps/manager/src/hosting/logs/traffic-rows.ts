@@ -45,6 +45,17 @@ export async function mergeOldDays(tx: EntityManager, now: Date): Promise<void> 
   );
 }
 
+type SiteTotals = Omit<TrafficPeriodView, 'period'> & { readonly id: string; readonly site: string };
+
+/** Lists every site that is not archived, with its traffic since the first of the month. */
+export const readCurrentMonth = (reader: EntityManager, now: Date): Promise<SiteTotals[]> =>
+  rowsOf(
+    reader,
+    `SELECT site.id, site.name AS site, ${SUMS} FROM site LEFT JOIN site_traffic ON site_id = site.id AND day >= $1::date
+     WHERE site.state <> 'archived' GROUP BY 1 ORDER BY 2`,
+    [`${dayOf(now).slice(0, 8)}01`],
+  );
+
 export async function readTraffic(reader: EntityManager, siteId: string, now: Date): Promise<SiteTrafficView> {
   const days = await rowsOf<TrafficPeriodView>(
     reader,

@@ -8,6 +8,7 @@ import type { KindServices } from '../../changes/kinds/kind-services.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { GrantedBy } from '../../platform/actor/auth.decorators.js';
 import { objectName } from '../../platform/actor/granted-object.js';
+import { newId } from '../../platform/common/new-id.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
 import type { ListQuery } from '../../platform/http/lists/list.dto.js';
 import type { Condition } from '../../platform/http/lists/paginate.js';
@@ -16,6 +17,9 @@ import type { OperationSubject } from '../../records/operations/operation.js';
 import { findSite, type OwningSite, OwningSiteOfRequest, readOwningSites } from './owning-site.js';
 import { assertNoneRemovedWithSite, assertSitesExist } from './restore-checks.js';
 import { SiteObjectEntity } from './site-object.entity.js';
+
+/** An object as an earlier revision has it. */
+export type FormerObject = Pick<SiteObjectEntity, 'kind' | 'siteId' | 'name' | 'tags' | 'spec'>;
 
 /**
  * The objects of a kind that sites own. They keep their configuration while their site is suspended or archived, so
@@ -48,6 +52,13 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
       const site = siteOf(row);
       return { ...views[index], site: site.name, siteId: site.id, status: statusOf(row, site) };
     });
+  }
+
+  /** Adds a deleted object again, with its keys and passwords. It throws before it writes, if the actor may not add it. */
+  async addAgain(tx: EntityManager, actor: Actor, { siteId, name, tags, spec }: FormerObject): Promise<void> {
+    const row = await this.newRow(tx, actor, { site: siteId, name, spec });
+    await this.assertNameFree(tx, row, name);
+    await tx.save(Object.assign(row, { id: newId(this.services.clock.now()), name, tags, spec }));
   }
 
   /** Override this if the views have a `status`. It reads what all of the rows need, and returns a lookup. */

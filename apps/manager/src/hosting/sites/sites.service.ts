@@ -23,6 +23,7 @@ import { StoreUsage } from '../stores/store-usage.js';
 import { uncovered } from './certificate.js';
 import { assertNotStoppedByOperator, assertNoSharedSettings, changeState } from './granted-change.js';
 import { assertMayAddDomains, assertMayRestoreDomains, listDomainsAround } from './granted-domains.js';
+import { assertNoNestedMailDomain } from './nested-mail-domains.js';
 import { assertQuotaFits } from './quota.js';
 import type { CreateSite, CreateSites, PatchSite, SiteSpecPatch, SitesQuery } from './site.dto.js';
 import { SiteEntity } from './site.entity.js';
@@ -59,6 +60,8 @@ export interface AdvisedSites {
 }
 
 const subjectOf = ({ id, name }: SiteEntity): OperationSubject => ({ type: 'site', id, name });
+
+const listServedDomains = ({ state, domains }: SiteEntity): string[] => (state === 'archived' ? [] : [...domains]);
 
 const mark = (secret: string | null): string | null =>
   // released-wording: the audit log stores this form.
@@ -269,6 +272,7 @@ export class SitesService {
     for (const [index, { spec }] of inputs.entries())
       await assertServable({ tx, reports: this.reports }, DEFAULT_PHP_COLUMNS, spec, at(index));
     const sites = await this.rows.add(tx, inputs, at, id);
+    await assertNoNestedMailDomain(tx, sites.flatMap(listServedDomains));
     return { sites, advice: await this.adviceFor(tx, actor, terms, sites) };
   }
 
@@ -300,8 +304,11 @@ export class SitesService {
         const site = await lock(tx, id, precondition);
         const before = audited(site);
         const place = placeOf(site);
+        const formerDomains = listServedDomains(site);
         await apply(tx, site);
         const object = await tx.save(site);
+        const added = listServedDomains(object).filter((domain) => !formerDomains.includes(domain));
+        await assertNoNestedMailDomain(tx, added);
         // An admin may have removed the virtual service on purpose, so only create one if the virtual IP or certificate
         // changed, or the site was restored.
         const advice = placeOf(object) === place ? [] : await this.adviceFor(tx, actor, terms, [object]);

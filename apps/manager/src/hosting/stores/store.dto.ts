@@ -25,7 +25,7 @@ import { NFS_VERSIONS, type NfsVersion, STORE_KINDS, type StoreKind } from './st
 
 const SIZE_MIN = 64 * 1024 ** 2;
 const SIZE_MAX = 1024 ** 5;
-const DEVICE = /^\/dev\/[A-Za-z0-9/_.:+-]{1,200}$/;
+export const DEVICE = /^\/dev\/[A-Za-z0-9/_.:+-]{1,200}$/;
 export const FSID_MAX = 2_000_000_000;
 export const EXPORT_PATH = /^\/[^\p{Cc}\s,]{0,1000}$/u;
 

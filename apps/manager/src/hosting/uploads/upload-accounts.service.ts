@@ -37,6 +37,10 @@ export class UploadAccounts extends SiteObjects<UploadAccount> {
     return accounts.map(({ spec }, index) => ({ ...views[index], spec: { ...spec, password: null } }));
   }
 
+  override hint(): Promise<string | null> {
+    return this.statuses.warnOfMissingServers();
+  }
+
   override creation(actor: Actor, input: NewObject, terms: ChangeTerms, id?: string): Change<UploadAccount> {
     return this.withServers(super.creation(actor, input, terms, id), terms);
   }

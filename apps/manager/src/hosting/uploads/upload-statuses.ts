@@ -25,6 +25,13 @@ export class UploadStatuses {
     private readonly reports: Reports,
   ) {}
 
+  /** Before the cluster's first account, no node has looked for ProFTPD, so the warning can only name the packages. */
+  async warnOfMissingServers(): Promise<string | null> {
+    const { state, reason } = judgeUploadServers(await this.reports.readAll(), ['sftp']);
+    if (state === 'up') return null;
+    return `Logins work only if every app server runs ProFTPD, from the packages proftpd-core and proftpd-mod-crypto. ${reason}`;
+  }
+
   async read(accounts: readonly UploadAccount[]): Promise<StatusLookup> {
     const { reader } = this.transactor;
     const sites = await rowsOf<{ id: string; address: string }>(

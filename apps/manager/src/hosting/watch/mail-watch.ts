@@ -5,7 +5,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { Reports } from '../reports.js';
-import { raiseOrUpdateAlarm } from './raise-or-update-alarm.js';
+import { keepAlarms } from './keep-alarms.js';
 import { readMailRelay } from '../mail/mail-relay.entity.js';
 import { readMailService } from '../mail-record/mail-service.entity.js';
 
@@ -27,12 +27,7 @@ export class MailWatch extends BackgroundLoop {
 
   async work(): Promise<void> {
     const alarm = await this.readWanted();
-    const raised = await this.alarms.raised(CODE);
-    const parts = { alarms: this.alarms, transactor: this.transactor };
-    if (alarm !== null) await raiseOrUpdateAlarm(parts, alarm, raised.get(alarm.subject.id));
-    for (const relayId of raised.keys()) {
-      if (relayId !== alarm?.subject.id) await this.transactor.run((tx) => this.alarms.clear(tx, CODE, relayId));
-    }
+    await keepAlarms({ alarms: this.alarms, transactor: this.transactor }, CODE, alarm === null ? [] : [alarm]);
   }
 
   private async readWanted(): Promise<NewAlarm | null> {

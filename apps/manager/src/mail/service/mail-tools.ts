@@ -48,7 +48,7 @@ export class MailTools {
 
   /** The answer is not kept in the database, because it has mail addresses or password hashes. */
   async ask<T extends QuestionType>(actor: Actor, node: ReportingNode, question: Question<T>): Promise<unknown> {
-    const terms = { kind: question.type, step: question.title, patienceMs: PATIENCE_MS, isSecret: true };
+    const terms = { kind: question.type, step: question.title, patienceMs: PATIENCE_MS };
     try {
       return await this.questions.queryNode(actor, {
         ...question,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { raiseOrUpdateAlarm } from '../../hosting/watch/raise-or-update-alarm.js';
+import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
@@ -32,10 +32,7 @@ export class MailServiceWatch extends BackgroundLoop {
     this.wasUnserved = condition?.holder === null;
     if (this.wasUnserved && !wasUnserved) return;
     const alarm = condition && toAlarm(condition);
-    const raised = await alarms.raised(CODE);
-    if (alarm !== null) await raiseOrUpdateAlarm({ alarms, transactor }, alarm, raised.get(alarm.subject.id));
-    for (const id of raised.keys())
-      if (id !== alarm?.subject.id) await transactor.run((tx) => alarms.clear(tx, CODE, id));
+    await keepAlarms({ alarms, transactor }, CODE, alarm === null ? [] : [alarm]);
   }
 }
 

@@ -33,7 +33,10 @@ export class ClusterService {
 
   async get(tx: EntityManager = this.transactor.reader): Promise<ClusterEntity> {
     const [cluster] = await readEntities(tx, ClusterEntity, 'LIMIT 1');
-    if (cluster === undefined) throw new DomainError('unavailable', 'The database has no cluster yet.');
+    if (cluster === undefined)
+      throw new DomainError('unavailable', 'The database is not initialized.', {
+        hint: 'Run the manager with `init` first.',
+      });
     return cluster;
   }
 

@@ -189,7 +189,7 @@ function assertAcceptable({ clusterId, hostname }: JoinKey, cluster: ClusterReco
 }
 
 /** Derives a node name from the first label of a hostname, replacing characters that names do not allow. */
-function nameFrom(hostname: string): string {
+export function nameFrom(hostname: string): string {
   const label = (hostname.split('.')[0] ?? '').replaceAll(/[^a-zA-Z0-9_-]/g, '-').slice(0, 63);
   return label.replaceAll(/^[^a-zA-Z0-9]+|[^a-zA-Z0-9]+$/g, '') || 'node';
 }

@@ -118,5 +118,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     QuarantineService,
     QueueAlarms,
   ],
+  exports: [NodeExaminer, NodeJoiningService, NodesService, PackageInstallations],
 })
 export class NodesModule {}

@@ -1,17 +1,18 @@
 import { Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
+import { HOSTING_PACKAGE_SETS } from '#libs/contracts';
 import type { OperationAnswer } from '../../changes/change-answers.js';
 import { Operates } from '../../changes/operates.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
-import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Creates } from '../../platform/http/openapi.js';
 import { NodeAnswers } from './node-answers.js';
 import { NodeViews } from './node-views.js';
 import { NodeView } from './node.dto.js';
+import { InstallPackagesQuery } from './package-installation.dto.js';
 import { PackageInstallations } from './package-installations.service.js';
 
 @ApiTags('nodes')
@@ -32,11 +33,11 @@ export class PackageInstallationsController {
   async install(
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
-    @Query() { dryRun }: ChangeQuery,
+    @Query() { dryRun, hosting }: InstallPackagesQuery,
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<NodeView>> {
-    const operationId = await this.installations.begin(actor, id, dryRun);
+    const operationId = await this.installations.begin(actor, id, hosting ? HOSTING_PACKAGE_SETS : [], dryRun);
     if (dryRun) return { ...this.answers.dryRun<NodeView>(reply), object: await this.views.find(id) };
     return this.answers.give(reply, operationId, { waitSeconds, view: () => this.views.find(id) });
   }

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { PackageSet } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
@@ -16,15 +17,17 @@ export class PackageInstallations {
     private readonly outbox: CommandOutbox,
   ) {}
 
-  /** Returns the id of the operation. */
-  async begin(actor: Actor, id: string, dryRun: boolean): Promise<string> {
+  /** `sets` names work for which the node is not configured yet. Returns the id of the operation. */
+  async begin(actor: Actor, id: string, sets: readonly PackageSet[], dryRun: boolean): Promise<string> {
     const node = await this.views.find(id);
     if (node === null) throw new DomainError('not-found', `There is no node ${id}.`);
     const { name, status } = node;
     if (!status.fresh) throw new DomainError('node-unreachable', status.reason);
-    const payload = { packages: status.missingPackages };
-    if (payload.packages.length === 0) throw new DomainError('conflict', `${name} reports no missing package.`);
-    const [action, title] = ['node.install-packages', `Install ${payload.packages.join(', ')} on ${name}`];
+    const payload = { packages: status.missingPackages, ...(sets.length === 0 ? {} : { sets: [...sets] }) };
+    if (payload.packages.length + sets.length === 0)
+      throw new DomainError('conflict', `${name} reports no missing package.`);
+    const what = sets.length === 0 ? payload.packages.join(', ') : 'missing packages';
+    const [action, title] = ['node.install-packages', `Install ${what} on ${name}`];
     const subject = { type: 'node', id, name };
     const { object } = await this.changes.store({
       actor,

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { HoldingView } from './holding.dto.js';
 
-/** By node id. */
+/** What each node currently holds, by node id. */
 export type Holdings = ReadonlyMap<string, readonly HoldingView[]>;
 
 /** Gives the views of nodes access to what each node holds. That is known to a later layer, which registers here. */

@@ -1,15 +1,7 @@
+import { hasSecretResult } from '#libs/contracts';
 import type { Command } from '../../fleet/commands/command.js';
 import type { CommandView } from './command.dto.js';
 import { shownPayload } from '../../fleet/commands/payload-secrets.js';
-
-/** These results can contain passwords or mail addresses, and reading a command needs no permission on any site. */
-const PRIVATE_RESULTS: ReadonlySet<string> = new Set([
-  'htaccess.examine',
-  'cpanel.examine',
-  'mail.examine-cpanel',
-  'mail.list-queue',
-  'mail.trace',
-]);
 
 /**
  * Builds the API view of a command. The payload and the result are included only if `isWhole` is true; lists omit them.
@@ -35,7 +27,7 @@ export function toCommandView(command: Command, isWhole: boolean): CommandView {
       finishedAt,
       outcome: outcome?.outcome ?? null,
       error: outcome?.error ?? null,
-      result: isWhole && !PRIVATE_RESULTS.has(type) ? (outcome?.result ?? null) : null,
+      result: isWhole && !hasSecretResult(type) ? (outcome?.result ?? null) : null,
     },
   };
 }

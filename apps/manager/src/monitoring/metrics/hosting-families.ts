@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { HostingMeasures } from '../../hosting/measures.js';
 import type { Family, Sample } from './exposition.js';
+import { gaugeFamily } from './gauge.js';
 
 /** Metrics for the disk usage of stores and sites, and for their automatic certificates. */
 @Injectable()
@@ -9,12 +10,6 @@ export class HostingFamilies {
 
   async read(): Promise<Family[]> {
     const { stores, sites } = await this.measures.read();
-    const gauge = (name: string, help: string, samples: Sample[]): Family => ({
-      name: `directorate_${name}`,
-      help,
-      type: 'gauge',
-      samples,
-    });
     const ofStores = (valueOf: (store: (typeof stores)[number]) => number | null): Sample[] =>
       stores.flatMap((store) => {
         const value = valueOf(store);
@@ -23,39 +18,39 @@ export class HostingFamilies {
     const limited = sites.filter(({ quotaBytes }) => quotaBytes > 0);
     const certificates = await this.measures.readCertificates();
     return [
-      gauge(
+      gaugeFamily(
         'site_certificate_expiry_timestamp_seconds',
         "When the site's automatic certificate expires.",
         certificates.flatMap(({ site, expiresAtMs }) =>
           expiresAtMs === null ? [] : [{ labels: { site }, value: expiresAtMs / 1000 }],
         ),
       ),
-      gauge(
+      gaugeFamily(
         'site_names_without_certificate',
         'Names of the site that its automatic certificate does not cover.',
         certificates.map(({ site, uncoveredNames }) => ({ labels: { site }, value: uncoveredNames })),
       ),
-      gauge(
+      gaugeFamily(
         'store_up',
         'Whether the store is available. Absent if its state is unknown.',
         ofStores(({ isReady }) => (isReady === null ? null : Number(isReady))),
       ),
-      gauge(
+      gaugeFamily(
         'store_size_bytes',
         'Size of the store.',
         ofStores(({ totalBytes }) => totalBytes),
       ),
-      gauge(
+      gaugeFamily(
         'store_free_bytes',
         'Free space on the store.',
         ofStores(({ freeBytes }) => freeBytes),
       ),
-      gauge(
+      gaugeFamily(
         'site_used_bytes',
         'Disk space used by the site, as counted against its quota.',
         sites.map(({ site, usedBytes }) => ({ labels: { site }, value: usedBytes })),
       ),
-      gauge(
+      gaugeFamily(
         'site_quota_bytes',
         'Disk quota of the site. Absent if the site has no quota.',
         limited.map(({ site, quotaBytes }) => ({ labels: { site }, value: quotaBytes })),

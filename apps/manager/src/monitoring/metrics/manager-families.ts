@@ -6,6 +6,7 @@ import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { TrafficNow } from '../../fleet/statistics/traffic-now.js';
 import type { Family, Sample } from './exposition.js';
+import { gaugeFamily } from './gauge.js';
 
 interface Row {
   readonly name: string;
@@ -46,12 +47,6 @@ export class ManagerFamilies {
       const feed = this.traffic.feed(id);
       return feed === null ? [] : [{ labels: { director: name }, feed }];
     });
-    const gauge = (name: string, help: string, samples: Sample[]): Family => ({
-      name: `directorate_${name}`,
-      help,
-      type: 'gauge',
-      samples,
-    });
     const counter = (name: string, help: string, samples: Sample[]): Family => ({
       name: `directorate_${name}`,
       help,
@@ -59,16 +54,26 @@ export class ManagerFamilies {
       samples,
     });
     return [
-      gauge('queue_connected', 'Whether Redis is responding.', [{ labels: {}, value: this.runs.isReady ? 1 : 0 }]),
-      gauge('commands', 'Commands that nodes have not answered yet.', of('commands', 'state', ['pending', 'sent'])),
-      gauge(
+      gaugeFamily('queue_connected', 'Whether Redis is responding.', [
+        { labels: {}, value: this.runs.isReady ? 1 : 0 },
+      ]),
+      gaugeFamily(
+        'commands',
+        'Commands that nodes have not answered yet.',
+        of('commands', 'state', ['pending', 'sent']),
+      ),
+      gaugeFamily(
         'relay_lag_seconds',
         'Age of the oldest command that has not been queued yet.',
         of('relay_lag_seconds', null),
       ),
-      gauge('operations_running', 'Operations that are still running.', of('operations_running', null)),
-      gauge('alarms_open', 'Alarms that are currently raised.', of('alarms_open', 'severity', ['warning', 'error'])),
-      gauge(
+      gaugeFamily('operations_running', 'Operations that are still running.', of('operations_running', null)),
+      gaugeFamily(
+        'alarms_open',
+        'Alarms that are currently raised.',
+        of('alarms_open', 'severity', ['warning', 'error']),
+      ),
+      gaugeFamily(
         'webhook_deliveries_waiting',
         'Webhook deliveries that are still pending.',
         of('webhook_deliveries_waiting', null),

@@ -4,6 +4,7 @@ import { clusterFamilies } from './cluster-families.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { DatabaseFamilies } from './database-families.js';
 import { MailFamilies } from './mail-families.js';
+import { ServingFamilies } from './serving-families.js';
 import { renderFamilies } from './exposition.js';
 import { healthFamilies } from './health-families.js';
 import { HostingFamilies } from './hosting-families.js';
@@ -23,6 +24,7 @@ export class MetricsPage {
     private readonly manager: ManagerFamilies,
     private readonly hosting: HostingFamilies,
     private readonly databases: DatabaseFamilies,
+    private readonly serving: ServingFamilies,
     private readonly mail: MailFamilies,
     private readonly sms: SmsFamilies,
     private readonly redundancy: RedundancyFamilies,
@@ -41,6 +43,7 @@ export class MetricsPage {
     const families = [
       ...clusterFamilies(await this.snapshots.collectSnapshot()),
       ...(await this.hosting.read()),
+      ...(await this.serving.read()),
       ...(await this.databases.read()),
       ...(await this.mail.read()),
       ...(await this.sms.read()),

@@ -14,6 +14,7 @@ import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
 import { DatabaseFamilies } from './database-families.js';
 import { MailFamilies } from './mail-families.js';
+import { ServingFamilies } from './serving-families.js';
 import { HostingFamilies } from './hosting-families.js';
 import { ManagerFamilies } from './manager-families.js';
 import { MetricsController } from './metrics.controller.js';
@@ -44,6 +45,7 @@ import { ProcessMetrics } from './process-metrics.js';
     ClusterSnapshots,
     DatabaseFamilies,
     MailFamilies,
+    ServingFamilies,
     HostingFamilies,
     ManagerFamilies,
     MetricsPage,

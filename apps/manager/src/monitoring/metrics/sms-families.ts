@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SmsStatus } from '../../sms/status/sms-status.js';
 import type { Family, Sample } from './exposition.js';
+import { gaugeFamily } from './gauge.js';
 
 /** SMS metrics. There are none if the cluster has no SMS gateway. */
 @Injectable()
@@ -10,12 +11,7 @@ export class SmsFamilies {
   async read(): Promise<Family[]> {
     const { gateways, links, queue } = await this.status.read();
     if (gateways.length === 0) return [];
-    const gauge = (name: string, help: string, samples: Sample[]): Family => ({
-      name: `directorate_sms_${name}`,
-      help,
-      type: 'gauge',
-      samples,
-    });
+    const gauge = (name: string, help: string, samples: Sample[]): Family => gaugeFamily(`sms_${name}`, help, samples);
     const enabled = links.filter(({ state }) => state !== 'disabled');
     return [
       gauge('queue_age_seconds', 'Age of the oldest message that is ready to send; 0 if there is none.', [

@@ -127,7 +127,8 @@ const inArbiter = (section: ArbiterSection, { key }: Change): ArbiterSection => 
   tls: { ...section.tls, keyPem: key(section.tls.keyPem) },
 });
 
-const inSites = ({ served }: Sites, { key }: Change): Sites => ({
+const inSites = ({ served, ...others }: Sites, { key }: Change): Sites => ({
+  ...others,
   served: served.map((site) => ({
     ...site,
     ...inUploadAccounts(site, key),

@@ -23,6 +23,7 @@ export const ALARM_CODES = [
   'role-quorum',
   'role-unserved',
   'rolling-stopped',
+  'ha-stopped',
   'service-https',
   'service-state',
   'site-certificate',

@@ -96,6 +96,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'End the maintenance with "directorate maintenance end NODE", or extend it with "directorate maintenance update NODE --for 2h".',
     ],
   },
+  'ha-stopped': {
+    meaning: 'The run that pairs two servers, or replaces one, has stopped because a step failed or took too long.',
+    effect: 'The finished steps stay in effect. The cluster may not survive the loss of a server yet.',
+    steps: [
+      'Read the cause with "directorate ha status", and fix it.',
+      'Continue with "directorate ha resume", or give the run up with "directorate ha cancel".',
+    ],
+  },
   'rolling-stopped': {
     meaning: 'A rolling reboot or upgrade has stopped at a node, because a step failed or took too long.',
     effect: 'The remaining nodes have not been touched. The node at which the run stopped may still be in maintenance.',
@@ -200,12 +208,12 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     meaning:
       'A voter is unreachable, or a fence device is failing. If the alarm is an error, quorum is lost: no majority of the voters responds.',
     effect:
-      'No effect while two of three voters work. Without a majority all writer roles stop, because no node can be sure that it is the only holder.',
+      'No effect while a majority of the voters works. Without a majority no writer role can fail over, and a holder keeps its role only while all other candidates confirm it (failsafe mode).',
     steps: [
       'Run "directorate redundancy status" to see what is wrong with each voter. Every voter needs the package etcd-server.',
-      'Do not restart any other voter until this is fixed.',
+      'Do not restart any other voter until this is fixed. Without a majority, do not restart the agent of a holder or a standby either.',
       'If only one voter is left, power off the others and run "directorate-agent vote-alone" on the remaining one.',
-      'If a voter is permanently lost, remove its node while the other two still work. Another node then becomes a voter.',
+      'If a voter is permanently lost, remove its node while the others still have a majority. Another node then becomes a voter.',
     ],
   },
   'role-unserved': {

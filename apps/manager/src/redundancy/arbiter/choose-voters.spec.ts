@@ -3,6 +3,7 @@ import { chooseVoters } from './choose-voters.js';
 
 /**
  * A name that starts with `w` is a witness, and one with `c` is a candidate. `+` marks a voter, and `-` a silent node.
+ * `!` marks an agent of release 0.2.
  */
 function choice(present: string, members: string): string {
   const eligible = members.split(' ').map((roleReport) => ({
@@ -10,6 +11,7 @@ function choice(present: string, members: string): string {
     isWitness: roleReport.startsWith('w'),
     isCandidate: roleReport.startsWith('c'),
     isHeard: !roleReport.endsWith('-'),
+    supportsFive: !roleReport.includes('!'),
     isVoting: roleReport.endsWith('+'),
   }));
   return chooseVoters(present.split(' '), eligible)
@@ -29,6 +31,15 @@ describe(chooseVoters.name, () => {
     ['gives a witness the seat of a lost voter', 'c1 c2 n1', 'c1- c2+ n1+ w1', 'w1 c2 n1'],
     ['exchanges nobody without a majority', 'c1 c2 n1', 'c1- c2- n1 w1', 'c1 c2 n1'],
     ['exchanges no witness for another', 'w1 w2 w3', 'w4 w1+ w2+ w3+', 'w1 w2 w3'],
+    ['adds a fourth voter in a large cluster', 'c1 c2 c3', 'c1+ c2+ c3+ c4 c5', 'c1 c2 c3 c4'],
+    ['adds the fifth only when the fourth votes', 'c1 c2 c3 c4', 'c1+ c2+ c3+ c4 c5', 'c1 c2 c3 c4'],
+    ['stops at five', 'c1 c2 c3 c4 c5', 'c1+ c2+ c3+ c4+ c5+ c6', 'c1 c2 c3 c4 c5'],
+    ['keeps two silent voters of five', 'c1 c2 c3 c4 c5', 'c1+ c2+ c3+ c4- c5-', 'c1 c2 c3 c4 c5'],
+    ['does not grow for nodes without a writer role', 'c1 c2 w1', 'c1+ c2+ w1+ n1 n2', 'w1 c1 c2'],
+    ['does not grow with an old voter', 'c1 c2 c3', 'c1!+ c2+ c3+ c4 c5', 'c1 c2 c3'],
+    ['does not grow by old agents', 'c1 c2 c3', 'c1+ c2+ c3+ c4! c5', 'c1 c2 c3'],
+    ['does not grow beyond three named witnesses', 'w1 w2 w3', 'w1+ w2+ w3+ c1 c2', 'w1 w2 w3'],
+    ['returns to three, without the silent voter', 'c1 c2 c3 c4 c5', 'c1- c2+ c3+ c4+', 'c2 c3 c4'],
   ])('%s', (_what, present, members, expected) => {
     expect(choice(present, members)).toBe(expected);
   });

@@ -23,7 +23,7 @@ export const listAddressOwners = (
 /** Says why a service on these nodes cannot have an address, or returns null. `owners` is null if it has it already. */
 export function describeAddressFault(
   address: string,
-  nodes: readonly ViewedMachine[],
+  nodes: readonly Pick<ViewedMachine, 'name' | 'addresses'>[],
   owners: readonly AddressOwner[] | null,
 ): string | null {
   const outside = nodes.find(({ addresses }) => networkOf(address, addresses) === undefined);

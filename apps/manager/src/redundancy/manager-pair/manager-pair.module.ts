@@ -35,6 +35,7 @@ import { pairSteps } from './pair-steps.js';
   ],
   controllers: [ManagerPairController],
   providers: [ManagerPairService, PairPreflight, PairViews, PairWatch],
+  exports: [ManagerPairService],
 })
 export class ManagerPairModule {
   constructor(view: ClusterViewReader, roles: RoleSources) {

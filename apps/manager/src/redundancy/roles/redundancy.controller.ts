@@ -90,7 +90,7 @@ export class RedundancyController {
       input.includesVirtualIps === true
         ? 'Virtual IPs do not fail over if their director dies.'
         : 'Virtual IPs still fail over between directors.';
-    const hint = (): string => `Holders still need a majority of the voters. ${directors}`;
+    const hint = (): string => `Holders still need a majority of the voters, or all of their standbys. ${directors}`;
     return this.answers.respond(reply, result, { waitSeconds, view, hint });
   }
 

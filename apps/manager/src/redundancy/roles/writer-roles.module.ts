@@ -62,7 +62,7 @@ import { WriterRolesController } from './writer-roles.controller.js';
     DirectorDrills,
     VirtualIpSwitches,
   ],
-  exports: [RoleMoves],
+  exports: [RoleMoves, RedundancySettings, DirectorDrills],
 })
 export class WriterRolesModule {
   constructor(kinds: ConfigurationKinds, settings: RedundancySettings, forecasts: ShutdownForecasts, whatIf: WhatIf) {

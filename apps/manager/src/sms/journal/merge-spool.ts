@@ -32,11 +32,17 @@ const HISTORY = `ARRAY(SELECT ROW(step.state, ${timeOf('step."atMs"')}, $1, step
     FROM jsonb_to_recordset(history) AS step (state text, "atMs" bigint, "linkId" text, reason text))
   || CASE WHEN cancellation IS NULL THEN '{}' ELSE ARRAY[ROW('cancelled', now(), NULL, NULL, cancellation)::sms.transition] END`;
 
-/** `doubled` is for a gateway that could not record an earlier merge on its disk, and then sent the message itself. */
+/**
+ * `doubled` is for a gateway that could not record an earlier merge on its disk, and then sent the message itself.
+ * `repeated` marks the first of two messages with the same key, because its id may be the only one that the client knows.
+ */
 const MERGE = `WITH ${GIVEN}, ${CHECKED},
   doubled AS (
     UPDATE sms.message SET is_doubled = true FROM given
     WHERE message.id = given.id AND given.state = 'sent' AND message.provider_id IS DISTINCT FROM given."providerId"),
+  repeated AS (
+    UPDATE sms.message SET is_doubled = true FROM checked
+    WHERE message.id = checked.repeats AND message.id <> checked.id AND checked.state = 'sent'),
   done AS (
     INSERT INTO sms.message (id, account_id, class, state, sender, recipient, body, encoding, part, parts, via, doubt, tells,
       key, route_id, link_id, provider_id, part_link_id, part_ids, attempts, accepted_at, due_at, expires_at, doubted_in,

@@ -27,6 +27,7 @@ export interface ReplicaStatus {
 const UNKNOWN_POSITION = '1236';
 /** After this many starts without an answer, the data counts as damaged. */
 const MOST_STARTS = 3;
+const FULL_BELOW_BYTES = 2 ** 20;
 const RETRY_MS = { first: 2000, longest: 300_000 };
 
 /** Null if replication has not been set up since the server started. */
@@ -60,6 +61,9 @@ export class Follower {
   /** Does the next step without waiting for slow work, and describes the progress. */
   async step(wanted: DatabaseServer, source: Source): Promise<string> {
     const { server } = this;
+    // MariaDB only waits on a full disk, which would look as if it were catching up.
+    if (((await server.directory.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES)
+      return 'Its disk is full. It catches up when you have freed some space.';
     if (this.copying !== null || this.needsCopy || !(await server.directory.hasData()))
       return this.copy(wanted, source);
     if ((await server.findProcess()) === null) return this.launch(wanted);

@@ -1,4 +1,5 @@
-import { existsSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, statfsSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DatabaseServer, WriterRole } from '#libs/contracts';
 import type { Term } from '#libs/redundancy';
@@ -7,6 +8,7 @@ import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../test
 import { parsePairRecord } from './pair-record.js';
 
 const PATIENT = { timeout: 90_000, interval: 100 };
+const DISK_BYTES = 2 ** 31;
 const shop = newDatabase('shop');
 const single = newServer({ databases: [shop], users: [newUser('anna', shop)] });
 const role = { id: single.id } as WriterRole;
@@ -20,6 +22,7 @@ let held: { readonly node: DatabaseNode; readonly term: Term; readonly ending: A
 const confirmed: number[] = [];
 let lastRow = 0;
 
+const diskOf = ({ directory }: DatabaseNode): string => `${directory}/db`;
 const otherThan = (node: DatabaseNode): DatabaseNode => (node === one ? two : one);
 const standBy = (node: DatabaseNode) => node.agent.part.driver.standBy(role, { ...arbiter });
 const serve = () => held.node.agent.part.driver.serve(role, held.term);
@@ -97,11 +100,18 @@ const pidOf = async ({ service }: DatabaseNode): Promise<number> => (await servi
 
 beforeAll(async () => {
   [one, two] = [await DatabaseNode.create('127.0.0.2'), await DatabaseNode.create('127.0.0.3')];
+  mkdirSync(diskOf(two));
+  execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_BYTES},mode=755`, 'standby', diskOf(two)]);
   await one.apply(single);
   await one.asUser('anna', 'CREATE TABLE shop.orders (id int PRIMARY KEY)');
   await insertRow(one);
 }, 120_000);
-afterAll(() => Promise.all([one.remove(), two.remove()]), 120_000);
+afterAll(async () => {
+  await two.agent.part.reconcile(null);
+  await two.service.refresh();
+  execFileSync('umount', ['--lazy', diskOf(two)]);
+  await Promise.all([one.remove(), two.remove()]);
+}, 120_000);
 
 describe('a database pair', { timeout: 180_000 }, () => {
   it('is formed from a single server, which keeps running', async () => {
@@ -113,6 +123,25 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await expectNothingLost();
     expect(await pidOf(one)).toBe(pid);
     await expect(insertRow(two)).rejects.toThrow(/read.only/);
+  });
+
+  it('continues while the disk of the standby is full, and says so', async () => {
+    const resize = (bytes: number) => execFileSync('mount', ['-o', `remount,size=${bytes}`, diskOf(two)]);
+    const { blocks, bfree, bsize } = statfsSync(diskOf(two));
+    resize((blocks - bfree) * bsize + 2 ** 19);
+    try {
+      const create = `CREATE TABLE shop.large AS SELECT repeat('x', 2000000) AS text`;
+      const written = withSql(one.service.access(), (sql) => sql(create), PATIENT.timeout);
+      await Promise.all([
+        written,
+        expect.poll(() => serve().then(() => one.report().isProtected), PATIENT).toBe(false),
+      ]);
+      await insertRow(one);
+      await expect.poll(() => standBy(two)).toContain('disk is full');
+    } finally {
+      resize(DISK_BYTES);
+    }
+    await expectNothingLost();
   });
 
   it.each([1, 2])('loses no confirmed row when the writer is killed, and the loser rejoins (round %i)', async () => {

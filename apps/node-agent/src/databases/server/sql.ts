@@ -1,8 +1,9 @@
 import type { RowDataPacket } from 'mysql2/promise';
 
-/** How the agent logs in as an administrator: as root on its own server's socket, or to an external server. */
+/** How the agent logs in: as root on its own server's socket, as a site's user, or to an external server. */
 export type SqlAccess =
   | { readonly user: 'root'; readonly socketPath: string }
+  | { readonly user: string; readonly password: string; readonly socketPath: string }
   | { readonly user: string; readonly password: string; readonly host: string; readonly port: number };
 
 export const rootAccess = (databasesDir: string, serviceId: string): SqlAccess => ({

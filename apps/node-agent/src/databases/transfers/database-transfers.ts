@@ -2,27 +2,21 @@ import { randomBytes } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { findUser, pipeProgram, wrapCommand } from '#libs/host';
+import { findUser } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../sites/import/import-directory.js';
 import { importUserOf } from '../accounts/plan-accounts.js';
 import type { HostedService } from '../hosted-service.js';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
-import {
-  addressOptions,
-  assertClientInstalled,
-  CLIENT_OPTIONS,
-  dumpDatabase,
-  inspectDatabase,
-} from './dump-database.js';
+import { assertClientInstalled, dumpDatabase, inspectDatabase, nameDump } from './dump-database.js';
 import { openDump } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
+import { explainStoppedImport, explainUnsaved, loadDump, readCollations } from './load-dump.js';
 
 export interface DumpResult {
   readonly file: string;
@@ -38,8 +32,6 @@ export interface ImportResult {
 const CREATION_MS = 120_000;
 const POLL_MS = 500;
 const DROP_MS = 600_000;
-/** A dump is a site's text. Binary mode keeps the client from running the shell commands and reading the files in it. */
-const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
 
 /** Writes dumps of databases into the node's import directory, and loads dumps from there. */
 export class DatabaseTransfers {
@@ -55,12 +47,16 @@ export class DatabaseTransfers {
   }
 
   async import(order: CommandPayload<'database.import'>): Promise<ImportResult> {
-    return this.load(order, await this.files.pathOf(order.file), { emptiesFirst: false });
+    return this.load(order, await this.files.pathOf(order.file), { emptiesFirst: false, discardsDamaged: false });
   }
 
   /** Like an import, but the tables and routines that the dump does not have are removed. */
-  replace(order: CommandPayload<'database.dump'>, path: string): Promise<ImportResult> {
-    return this.load(order, path, { emptiesFirst: true });
+  replace(
+    order: CommandPayload<'database.dump'>,
+    path: string,
+    { discardsDamaged = false }: { readonly discardsDamaged?: boolean | undefined } = {},
+  ): Promise<ImportResult> {
+    return this.load(order, path, { emptiesFirst: true, discardsDamaged });
   }
 
   /** A command can arrive together with the document that adds its database, and overtake it. */
@@ -75,13 +71,17 @@ export class DatabaseTransfers {
   private async load(
     order: CommandPayload<'database.dump'>,
     path: string,
-    { emptiesFirst }: { readonly emptiesFirst: boolean },
+    { emptiesFirst, discardsDamaged }: Readonly<Record<'emptiesFirst' | 'discardsDamaged', boolean>>,
   ): Promise<ImportResult> {
     const readDump = await openDump(path);
     const { service, database } = await this.find(order);
     const access = service.access();
-    const { isEmpty } = await inspectDatabase(access, database.name);
-    const previousDump = isEmpty ? null : (await this.writeDump(access, database).catch(explainUnsaved)).file;
+    const warnings: string[] = [];
+    const previousDump = await this.saveContents(access, database).catch((error: unknown) => {
+      if (!discardsDamaged) explainUnsaved(error);
+      warnings.push(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
+      return null;
+    });
     const rewriter = new DumpRewriter(await readCollations(access));
     const password = randomBytes(24).toString('hex');
     service.importHashes.set(database.id, hashDatabasePassword(password));
@@ -89,24 +89,17 @@ export class DatabaseTransfers {
       if (emptiesFirst) await emptyDatabase(access, database);
       await service.refresh();
       // The socket of the server's own directory is closed to other users than this one.
-      const user = await findUser('socketPath' in access ? 'mysql' : 'nobody');
-      const login = [...addressOptions(access), `--user=${importUserOf(database)}`, `--database=${database.name}`];
-      const client = { program: '/usr/bin/mariadb', args: [...CLIENT_OPTIONS, ...IMPORT_OPTIONS, ...login] };
-      await pipeProgram({
-        ...wrapCommand(client, { user, deathSignal: 'KILL' }),
-        environment: { MYSQL_PWD: password },
-        input: Readable.from(rewriteDump(readDump(), rewriter)),
-      });
+      const runsAs = await findUser('socketPath' in access ? 'mysql' : 'nobody');
+      const login = { ...access, user: importUserOf(database), password };
+      await loadDump({ access: login, name: database.name, runsAs, sql: rewriteDump(readDump(), rewriter) });
     } catch (error) {
-      const cause = isOverQuota(service, database) ? 'The database is over its quota' : findClientError(error);
-      const remains = previousDump === null ? '' : ` Its previous contents are in ${previousDump}.`;
-      const message = `The import of ${basename(path)} stopped: ${cause.replace(/\.$/, '')}. The database may contain a part of the dump.${remains}`;
-      throw new DomainError('command-failed', message, { cause: error });
+      const cause = isOverQuota(service, database) ? new Error('The database is over its quota') : error;
+      throw explainStoppedImport(basename(path), previousDump, cause);
     } finally {
       service.importHashes.delete(database.id);
       await service.refresh();
     }
-    return { previousDump, notes: [...rewriter.notes] };
+    return { previousDump, notes: [...warnings, ...rewriter.notes] };
   }
 
   private async find(
@@ -122,10 +115,16 @@ export class DatabaseTransfers {
     return { service, database };
   }
 
+  /** Returns the path of a new dump, or null if the database is empty. */
+  private async saveContents(access: SqlAccess, database: HostedDatabase): Promise<string | null> {
+    const { isEmpty } = await inspectDatabase(access, database.name);
+    return isEmpty ? null : (await this.writeDump(access, database)).file;
+  }
+
   private async writeDump(access: SqlAccess, { name }: HostedDatabase): Promise<DumpResult> {
     // Listing creates the directory, and checks that only root can write to it.
     await this.files.list();
-    const fileName = `${name}-${this.clock.now().toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
+    const fileName = nameDump(name, this.clock.now());
     const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
     try {
       await dumpDatabase({
@@ -142,25 +141,8 @@ export class DatabaseTransfers {
   }
 }
 
-function explainUnsaved(cause: unknown): never {
-  const message = `The database was not changed, because its present contents could not be saved first: ${messageOf(cause)}. If a table is damaged, drop it and try again.`;
-  throw new DomainError('command-failed', message, { cause });
-}
-
-/** The client prints the failed statement before the error. */
-const findClientError = (error: unknown): string =>
-  /^ERROR .*/m.exec(messageOf(error).replace(/^.*?exit \d+: /, ''))?.[0] ?? messageOf(error);
-
 const isOverQuota = (service: HostedService, { name, quotaBytes }: HostedDatabase): boolean =>
   quotaBytes > 0 && service.report().sizes.some((size) => size.name === name && size.bytes > quotaBytes);
-
-async function readCollations(access: SqlAccess): Promise<Set<string>> {
-  const rows = await withSql(access, (sql) =>
-    sql('SELECT * FROM information_schema.collation_character_set_applicability'),
-  );
-  // Versions before 10.10 have no column with the full name.
-  return new Set(rows.map((row) => row['FULL_COLLATION_NAME'] ?? row['COLLATION_NAME'] ?? ''));
-}
 
 /** The database keeps its default collation, and its users keep their privileges. */
 async function emptyDatabase(access: SqlAccess, { name }: HostedDatabase): Promise<void> {

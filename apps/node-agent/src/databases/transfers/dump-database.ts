@@ -4,7 +4,7 @@ import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
 
 export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4', '--max-allowed-packet=256M'];
-const DUMP_OPTIONS = ['--single-transaction', '--routines', '--triggers', '--events', '--hex-blob', '--skip-dump-date'];
+const DUMP_OPTIONS = ['--single-transaction', '--triggers', '--events', '--hex-blob', '--skip-dump-date'];
 
 export interface DatabaseContents {
   readonly isEmpty: boolean;
@@ -16,6 +16,8 @@ export interface Dump extends Pick<DatabaseContents, 'brokenViews'> {
   readonly access: SqlAccess;
   readonly name: string;
   readonly output: (sql: Readable) => Promise<void>;
+  /** mariadb-dump stops at a routine that its user may not read. */
+  readonly skipsRoutines?: boolean;
   readonly signal?: AbortSignal;
 }
 
@@ -57,12 +59,16 @@ export function inspectDatabase(access: SqlAccess, name: string): Promise<Databa
   return withSql(access, inspect, INSPECT_MS);
 }
 
+export const nameDump = (database: string, now: Date): string =>
+  `${database}-${now.toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
+
 /** Streams a consistent dump of one database. The site can go on writing meanwhile. */
-export async function dumpDatabase({ access, name, brokenViews, ...io }: Dump): Promise<void> {
+export async function dumpDatabase({ access, name, brokenViews, skipsRoutines = false, ...io }: Dump): Promise<void> {
   const leftOut = brokenViews.map((view) => `--ignore-table=${name}.${view}`);
   const args = [
     ...CLIENT_OPTIONS,
     ...DUMP_OPTIONS,
+    ...(skipsRoutines ? [] : ['--routines']),
     ...leftOut,
     ...addressOptions(access),
     `--user=${access.user}`,

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { pipeline } from 'node:stream';
+import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { DomainError } from '#libs/errors';
 
@@ -15,12 +15,17 @@ const PACKED = [
   { magic: '28b52ffd', format: 'compressed with zstd', program: 'unzstd' },
 ] as const;
 
-/**
- * Checks that a file can be a dump, and returns a function that reads its SQL. The contents decide how it is read,
- * because browsers unpack downloads without renaming them.
- */
+/** This many bytes at the start of a file show its format. */
+export const HEAD_BYTES = 6;
+
+/** Checks that a file can be a dump, and returns a function that reads its SQL. */
 export async function openDump(path: string): Promise<() => AsyncIterable<Buffer>> {
-  const [name, head] = [basename(path), await readHead(path)];
+  const decode = chooseDecoder(basename(path), await readHead(path));
+  return () => decode(createReadStream(path));
+}
+
+/** The first bytes, in hexadecimal, decide how a dump is read, because browsers unpack downloads without renaming them. */
+export function chooseDecoder(name: string, head: string): (file: Readable) => AsyncIterable<Buffer> {
   const packed = PACKED.find(({ magic }) => head.startsWith(magic));
   if (packed !== undefined) {
     const message = `${name} is ${packed.format}. Unpack it with ${packed.program}, and import the .sql file.`;
@@ -30,14 +35,14 @@ export async function openDump(path: string): Promise<() => AsyncIterable<Buffer
   if (!/\.sql(\.gz)?$/i.test(name))
     throw new DomainError('invalid-input', `${name} is not an SQL dump. Its name must end in .sql or .sql.gz.`);
   // The pipeline passes an error of the file on to the reader of the returned stream.
-  if (head.startsWith(GZIP)) return () => pipeline(createReadStream(path), createGunzip(), () => undefined);
-  return head.startsWith(UTF_16) ? () => readAsUtf8(path) : () => createReadStream(path);
+  if (head.startsWith(GZIP)) return (file) => pipeline(file, createGunzip(), () => undefined);
+  return head.startsWith(UTF_16) ? readAsUtf8 : (file) => file;
 }
 
 async function readHead(path: string): Promise<string> {
   const file = await open(path);
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(6));
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES));
     return buffer.toString('hex', 0, bytesRead);
   } finally {
     await file.close();
@@ -45,6 +50,6 @@ async function readHead(path: string): Promise<string> {
 }
 
 /** PowerShell writes the output of a program as UTF-16, which the server cannot read. */
-async function* readAsUtf8(path: string): AsyncGenerator<Buffer> {
-  for await (const text of createReadStream(path, 'utf16le') as AsyncIterable<string>) yield Buffer.from(text);
+async function* readAsUtf8(file: Readable): AsyncGenerator<Buffer> {
+  for await (const text of file.setEncoding('utf16le') as AsyncIterable<string>) yield Buffer.from(text);
 }

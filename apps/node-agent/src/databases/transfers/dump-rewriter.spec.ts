@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { setImmediate } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
@@ -29,6 +30,12 @@ describe(rewriteDump.name, () => {
     ["# it's\n/* a 'comment\n*/ DEFINER=a@b", "# it's\n/* a 'comment\n*/ "],
   ])('turns %j into %j', async (dump, expected) => {
     expect(await rewrite(dump)).toBe(expected);
+  });
+
+  it('lets the agent do other work during a line of many tokens', async () => {
+    const rewritten = new DumpRewriter(KNOWN).rewrite("''".repeat(50_000));
+    expect(await Promise.race([rewritten.then(() => 'the line'), setImmediate('other work')])).toBe('other work');
+    expect(await rewritten).toHaveLength(100_000);
   });
 
   it('never changes a string, wherever the chunks end, and still finds what follows it', async () => {

@@ -1,13 +1,14 @@
+import { setImmediate } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
 
-const NAME = String.raw`(?:\`(?:[^\`]|\`\`)*\`|'[^']*'|"[^"]*"|[\w.%$-]+)`;
+const NAME = String.raw`(?:\`(?:[^\`]|\`\`){0,255}\`|'[^']{0,255}'|"[^"]{0,255}"|[\w.%$-]+)`;
 /** InnoDB lacks these row formats, or cannot store a row with many long texts in them. */
 const OLD_ROW_FORMAT = String.raw`\bROW_FORMAT=(?:FIXED|PAGE|COMPACT|REDUNDANT)\b`;
 /** The byte order mark of UTF-8, read as Latin-1. */
 const BYTE_ORDER_MARK = /^\u00EF\u00BB\u00BF/;
 /** What has to be rewritten, and what begins a string, a quoted name or a comment. `/*!` begins code. */
 const TOKEN = new RegExp(
-  String.raw`(\bDEFINER\s*=\s*${NAME}@${NAME})|(\butf8(?:mb[34])?_\w*(?:0900|uca1400)_\w+)|(${OLD_ROW_FORMAT})|['"\`#]|--(?=\s|$)|/\*(?!M?!)`,
+  String.raw`(\bDEFINER\s*=\s*${NAME}@${NAME})|(\butf8(?:mb[34])?_\w{0,40}(?:0900|uca1400)_\w{1,40}\b)|(${OLD_ROW_FORMAT})|['"\`#]|--(?=\s|$)|/\*(?!M?!)`,
   'gi',
 );
 const ENDINGS: Readonly<Record<string, RegExp>> = {
@@ -16,11 +17,14 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   '`': /(`)/g,
   '/*': /(\*\/)/g,
 };
-const USE = new RegExp(String.raw`^USE\s+(${NAME})\s*;?\s*$`, 'i');
+const USE = new RegExp(String.raw`^USE\s+(${NAME})\s*(?:;\s*)?$`, 'i');
 const ALTER_DATABASE = new RegExp(String.raw`^ALTER DATABASE \`(?:[^\`]|\`\`)*\``, 'i');
 /** Statements about the whole server, or about the database under its previous name. */
 const SKIPPED =
   /^(?:\/\*!\d+\s*)?(?:(?:CREATE|DROP) (?:DATABASE|SCHEMA)\b|SET @@(?:SESSION\.SQL_LOG_BIN|GLOBAL\.GTID_PURGED)\b)[^;]*;\s*$/i;
+/** A customer's dump must not keep the agent from its other work, or fill its memory. */
+const TOKENS_PER_TURN = 20_000;
+const NOTES_MAX = 20;
 
 /**
  * Adapts an SQL dump from another server, line by line, so that an account without global privileges can load it into
@@ -32,10 +36,11 @@ export class DumpRewriter {
   /** The token that began the string, name or comment in which the previous line ended. */
   private open: string | null = null;
   private usedDatabase: string | null = null;
+  private tokenCount = 0;
 
   constructor(private readonly knownCollations: ReadonlySet<string>) {}
 
-  rewrite(text: string): string {
+  async rewrite(text: string): Promise<string> {
     if (this.open !== null) return this.rewriteTokens(text);
     const line = text.replace(BYTE_ORDER_MARK, '');
     const [, used] = USE.exec(line) ?? [];
@@ -49,14 +54,21 @@ export class DumpRewriter {
     return '';
   }
 
-  private rewriteTokens(line: string): string {
+  private async rewriteTokens(line: string): Promise<string> {
     let [result, copiedTo, position] = ['', 0, 0];
     for (;;) {
-      if (this.open !== null) position = this.skipToEnding(line, this.open, position);
-      TOKEN.lastIndex = position;
-      const match = TOKEN.exec(line);
+      this.tokenCount += 1;
+      if (this.tokenCount % TOKENS_PER_TURN === 0) await setImmediate();
+      const pattern = ENDINGS[this.open ?? ''] ?? TOKEN;
+      pattern.lastIndex = position;
+      const match = pattern.exec(line);
       if (match === null || match[0] === '#' || match[0] === '--') return result + line.slice(copiedTo);
       position = match.index + match[0].length;
+      if (this.open !== null) {
+        // A match without the group is an escaped character.
+        if (match[1] !== undefined) this.open = null;
+        continue;
+      }
       const replacement = this.replaceToken(match);
       if (replacement === null) this.open = match[0];
       else {
@@ -64,18 +76,6 @@ export class DumpRewriter {
         copiedTo = position;
       }
     }
-  }
-
-  /** Returns the position after the end of what `opening` began, or the end of the line. */
-  private skipToEnding(line: string, opening: string, from: number): number {
-    const pattern = ENDINGS[opening] ?? /$/g;
-    pattern.lastIndex = from;
-    for (const match of line.matchAll(pattern)) {
-      if (match[1] === undefined) continue;
-      this.open = null;
-      return match.index + match[0].length;
-    }
-    return line.length;
   }
 
   /** Returns null for a token that begins a string, a name or a comment. */
@@ -97,19 +97,28 @@ export class DumpRewriter {
     const characterSet = /^utf8mb4/i.test(collation) ? 'utf8mb4' : 'utf8mb3';
     // A unique key may hold values that differ only by case or accent, so a sensitive collation must stay sensitive.
     const substitute = `${characterSet}_${/_ai_ci$/i.test(collation) ? 'unicode_520_ci' : 'bin'}`;
-    this.notes.add(`The collation ${collation}, which this server does not know, was replaced with ${substitute}.`);
+    if (this.notes.size < NOTES_MAX)
+      this.notes.add(`The collation ${collation}, which this server does not know, was replaced with ${substitute}.`);
     return substitute;
   }
 }
 
 /** Rewrites a stream. Latin-1 maps each byte to one character, so data in any encoding passes unchanged. */
-export async function* rewriteDump(chunks: AsyncIterable<Buffer>, rewriter: DumpRewriter): AsyncGenerator<Buffer> {
+export async function* rewriteDump(
+  chunks: AsyncIterable<Buffer>,
+  rewriter: DumpRewriter,
+  lineMaxMegabytes = Infinity,
+): AsyncGenerator<Buffer> {
   let rest = '';
   for await (const chunk of chunks) {
     const [first = '', ...others] = chunk.toString('latin1').split('\n');
     const lines = [rest + first, ...others];
     rest = lines.pop() ?? '';
-    if (lines.length > 0) yield Buffer.from(lines.map((line) => `${rewriter.rewrite(line)}\n`).join(''), 'latin1');
+    if (rest.length > lineMaxMegabytes * 2 ** 20)
+      throw new DomainError('invalid-input', `The dump has a line of more than ${lineMaxMegabytes} MiB.`);
+    let rewritten = '';
+    for (const line of lines) rewritten += `${await rewriter.rewrite(line)}\n`;
+    if (rewritten !== '') yield Buffer.from(rewritten, 'latin1');
   }
-  yield Buffer.from(rewriter.rewrite(rest), 'latin1');
+  yield Buffer.from(await rewriter.rewrite(rest), 'latin1');
 }

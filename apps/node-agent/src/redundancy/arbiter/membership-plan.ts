@@ -58,7 +58,7 @@ export function planMembership(
     if (hasData) return { kind: 'forget' };
     if (members.length < VOTERS_NEEDED) return { kind: 'add' };
     // etcd accepts no new member while an existing one is down.
-    return former === undefined ? { kind: 'wait' } : { kind: 'remove', member: former };
+    return former === undefined ? { kind: 'add' } : { kind: 'remove', member: former };
   }
   if (!hasData) {
     // A member that lost its data has forgotten its votes, so it must not vote under the same member id again.
@@ -71,7 +71,8 @@ export function planMembership(
   }
   if (member.isLearner) return { kind: 'promote', member };
   // No replacement voter will join and remove the former member, so this voter does it.
-  if (former !== undefined && voters.length < VOTERS_NEEDED) return { kind: 'dismiss', member: former };
+  if (former !== undefined && voters.length < Math.max(VOTERS_NEEDED, members.length))
+    return { kind: 'dismiss', member: former };
   const isAtHome = [...member.peerURLs].sort().join() === peerOf(self).peerURLs.join();
   return isAtHome ? { kind: 'stay' } : { kind: 'update', member };
 }

@@ -3,6 +3,7 @@ import {
   ip,
   type MachineState,
   type ObservedWriterRole,
+  type TermToConfirm,
   type WriterRole,
   type WriterRolesSection,
 } from '#libs/contracts';
@@ -75,6 +76,14 @@ export class WriterRolesPart implements MachinePart {
 
   leaseId(): string | null {
     return this.elector?.leaseId() ?? null;
+  }
+
+  confirmTerms(holderId: string, terms: readonly TermToConfirm[]): boolean[] {
+    return this.elector?.confirmTerms(holderId, terms) ?? terms.map(() => false);
+  }
+
+  releaseAbandonedRoles(): boolean {
+    return this.elector?.releaseAbandonedRoles() ?? false;
   }
 
   nodesWithoutLink({ id }: WriterRole): string[] {

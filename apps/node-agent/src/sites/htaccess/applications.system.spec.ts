@@ -63,6 +63,7 @@ const CLOUD = {
   'data/.htaccess':
     '<IfModule !mod_authz_core.c>\nAllow from all\n</IfModule>\n<IfModule mod_authz_core.c>\nRequire all denied\n</IfModule>',
 };
+const LARAVEL = { ...scripts('public/index.php', 'config/app.php'), ...files('.env', 'storage/logs/laravel.log') };
 const DRUPAL = {
   ...scripts(
     'web/index.php',
@@ -102,6 +103,7 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     sites.set('wp', await rig.createSite('wp', 58_201, WORDPRESS));
     sites.set('cloud', await rig.createSite('cloud', 58_202, CLOUD));
     sites.set('drupal', { ...(await rig.createSite('drupal', 58_203, DRUPAL)), documentRoot: 'web' });
+    sites.set('laravel', { ...(await rig.createSite('laravel', 58_204, LARAVEL)), documentRoot: 'public' });
     const home = rig.homeOf(site('wp'));
     await symlink(join(home, 'shared'), join(home, 'html/linked'));
     await lchown(join(home, 'html/linked'), 58_201, 58_201);
@@ -133,6 +135,9 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     ['drupal', '/update.php/selection', '/update.php /selection'],
     ['drupal', '/sites/default/files/styles/a.jpg?itok=1', '/index.php itok=1'],
     ['drupal', '/composer.json', '/index.php'],
+    ['laravel', '/orders/7?page=2', '/index.php page=2'],
+    ['laravel', '/index.php/orders/7', '/index.php /orders/7'],
+    ['laravel', '/storage/logs/laravel.log', '/index.php'],
   ])('routes %s %s', async (user, path, expected) => {
     expect(await answer(user, path)).toBe(expected);
   });

@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { lstat, statfs } from 'node:fs/promises';
 import { Readable } from 'node:stream';
+import type { RestoredFiles } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { asSiteUser, removeDuplicateMessages, replacePages, type RunAsSite } from '../../shared/site-user.js';
+import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import { formatLocalDay, parseEndOfLocalDay } from './local-time.js';
 import type { Restic } from './restic.js';
+import { mergeRestoredMail } from './restore-mail.js';
 import { coversDirectory, type Snapshot } from './snapshots.js';
 
 /** The share of the store's free space that a restore may use, so that the other sites can still write. */
@@ -25,9 +28,9 @@ export interface SiteRestore {
   readonly day: string | undefined;
   /**
    * Which restored files replace the site's current files. The replaced files are kept. `pages` replaces the `html`
-   * directory. `home` also restores the entries next to `html` that the site no longer has, and its mail.
+   * directory, and `mail` adds lost messages. `home` does both, and restores the other entries that the site has lost.
    */
-  readonly replaces: 'nothing' | 'pages' | 'home';
+  readonly replaces: 'nothing' | RestoredFiles | 'home';
 }
 
 export interface RestoredSite {
@@ -36,6 +39,8 @@ export interface RestoredSite {
   readonly folder: string | null;
   /** The directory that holds the replaced pages. Null if none were replaced. */
   readonly replaced: string | null;
+  /** Whether messages were merged into the site's mailboxes. */
+  readonly hasMail: boolean;
 }
 
 /** Restores the files of a site next to its current files, so that nothing is overwritten. */
@@ -50,21 +55,26 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   // Ignore the quota, because the site holds both its current and its restored files for a while.
   const run = asSiteUser(uid, { ignoresQuota: true });
   const { bavail, bsize } = await statfs(root);
-  await run('/usr/bin/mkdir', ['-m', '0700', folder]);
+  // An archive of the mail alone has no entry for the directory `mail`, which tar would open to all users.
+  await run('/usr/bin/mkdir', ['-m', '0700', folder, ...(replaces === 'mail' ? [`${folder}/mail`] : [])]);
   try {
     const depth = home.split('/').filter(Boolean).length;
     const args = ['-x', '-p', '-f', '-', '--no-same-owner', '-C', folder, `--strip-components=${depth}`];
-    await restic.dump(store, id, home, (archive) => {
+    await restic.dump(store, id, replaces === 'mail' ? `${home}/mail` : home, async (archive) => {
+      // restic prints nothing if the path is missing, and the error of tar would hide that reason.
+      await once(archive, 'readable');
+      if (archive.readableLength === 0) return;
       const input = Readable.from(limitArchive(archive, bavail * bsize * USABLE_SHARE, store));
-      return run('/usr/bin/tar', args, { input });
+      await run('/usr/bin/tar', args, { input });
     });
-    if (replaces === 'nothing') return { at, folder, replaced: null };
-    await movePagesIntoPlace(run, { home, folder, replaced, date });
+    if (replaces === 'nothing') return { at, folder, replaced: null, hasMail: false };
+    if (replaces !== 'mail') await movePagesIntoPlace(run, { home, folder, replaced, date });
   } catch (error) {
     // Make everything writable first, because rm(1) cannot empty a read-only directory.
     await run('/usr/bin/chmod', ['-R', 'u+rwX', folder]).catch(() => undefined);
     await run('/usr/bin/rm', ['-rf', folder]);
     if (!/not found in snapshot/.test(messageOf(error))) throw error;
+    if (replaces === 'mail') throw new DomainError('not-found', `The backup of ${date} has no mail.`, { cause: error });
     throw new DomainError('not-found', `The backup of ${date} has no site ${site}.`, {
       hint: 'The site may have been created later, or had another name. Try another day.',
       cause: error,
@@ -74,13 +84,10 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     // An entry that cannot be moved stays in `folder`, which the result names.
     const move = ['-exec', '/usr/bin/mv', '-n', '-t', home, '{}', ';'];
     await run('/usr/bin/find', [folder, '-mindepth', '1', '-maxdepth', '1', ...move]);
-    // If mail has arrived since the loss, the site has that directory again, and only the old messages are missing.
-    if ((await lstat(`${folder}/mail`).catch(() => null))?.isDirectory() === true) {
-      await run('/usr/bin/cp', ['-a', '-l', '-u', `${folder}/mail`, home]);
-      await removeDuplicateMessages(run, `${home}/mail`);
-    }
   }
-  return { at, folder: await keepUnlessEmpty(run, folder), replaced: await keepUnlessEmpty(run, replaced) };
+  const hasMail = replaces !== 'pages' && (await mergeRestoredMail(run, folder, home));
+  const formerPages = replaces === 'mail' ? null : await keepUnlessEmpty(run, replaced);
+  return { at, folder: await keepUnlessEmpty(run, folder), replaced: formerPages, hasMail };
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { KeptStore, StoreDirectory } from '#libs/contracts';
+import type { KeptStore, RestoredFiles, StoreDirectory } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { type BackupConsent, type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
 import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
@@ -35,8 +35,8 @@ export class StoreBackups extends NightlyBackups<Store> {
     return this.describe(await saveSite({ restic, clock, store, root, site, backupName }));
   }
 
-  /** Replaces the site's pages, and returns a summary. */
-  async restorePages(store: string, site: string, backupName: string): Promise<string> {
+  /** Replaces the site's pages, adds its lost mail, or both, and returns a summary. */
+  async restoreFiles(store: string, site: string, backupName: string, replaces: RestoredFiles): Promise<string> {
     const { restic, folder, clock } = this.options;
     const { root, directory } = this.findSite(store, site);
     const snapshots = (await this.listSnapshotsOf(store, site)).filter((one) => backupNameOf(one) === backupName);
@@ -49,10 +49,13 @@ export class StoreBackups extends NightlyBackups<Store> {
       site,
       uid,
       day: undefined,
-      replaces: 'pages',
+      replaces,
     });
     const loans = await lendQuotaForCopies(folder, directory, restored, clock.now());
-    return describeRestore({ site, root, replaces: true }, restored, loans);
+    return [
+      ...(replaces === 'mail' ? [] : [describeRestore({ site, root, replaces: true }, restored, loans)]),
+      ...(restored.hasMail ? ['The mailboxes got the messages of the backup that they lacked.'] : []),
+    ].join(' ');
   }
 
   protected async save(store: Store, { resume }: BackupConsent): Promise<SavedBackup> {

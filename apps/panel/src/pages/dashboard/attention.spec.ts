@@ -113,7 +113,7 @@ describe(listProblems.name, () => {
 
     it('says what moved and that no spare is left, above the node, which is down', () => {
       expect(linesOf({ nodes: [node('a', dead, { roles: ['director'] })], redundancy: redundancyWith() })).toEqual([
-        'degraded: High availability 2 of 3 voters are voting. All roles stop if one more voter fails.',
+        'degraded: High availability 2 of 3 voters are voting. If one more voter fails, no role can fail over, and roles may stop.',
         'degraded: mail failed over from a to b. No spare is left.',
         'down: a it is unknown',
       ]);

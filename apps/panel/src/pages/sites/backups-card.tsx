@@ -30,15 +30,19 @@ const COLUMNS: readonly Column<Backup>[] = [
 function RestoreDialog({ site, backup, onClose }: { site: Site; backup: Backup; onClose: () => void }): ReactElement {
   const [files, setFiles] = useState(backup.hasFiles);
   const [databases, setDatabases] = useState(backup.databases);
+  const [mail, setMail] = useState(false);
+  const [zones, setZones] = useState(false);
+  const [discardDamaged, setDiscardDamaged] = useState(false);
   const trackOperation = useTrackOperation();
-  const request = { params: { path: { id: site.id } }, body: { backup: backup.name, files, databases } };
+  const body = { backup: backup.name, files, databases, mail, zones, discardDamaged };
+  const request = { params: { path: { id: site.id } }, body };
   return (
     <ConfirmDialog
       title={t.restoreTitle(site.name, backup.name)}
       about={t.restoreWhy}
       submit={t.restore}
       isDanger
-      isFit={files || databases.length > 0}
+      isFit={files || mail || zones || databases.length > 0}
       send={() => answerOf(api.POST('/api/v1/sites/{id}/backups/restore', request))}
       onDone={({ operation }) => trackOperation(operation)}
       onClose={onClose}
@@ -55,6 +59,31 @@ function RestoreDialog({ site, backup, onClose }: { site: Site; backup: Backup; 
           onChange={(_, isOn) => setDatabases(isOn ? [...databases, name] : databases.filter((one) => one !== name))}
         />
       ))}
+      {backup.hasFiles && (
+        <Checkbox
+          id="restore-mail"
+          label={t.mail}
+          description={t.mailHelp}
+          isChecked={mail}
+          onChange={(_, isOn) => setMail(isOn)}
+        />
+      )}
+      <Checkbox
+        id="restore-zones"
+        label={t.zones}
+        description={t.zonesHelp}
+        isChecked={zones}
+        onChange={(_, isOn) => setZones(isOn)}
+      />
+      {databases.length > 0 && (
+        <Checkbox
+          id="restore-damaged"
+          label={t.discardDamaged}
+          description={t.discardDamagedHelp}
+          isChecked={discardDamaged}
+          onChange={(_, isOn) => setDiscardDamaged(isOn)}
+        />
+      )}
     </ConfirmDialog>
   );
 }

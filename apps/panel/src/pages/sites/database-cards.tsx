@@ -4,16 +4,17 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../api/client.js';
+import { grantedSite } from '../../api/hosting.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { SiteObjectsCard } from '../../kinds/site-objects-card.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
-import { TextField } from '../../ui/dialogs/field.js';
 import { space } from '../../ui/space.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
+import { TransferDialog } from './transfer-dialog.js';
 
 type Site = Schemas['SiteView'];
 type Database = Schemas['DatabaseView'];
@@ -62,37 +63,20 @@ const REMOVED_COLUMNS: readonly Column<Removed>[] = [
 ];
 
 function DataDialog({ asked: { what, id, name }, onClose }: { asked: Asked; onClose: () => void }): ReactElement {
-  const [file, setFile] = useState('');
   const trackOperation = useTrackOperation();
-  const params = { path: { id } };
-  const send = {
-    dump: () => answerOf(api.POST('/api/v1/databases/{id}/dump', { params })),
-    import: () => answerOf(api.POST('/api/v1/databases/{id}/import', { params, body: { file: file.trim() } })),
-    purge: () => answerOf(api.POST('/api/v1/removed-databases/{id}/purge', { params, body: { confirm: name } })),
-  }[what];
+  if (what !== 'purge') return <TransferDialog what={what} id={id} name={name} onClose={onClose} />;
+  const request = { params: { path: { id } }, body: { confirm: name } };
   return (
-    <ConfirmDialog<{ readonly operation: Schemas['OperationView'] | null }>
-      title={t[`${what}Title`](name)}
-      about={t[`${what}Why`]}
-      submit={t[what]}
-      isFit={what !== 'import' || file.trim() !== ''}
-      {...(what === 'purge' ? { isDanger: true, typeName: name } : {})}
-      send={send}
+    <ConfirmDialog
+      title={t.purgeTitle(name)}
+      about={t.purgeWhy}
+      submit={t.purge}
+      isDanger
+      typeName={name}
+      send={() => answerOf(api.POST('/api/v1/removed-databases/{id}/purge', request))}
       onDone={({ operation }) => trackOperation(operation)}
       onClose={onClose}
-    >
-      {what === 'import' && (
-        <TextField
-          label={t.file}
-          help={t.fileHelp}
-          value={file}
-          onChange={setFile}
-          pointer="/file"
-          isRequired
-          autoFocus
-        />
-      )}
-    </ConfirmDialog>
+    />
   );
 }
 
@@ -108,6 +92,7 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
     <ActionButton
       key={what}
       scope="sites:write"
+      {...(what === 'purge' ? {} : { object: grantedSite(site) })}
       variant="link"
       size="sm"
       isDanger={what === 'purge'}

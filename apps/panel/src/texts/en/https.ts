@@ -33,7 +33,7 @@ export const https = {
   authorities: {
     about: 'Sites get and renew their certificates from these ACME servers, as soon as their DNS records point here.',
     emptyWhy: 'Add one, and every site without an uploaded certificate gets one automatically.',
-    removeWhy: 'Its certificates stay in use until another certificate authority renews them or they expire.',
+    removeWhy: 'The certificates from this CA stay in use until another CA renews them or they expire.',
     provider: 'Provider',
     otherProvider: 'Other',
     state: 'State',

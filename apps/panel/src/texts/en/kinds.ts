@@ -12,7 +12,7 @@ export const kinds = {
     no: 'No',
     keepSecret: 'Leave this empty to keep the current value.',
     generateSecret: 'Leave this empty to have one generated.',
-    secretWhy: 'It is stored in a form that cannot be shown again.',
+    secretWhy: 'Copy this now. Directorate cannot show it again.',
     commaSeparated: 'Separate entries with commas.',
     inSeconds: (label: string) => `${label} in seconds`,
     more: 'Show more',

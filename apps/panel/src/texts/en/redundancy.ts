@@ -106,9 +106,11 @@ export const redundancy = {
   voters: {
     title: 'Voters',
     count: (voting: number, all: number) => `${voting} of ${all} voters ${voting === 1 ? 'is' : 'are'} voting.`,
-    spare: (needed: number) => `The majority is ${needed}, so one of them may fail.`,
-    noSpare: 'All roles stop if one more voter fails.',
-    noMajority: (needed: number) => `The majority is ${needed}, so no node may hold a role.`,
+    spare: (needed: number, spare: number) =>
+      `The majority is ${needed}, so ${spare === 1 ? 'one' : 'two'} of them may fail.`,
+    noSpare: 'If one more voter fails, no role can fail over, and roles may stop.',
+    noMajority: (needed: number) =>
+      `The majority is ${needed}, so no role can start or fail over. A role stops unless all of its other candidates confirm its holder.`,
     alone: 'One voter continues alone.',
     voting: 'Voting',
     notVoting: 'Not voting',

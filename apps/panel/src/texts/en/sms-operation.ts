@@ -94,7 +94,7 @@ export const smsOperation = {
     export: 'Export CSV',
     month: 'Month',
     empty: 'No messages in this month',
-    emptyWhy: 'The counts are kept after the messages have been deleted.',
+    emptyWhy: 'Usage is counted per day, and stays here after old messages have been deleted.',
     day: 'Day',
     kind: 'Type',
     kinds: { account: 'Account', link: 'Link' },

@@ -263,7 +263,7 @@ export const sms = {
       replyTextField: { label: 'Replies: field with the text' },
       replyPartFields: {
         label: 'Replies: fields of a part',
-        help: 'If long texts arrive in parts: the fields with the reference, the total and the number, comma-separated.',
+        help: 'If long texts arrive in parts: the fields for the text’s reference, the part count and the part number, comma-separated.',
       },
       idField: { label: 'ID field', help: 'A field name, or a JSON Pointer such as /results/*/id.' },
       stateField: { label: 'State field' },
@@ -326,7 +326,7 @@ export const sms = {
     addTitle: 'Add a route',
     editTitle: (name: string) => `Route ${name}`,
     removeTitle: (name: string) => `Delete the route ${name}?`,
-    removeWhy: 'Its messages will use the next matching route.',
+    removeWhy: 'Messages that match this route will use the next matching route.',
     test: 'Test routing',
     testSubmit: 'Find route',
     testNumber: 'Phone',

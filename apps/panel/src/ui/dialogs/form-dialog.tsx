@@ -54,6 +54,8 @@ export interface FormDialogProps<A> {
   /** Called when the user cancels, and after a successful submission. */
   readonly onClose: () => void;
   readonly onDone?: (answer: A) => void;
+  /** If true, a successful submission does not call `onClose`, because another step follows. */
+  readonly staysOpen?: boolean;
   readonly extra?: ReactNode;
   /**
    * A field that the user must fill in to enable the submit button. The field stays visible however long the form is.
@@ -87,7 +89,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     mutationFn: (over: ApiProblem | null) => send({ over, dryRun: false }),
     onSuccess: (answer) => {
       onDone?.(answer);
-      onClose();
+      if (props.staysOpen !== true) onClose();
     },
   });
   const { trial } = props;

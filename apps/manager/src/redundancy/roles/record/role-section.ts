@@ -63,7 +63,11 @@ export function sectionOf(
       },
     ];
   });
-  return { roles, disabledUntil: disabled?.until ?? null };
+  // An agent of release 0.2 would take a role or an address from a holder in failsafe mode, even as a new candidate.
+  const hasFailsafe = machines.every(
+    ({ sections, messages }) => messages >= 3 || sections?.includes('writerRoles') !== true,
+  );
+  return { roles, disabledUntil: disabled?.until ?? null, ...(hasFailsafe ? { hasFailsafe } : {}) };
 }
 
 /**
@@ -71,7 +75,7 @@ export function sectionOf(
  * group share their standbys.
  */
 export function byMachine(
-  { roles, disabledUntil }: WriterRolesSection,
+  { roles, ...settings }: WriterRolesSection,
   { machines }: SectionContext,
 ): Map<string, MachineSections> {
   const groups = new Map<string, Set<string>>();
@@ -91,7 +95,7 @@ export function byMachine(
       {
         writerRoles: {
           roles: roles.filter(({ groupId }) => own.has(groupId)).map((role) => forNode(role, machineId)),
-          disabledUntil,
+          ...settings,
         },
       },
     ]),

@@ -33,7 +33,7 @@ function judge(
     if (!reachesVoters(from.nodeId)) {
       return {
         verdict: 'isolated',
-        meaning: `${from.name} hears neither ${to.name} nor a majority of the voters. It gives up its roles.`,
+        meaning: `${from.name} hears neither ${to.name} nor a majority of the voters. It gives up the roles that another node could take.`,
       };
     }
     return reachesVoters(to.nodeId)

@@ -3,7 +3,7 @@ import { whatIf } from '#libs/redundancy';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce, NO_ORDERS } from '../record/orders.js';
-import { continuesWithout } from './partnership-views.js';
+import { continuesWithout, lacksWitness } from './partnership-views.js';
 import {
   decisiveReport,
   minuteText,
@@ -63,6 +63,13 @@ export function fatesWithout(
       isAlive: voter.reason === null && !absentVoterIds.includes(voter.nodeId),
     })),
     needsNoMajority,
+    runningIds: lacksWitness(snapshot)
+      ? []
+      : roles.flatMap(({ candidates }) =>
+          candidates.flatMap((one) =>
+            one.state === 'unknown' || absentCandidateIds.includes(one.nodeId) ? [] : one.nodeId,
+          ),
+        ),
     now: snapshot.now,
   };
   return whatIf(snapshot.section, known, nodeId);

@@ -24,11 +24,17 @@ export function voterViews(snapshot: RolesSnapshot): VoterView[] {
   });
 }
 
-/** Lists the reasons why the arbiter would stop working if one voter failed. */
+/** Says, as part of a sentence, what the roles do without a majority. */
+export const describeLoss = (snapshot: RolesSnapshot): string =>
+  snapshot.section.hasFailsafe === true && !lacksWitness(snapshot)
+    ? 'no role can fail over, and a role stops unless all of its candidates reach its holder'
+    : 'all writer roles stop';
+
+/** Lists the reasons why the arbiter survives fewer failures than it should. */
 export function voterTroubles(snapshot: RolesSnapshot): string[] {
   const count = snapshot.voterIds.length;
   return [
-    ...(hasQuorum(snapshot) ? [] : ['No majority of the voters answers, so no node may hold a role.']),
+    ...(hasQuorum(snapshot) ? [] : [`No majority of the voters answers, so ${describeLoss(snapshot)}.`]),
     ...(count >= VOTERS_NEEDED || (count === 2 && lacksWitness(snapshot))
       ? []
       : [`The cluster has ${count} of ${VOTERS_NEEDED} voters: add a node, however small.`]),

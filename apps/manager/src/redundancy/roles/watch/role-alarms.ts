@@ -7,7 +7,7 @@ import { etcdVersionTroubles } from '../status/etcd-versions.js';
 import { deadPaths, heartbeatViews } from '../status/heartbeat-views.js';
 import { loneTexts } from '../status/partnership-views.js';
 import { minuteText, nodeIn, type RolesSnapshot, roleReportIn } from '../status/roles-snapshot.js';
-import { hasQuorum, voterTroubles, voterViews } from '../status/voter-views.js';
+import { describeLoss, hasQuorum, voterTroubles, voterViews } from '../status/voter-views.js';
 
 /** If a role takes longer than this to start or stop, the delay counts as an outage. */
 const MOVING_MS = 60_000;
@@ -19,11 +19,11 @@ const isInMaintenance = ({ machines }: RolesSnapshot, nodeId: string): boolean =
 export function roleAlarms(snapshot: RolesSnapshot, roles: readonly WriterRoleView[]): NewAlarm[] {
   if (roles.length === 0) return [];
   const isDisabled = inForce(snapshot.settings.disabled, snapshot.now) !== null;
-  // Without a majority of the voters, no role has a holder and no standby is ready. In that case a single alarm is
+  // Without a majority of the voters, roles may stop and no standby is ready. In that case a single alarm is
   // raised instead of one for each role and standby.
   const isDecidable = hasQuorum(snapshot);
   return [
-    ...ofVoters(snapshot),
+    ...ofVoters(snapshot, roles),
     ...ofEtcdVersions(snapshot),
     ...(isDecidable ? roles.flatMap((role) => unserved(role, snapshot.now)) : []),
     ...roles.flatMap((role) => ofHistory(snapshot, role)),
@@ -31,7 +31,23 @@ export function roleAlarms(snapshot: RolesSnapshot, roles: readonly WriterRoleVi
   ];
 }
 
-function ofVoters(snapshot: RolesSnapshot): NewAlarm[] {
+function describeMargin(snapshot: RolesSnapshot): string {
+  const voters = voterViews(snapshot);
+  const hasSpare = (voters.filter(({ reason }) => reason === null).length - 1) * 2 > voters.length;
+  return hasSpare ? 'One more voter may fail.' : `If one more voter fails, ${describeLoss(snapshot)}.`;
+}
+
+function describeSurvivors(roles: readonly WriterRoleView[]): string[] {
+  const listNames = (isActive: boolean): string =>
+    roles.flatMap(({ name, state }) => ((state === 'active') === isActive ? name : [])).join(', ');
+  const [served, stopped] = [listNames(true), listNames(false)];
+  return [
+    ...(served === '' ? [] : [`Still served: ${served}.`]),
+    ...(stopped === '' ? [] : [`Not served: ${stopped}.`]),
+  ];
+}
+
+function ofVoters(snapshot: RolesSnapshot, roles: readonly WriterRoleView[]): NewAlarm[] {
   const troubles = voterTroubles(snapshot);
   const expected = voterViews(snapshot).flatMap(({ nodeId, reason }) =>
     isInMaintenance(snapshot, nodeId) ? [reason] : [],
@@ -39,7 +55,9 @@ function ofVoters(snapshot: RolesSnapshot): NewAlarm[] {
   if (expected.length > 0) expected.push(...loneTexts(snapshot));
   if (troubles.every((trouble) => expected.includes(trouble))) return [];
   const isLost = !hasQuorum(snapshot);
-  const message = [...(isLost ? [] : ['All roles stop if one more voter fails.']), ...troubles].join(' ');
+  const message = (isLost ? [...troubles, ...describeSurvivors(roles)] : [describeMargin(snapshot), ...troubles]).join(
+    ' ',
+  );
   const hint = 'Bring the voters back. "directorate redundancy status" shows the state of each.';
   return [{ code: 'role-quorum', severity: isLost ? 'error' : 'warning', subject: REDUNDANCY, message, hint }];
 }

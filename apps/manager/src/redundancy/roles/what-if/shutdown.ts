@@ -11,10 +11,10 @@ import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { continuesWithout, partnerOf } from '../status/partnership-views.js';
 import { type Assumptions, roleViews } from '../status/role-views.js';
 import { hasAddress, nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
-import { voterViews } from '../status/voter-views.js';
+import { describeLoss, voterViews } from '../status/voter-views.js';
 import { forRoles, forVoters } from './consequences.js';
 
-const NO_MAJORITY = 'No node may hold a role without a majority.';
+const NO_MAJORITY = 'No node may hold this role without a majority.';
 const MANAGER_PAUSES = 'The panel and the API pause for a few seconds.';
 
 /** Predicts what a planned shutdown of a node means for the voters and the writer roles. */
@@ -47,7 +47,7 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
   // If all voters are there and the majority still depends on this one, there is nothing that the admin could wait for.
   const majority =
     losesMajority && absentVoters.length > 0
-      ? [`Without ${name}, the voters have no majority and all writer roles stop. ${absentVoters.join(' ')}`]
+      ? [`Without ${name}, the voters have no majority. Then ${describeLoss(snapshot)}. ${absentVoters.join(' ')}`]
       : [];
   return {
     consequences: [...votes, ...fates],

@@ -1,3 +1,4 @@
+/** Reads commands from the guides, so that tests run what readers type. */
 import { readFileSync } from 'node:fs';
 
 /** Reads a file of the checkout. The tests run in its top directory. */
@@ -33,3 +34,25 @@ export function listCommands(page: string): Command[] {
       return findCommands(text).map((command) => ({ page, section, command }));
     });
 }
+
+/** For each example name or address of a guide, the one that a test uses. */
+export type Examples = Readonly<Record<string, string>>;
+
+export const replaceExamples = (command: string, examples: Examples): string =>
+  Object.entries(examples).reduce((line, [example, own]) => line.replaceAll(example, own), command);
+
+/** Returns the first command of a guide that begins with these words. Throws if the guide has none. */
+export function guideCommand(page: string, beginning: string, examples: Examples = {}): string {
+  const found = listCommands(page).find(({ command }) => command.startsWith(beginning));
+  if (found === undefined) throw new Error(`${page} has no command "${beginning}" any more.`);
+  return replaceExamples(found.command, examples);
+}
+
+/** Makes the arguments that run a line in a shell, in which `directorate` stands for the program `cliArgv`. */
+export const toShellArgv = (line: string, cliArgv: readonly string[]): string[] => [
+  'bash',
+  '-ec',
+  `cli=("$@"); directorate() { "\${cli[@]}" "$@"; }; ${line}`,
+  'guide',
+  ...cliArgv,
+];

@@ -1,0 +1,110 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { DomainError } from '#libs/errors';
+import type { ChangeResult } from '../../changes/changes.service.js';
+import { KindServices } from '../../changes/kinds/kind-services.js';
+import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
+import { assertSiteIsIdle, openImports } from '../../hosting/imports/open-imports.js';
+import { type ReportingNode, Reports, supportsSection } from '../../hosting/reports.js';
+import { SitesService } from '../../hosting/sites/sites.service.js';
+import { StoreEntity } from '../../hosting/stores/store.entity.js';
+import { type Actor, recordedActor } from '../../platform/actor/actor.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { assertDatabaseIsIdle } from '../objects/database-transfers.js';
+import { type Database, Databases } from '../objects/databases.service.js';
+import type { CreateSiteDump } from './site-dump.dto.js';
+
+const BEGINS_WITHIN_MS = 15 * 60_000;
+
+/** Has an app server write or load a dump in the directory of a database's site, with the rights of that site. */
+@Injectable()
+export class SiteDumps {
+  constructor(
+    private readonly databases: Databases,
+    private readonly sites: SitesService,
+    private readonly reports: Reports,
+    private readonly operations: OperationsService,
+    private readonly outbox: CommandOutbox,
+    private readonly services: KindServices,
+  ) {}
+
+  /** Imports `file`, or writes a dump if it is null. */
+  async begin(actor: Actor, id: string, login: CreateSiteDump, file: string | null): Promise<ChangeResult<Database>> {
+    const database = await this.databases.get(id);
+    const { name, siteId, spec } = database;
+    const { user } = login;
+    const nodes = await this.reports.readAll();
+    const action = file === null ? 'database.dump' : 'database.import';
+    const title = file === null ? `Dump the database ${name}` : `Import ${file} into the database ${name}`;
+    const password = await this.services.encryptSecret(login.password);
+    const until = new Date(this.services.clock.now().getTime() + BEGINS_WITHIN_MS).toISOString();
+    const result = await this.services.changes.store({
+      actor,
+      action,
+      title,
+      dryRun: false,
+      work: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
+        const site = await this.sites.get(siteId, tx);
+        if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
+        await assertIsWritingUser(tx, siteId, user);
+        await assertSiteIsIdle(tx, site);
+        await assertDatabaseIsIdle(tx, database);
+        const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });
+        const node = await chooseAppServer(tx, nodes, store.id);
+        const subject = { type: 'database', id, name: `${site.name}/${name}` };
+        const operation = await this.operations.create(tx, {
+          kind: action,
+          title,
+          steps: [],
+          subject,
+          actor: recordedActor(actor),
+        });
+        const place = { site: site.name, store: store.name, serviceId: spec.service, database: name };
+        await this.outbox.add(tx, {
+          machineId: node.id,
+          machineName: node.name,
+          operationId: operation.id,
+          step: { name: `transfer:${name}`, title: `${title} on ${node.name}` },
+          type: 'database.site-dump',
+          payload: { ...place, user, password, file, until },
+        });
+        return { subject, before: null, after: { node: node.name, user, file }, object: operation };
+      },
+    });
+    return { ...result, object: database, operation: result.object };
+  }
+}
+
+/** A read-only user does not see the triggers, so its dump would be incomplete. */
+async function assertIsWritingUser(tx: EntityManager, siteId: string, name: string): Promise<void> {
+  const found = await rowsOf(
+    tx,
+    `SELECT FROM site_object WHERE kind = 'database-user' AND site_id = $1 AND name = $2 AND spec ->> 'access' = 'read-write'`,
+    [siteId, name],
+  );
+  if (found.length === 0)
+    throw invalidInput([{ pointer: '/user', message: 'is not a database user of this site that may write' }]);
+}
+
+async function chooseAppServer(
+  tx: EntityManager,
+  nodes: readonly ReportingNode[],
+  storeId: string,
+): Promise<ReportingNode> {
+  const able = nodes.filter(
+    (node) =>
+      supportsSection(node, 'databaseSockets') &&
+      node.report?.mounts?.some(({ id, state }) => id === storeId && state === 'mounted') === true,
+  );
+  if (able.length === 0) throw new DomainError('node-unreachable', "No app server can access the site's files now.");
+  const open = await openImports(tx);
+  const idle = able.find(({ id }) => !open.some(({ machineId }) => machineId === id));
+  if (idle !== undefined) return idle;
+  throw new DomainError('node-busy', 'Every app server is busy with an import or a dump.', {
+    hint: 'Try again later.',
+  });
+}

@@ -1,0 +1,78 @@
+import { ApiPropertyOptional } from '@nestjs/swagger';
+import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, Matches } from 'class-validator';
+import { DEVICE } from '../../hosting/stores/store.dto.js';
+import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsJoinKey } from '../../membership/joining/joining.dto.js';
+import { IsName, Optional } from '../../platform/http/bodies/text.js';
+import { Between, IsId } from '../../redundancy/roles/api/fields.js';
+
+/** One each for the manager and the store, and for as many database services as a cluster can have. */
+const MOST_ADDRESSES = 66;
+
+export class ResumeHaRun {
+  /** If true, the run does not end with a drill, in which every role moves to the other server and back. */
+  @Optional()
+  @IsBoolean()
+  skipDrill?: boolean;
+
+  /** How long a step may make no progress before the run stops. A new run has 1800. */
+  @Optional()
+  @Between(1, 86_400, { required: false, unit: 'seconds' })
+  timeoutSeconds?: number;
+}
+
+export class StartHaRun extends ResumeHaRun {
+  /** The join key of the second server, or of the replacement. It can be left out if the managers are already paired. */
+  @Optional()
+  @IsJoinKey()
+  joinKey?: string;
+
+  /** The name of that node. Defaults to its hostname. */
+  @Optional()
+  @IsName()
+  name?: string;
+
+  /** The join key of a third host, which only votes. */
+  @Optional()
+  @IsJoinKey()
+  witnessKey?: string;
+
+  /** Defaults to the hostname of the witness. */
+  @Optional()
+  @IsName()
+  witnessName?: string;
+
+  /** The dead server or witness that the new host replaces. */
+  @Optional()
+  @IsId()
+  replacesNodeId?: string;
+
+  /** Free addresses in a network of both servers, in the order of `addressesNeeded`. */
+  @ApiPropertyOptional({ type: [String], maxItems: MOST_ADDRESSES, example: ['10.0.0.5', '10.0.0.6', '10.0.0.7'] })
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(MOST_ADDRESSES)
+  @IsAddress({ each: true })
+  addresses?: string[];
+
+  /** An empty device on the new server. Only for a store that is on a device. */
+  @Optional()
+  @Matches(DEVICE, { message: 'must be a device such as /dev/vdb' })
+  storeDevice?: string;
+
+  /** Sets the outage tolerance before the first pair is created. */
+  @Optional()
+  @Between(5, 300, { required: false, unit: 'seconds' })
+  outageToleranceSeconds?: number;
+
+  /** Sets the interval between the directors' VRRP adverts. */
+  @Optional()
+  @Between(100, 40_950, { required: false, unit: 'milliseconds' })
+  @IsDivisibleBy(10)
+  advertMilliseconds?: number;
+
+  /** If true, the run starts although the test of a new host has warnings. */
+  @Optional()
+  @IsBoolean()
+  acceptWarnings?: boolean;
+}

@@ -1,0 +1,60 @@
+import type { ServiceCondition } from '../../databases/status/service-conditions.js';
+import type { ManagerPair } from '../../fleet/cluster/manager-pair.js';
+import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
+import type { RealServerStatus } from '../../fleet/observations/observed-status.js';
+import type { ReportingNode } from '../../hosting/reports.js';
+import type { StoreEntity } from '../../hosting/stores/store.entity.js';
+import type { FailoverView } from '../../load-balancing/failover/failover.dto.js';
+import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
+import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
+
+/** Marks the real servers that a run has taken out of service, so that any later run can put them back. */
+export const PAUSED_TAG = 'paused-for:store-replica';
+
+export interface NodeFacts extends ViewedMachine, ReportingNode {
+  readonly desiredRevision: number;
+}
+
+export interface ServerFacts {
+  readonly server: RealServerEntity;
+  readonly status: RealServerStatus | null;
+}
+
+export interface ServiceFacts {
+  readonly name: string;
+  /** The role whose software answers this service. Null if the admin provides the software. */
+  readonly role: 'app-server' | 'sms' | 'dns' | null;
+  /** Whether the visitors of sites arrive through this service. */
+  readonly hasVisitors: boolean;
+  readonly servers: readonly ServerFacts[];
+}
+
+/** The configuration and the observed state of the cluster at one moment. */
+export interface Facts {
+  readonly now: Date;
+  readonly quorumIp: string | null;
+  readonly isTwoNic: boolean;
+  readonly managerPair: ManagerPair | null;
+  readonly outageToleranceSeconds: number;
+  readonly nodes: readonly NodeFacts[];
+  readonly roles: readonly WriterRoleView[];
+  readonly voters: readonly { readonly nodeId: string; readonly reason: string | null }[];
+  readonly failover: FailoverView;
+  readonly stores: readonly StoreEntity[];
+  readonly databases: readonly ServiceCondition[];
+  readonly services: readonly ServiceFacts[];
+}
+
+export const findNode = ({ nodes }: Facts, nodeId: string | undefined): NodeFacts | undefined =>
+  nodes.find(({ id }) => id === nodeId);
+
+export const listServersOn = (services: readonly ServiceFacts[], nodeId: string): ServerFacts[] =>
+  services.flatMap(({ servers }) => servers.filter(({ server }) => server.nodeId === nodeId));
+
+/** Finds the node that runs the active manager. */
+export function findManagerNode(facts: Facts): NodeFacts | undefined {
+  const { managerPair, roles, nodes, quorumIp } = facts;
+  const holder = roles.find(({ kind }) => kind === 'manager')?.holder;
+  if (managerPair !== null) return findNode(facts, holder?.nodeId ?? managerPair.primaryId);
+  return nodes.find(({ addresses }) => addresses.some(({ address }) => address === quorumIp));
+}

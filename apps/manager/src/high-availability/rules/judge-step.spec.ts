@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import type { Facts } from './facts.js';
+import { judgeStep } from './judge-step.js';
+import type { Step } from './run.js';
+
+const unpair: Step = { title: 'Unpair', goal: { kind: 'no-manager-pair' } };
+const remove: Step = { title: 'Remove', goal: { kind: 'removed', nodeId: 'lost' } };
+
+function judge(step: Step, { isBack = false, holderId = 'first' }) {
+  const facts = {
+    managerPair: { phase: 'running' },
+    nodes: [
+      { id: 'first', name: 'server-1', report: {} },
+      { id: 'lost', name: 'server-2', report: isBack ? {} : null },
+    ],
+    roles: [{ name: 'store-main', state: 'active', holder: { nodeId: holderId }, candidates: [{ nodeId: 'lost' }] }],
+    stores: [],
+    databases: [],
+  } as unknown as Facts;
+  return judgeStep({ facts, step, steps: [unpair, remove], firstId: 'first', secondId: 'new', hasActed: false });
+}
+
+describe.each([unpair, remove])('the step $title of a replacement', (step) => {
+  it('acts while the lost server is off and the survivor has the data', () => {
+    expect(judge(step, {})).toHaveProperty('action');
+  });
+
+  it('waits if the lost server has returned since the run was planned', () => {
+    expect(judge(step, { isBack: true })).toHaveProperty('waitsFor', expect.stringContaining('still running'));
+  });
+
+  it('waits if the lost server has held a role since', () => {
+    expect(judge(step, { holderId: 'lost' })).toHaveProperty('waitsFor', expect.stringContaining('newest data'));
+  });
+});

@@ -1,0 +1,138 @@
+import { familyOf, isPrivateAddress } from '#libs/domain';
+import { nodeIdsOf } from '../../databases/record/database-service.entity.js';
+import { livingPair } from '../../fleet/cluster/manager-pair.js';
+import { livingReplica } from '../../hosting/stores/replica.js';
+import { namesIn } from '../../platform/common/names-in.js';
+import { networkOf } from '../../redundancy/groups/networks.js';
+import { describeAddressFault } from '../../redundancy/groups/role-addresses.js';
+import type { Facts, NodeFacts } from './facts.js';
+import { assignAddresses, type Layout, listDatabases, listStores } from './layout.js';
+
+/** The first message version whose agents install packages and mount their own exports. */
+const OLDEST_MESSAGES = 3;
+
+const obstacleIf = (isTrue: boolean, text: string): string[] => (isTrue ? [text] : []);
+
+/** Lists the reasons why a run could not finish, as far as they are known before it changes anything. */
+export function findObstacles(facts: Facts, layout: Layout): string[] {
+  const { first, second, witness, lost } = layout;
+  const hosts = [first, second, ...(witness === null ? [] : [witness])];
+  const members = facts.nodes.filter(({ id }) => hosts.some((host) => host.id === id));
+  const everyone = [...hosts, ...facts.nodes.filter((node) => node !== lost)];
+  return [
+    ...new Set([
+      ...obstacleIf(
+        new Set(hosts.map(({ id }) => id)).size < hosts.length,
+        'The two servers and the witness must be different hosts.',
+      ),
+      ...hosts.flatMap(({ id, name, messages }) => [
+        ...obstacleIf(messages < OLDEST_MESSAGES, `The agent on ${name} is too old. Update it.`),
+        ...obstacleIf(
+          everyone.some((other) => other.id !== id && other.name === name),
+          `Two nodes would have the name ${name}. Choose another name.`,
+        ),
+      ]),
+      ...members.flatMap(({ name, report, silence, isInMaintenance }) => [
+        ...obstacleIf(report === null, silence),
+        ...obstacleIf(isInMaintenance, `${name} is in maintenance. End that first.`),
+      ]),
+      ...(lost === null ? [] : findLossObstacles(facts, first, lost)),
+      ...(lost !== null && witness !== null
+        ? []
+        : [...findPairObstacles(facts, layout), ...findAddressObstacles(facts, layout)]),
+    ]),
+  ];
+}
+
+function findPairObstacles(facts: Facts, { first, second, lost, storeDevice }: Layout): string[] {
+  const [pair, stores] = [livingPair(facts), [...new Set([first, second].flatMap(({ id }) => listStores(facts, id)))]];
+  const partnerIds = [
+    ...(pair === null ? [] : [pair.primaryId, pair.secondaryId]),
+    ...stores.flatMap((store) => livingReplica(store)?.copies.map(({ nodeId }) => nodeId) ?? []),
+    ...listDatabases(facts, first.id).flatMap(({ spec }) => nodeIdsOf(spec)),
+  ];
+  const [store] = stores.filter((one) => lost !== null || livingReplica(one) === null);
+  const isOnDevice = typeof store?.device === 'string';
+  return [
+    ...obstacleIf(
+      partnerIds.some((id) => ![first.id, second.id, lost?.id].includes(id)),
+      `${first.name} is already paired with another node. Replace that node instead.`,
+    ),
+    ...obstacleIf(
+      stores.length > 1,
+      `Two servers can replicate only one store, but they host ${namesIn(stores)}. Move all sites to one store.`,
+    ),
+    ...obstacleIf(
+      isOnDevice && storeDevice === null,
+      `The store is on a device. Name an empty device on ${second.name} for its copy.`,
+    ),
+    ...obstacleIf(
+      store?.device === null && storeDevice !== null,
+      'The store is in an image file, so its copy cannot be on a device.',
+    ),
+  ];
+}
+
+function findAddressObstacles(facts: Facts, { first, second, witness, addresses }: Layout): string[] {
+  const uses = assignAddresses(facts, first.id, addresses);
+  const needed = uses.filter(({ isNew }) => isNew).map(({ purpose }) => purpose);
+  const { groups, unprotected } = facts.failover;
+  const moving = [
+    ...facts.roles,
+    { name: 'the cluster', addresses: [...unprotected, ...groups.flatMap((one) => one.addresses)] },
+  ];
+  const owners = [
+    ...facts.nodes,
+    second,
+    ...(witness === null ? [] : [witness]),
+    ...moving.map((one) => ({
+      name: one.name,
+      addresses: one.addresses.map((address) => ({ address, prefixLength: 0 })),
+    })),
+  ];
+  return uses.flatMap(({ id, purpose, address, isNew }) => {
+    if (address === null) return `Give one free address for each of these: ${needed.join(', ')}.`;
+    const subject = `The address ${address} for ${purpose}`;
+    const fault = describeAddressFault(address, [first, second], isNew ? owners : null);
+    if (fault !== null) return `${subject} ${fault}.`;
+    const [own, other] = [first, second].map((host) => networkOf(address, host.addresses)?.prefixLength);
+    const isForStore = facts.stores.some((store) => store.id === id);
+    return [
+      ...obstacleIf(
+        own !== other,
+        `${subject} is in a /${own} network on ${first.name}, but in a /${other} network on ${second.name}.`,
+      ),
+      ...obstacleIf(isNew && isForStore && familyOf(address) === 'ipv6', `${subject} must be an IPv4 address.`),
+      ...obstacleIf(
+        id === 'manager' && facts.isTwoNic && !isPrivateAddress(address),
+        `${subject} must be in the private network.`,
+      ),
+    ];
+  });
+}
+
+/** A replacement never gives up data: the surviving server must already serve everything that the dead node had. */
+export function findLossObstacles(facts: Facts, first: NodeFacts, { id, name, report }: NodeFacts): string[] {
+  if (report !== null) return [`${name} is still running. Only a node that is switched off can be replaced.`];
+  const onlyCopies = [
+    ...listStores(facts, id).filter((store) => livingReplica(store) === null),
+    ...listDatabases(facts, id).filter(({ spec }) => spec.standbyNodeId === null),
+  ];
+  const roles = facts.roles.filter(({ candidates }) => candidates.some(({ nodeId }) => nodeId === id));
+  return [
+    ...obstacleIf(
+      onlyCopies.length > 0,
+      `${name} has the only copy of ${namesIn(onlyCopies)}. Restore a backup instead.`,
+    ),
+    ...roles.flatMap((role) => [
+      ...obstacleIf(
+        role.kind === 'identity',
+        `${name} can hold ${role.name}. Take it out of that redundancy group or SMS pair first.`,
+      ),
+      ...obstacleIf(
+        role.state !== 'active' || role.holder?.nodeId !== first.id,
+        `${first.name} does not serve ${role.name}, so ${name} may have the newest data. ${role.reason}`,
+      ),
+    ]),
+  ];
+}

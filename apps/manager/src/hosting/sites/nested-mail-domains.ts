@@ -1,0 +1,25 @@
+import type { EntityManager } from 'typeorm';
+import { DomainError } from '#libs/errors';
+import { rowsOf } from '../../platform/database/rows-of.js';
+
+/** The SQL condition that the mail domain `m` is at or below the domain in this column, which may be a wildcard. */
+const isAtOrBelow = (column: string): string =>
+  `starts_with(reverse('.' || m.name), reverse('.' || ltrim(${column}, '*.')))`;
+
+/** Call this after sites have got these domains. It refuses those that put a mail domain below another site's domain. */
+export async function assertNoNestedMailDomain(tx: EntityManager, added: readonly string[]): Promise<void> {
+  if (added.length === 0) return;
+  const [nested] = await rowsOf<{ name: string; parent: string }>(
+    tx,
+    `SELECT m.name, other.domain AS parent FROM site_object m
+     JOIN site_domain own ON own.site_id = m.site_id AND own.domain = m.name
+     JOIN unnest($1::text[]) added ON ${isAtOrBelow('added')}
+     JOIN site_domain other ON other.site_id <> m.site_id AND ${isAtOrBelow('other.domain')}
+     WHERE m.kind = 'mail-domain' AND added IN (m.name, other.domain) LIMIT 1`,
+    [added],
+  );
+  if (nested === undefined) return;
+  throw new DomainError('conflict', `The mail domain ${nested.name} would be below ${nested.parent} of another site.`, {
+    hint: 'Give both domains to one site, or delete the mail domain.',
+  });
+}

@@ -1,0 +1,57 @@
+import { Readable } from 'node:stream';
+import { DomainError, messageOf } from '#libs/errors';
+import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
+import { type SqlAccess, withSql } from '../server/sql.js';
+import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
+
+export interface DumpLoad {
+  readonly access: SqlAccess & { readonly password: string };
+  readonly name: string;
+  /** The Linux user of the client. */
+  readonly runsAs: ProcessUser;
+  readonly sql: AsyncIterable<Buffer>;
+  readonly signal?: AbortSignal;
+}
+
+/** A dump is a site's text. Binary mode keeps the client from running the shell commands and reading the files in it. */
+const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
+
+/** Runs the statements of a dump in one database. */
+export function loadDump({ access, name, runsAs, sql, ...io }: DumpLoad): Promise<void> {
+  const login = [...addressOptions(access), `--user=${access.user}`, `--database=${name}`];
+  const client = { program: '/usr/bin/mariadb', args: [...CLIENT_OPTIONS, ...IMPORT_OPTIONS, ...login] };
+  return pipeProgram({
+    ...wrapCommand(client, { user: runsAs, deathSignal: 'KILL' }),
+    environment: { MYSQL_PWD: access.password },
+    input: Readable.from(sql, { objectMode: false }),
+    ...io,
+  });
+}
+
+export function explainStoppedImport(
+  file: string,
+  previousDump: string | null,
+  cause: unknown,
+  notes: readonly string[] = [],
+): DomainError {
+  const remains = previousDump === null ? '' : ` Its previous contents are in ${previousDump}.`;
+  const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. The database may contain a part of the dump.${remains}`;
+  return new DomainError('command-failed', [message, ...notes].join(' '), { cause });
+}
+
+export function explainUnsaved(cause: unknown): never {
+  const message = `The database was not changed, because its present contents could not be saved first: ${messageOf(cause)}. If a table is damaged, drop it, or restore a backup with the option to discard damaged databases.`;
+  throw new DomainError('command-failed', message, { cause });
+}
+
+/** The client prints the failed statement before the error. */
+const findClientError = (error: unknown): string =>
+  /^ERROR .*/m.exec(messageOf(error).replace(/^.*?exit \d+: /, ''))?.[0] ?? messageOf(error);
+
+export async function readCollations(access: SqlAccess): Promise<Set<string>> {
+  const rows = await withSql(access, (sql) =>
+    sql('SELECT * FROM information_schema.collation_character_set_applicability'),
+  );
+  // Versions before 10.10 have no column with the full name.
+  return new Set(rows.map((row) => row['FULL_COLLATION_NAME'] ?? row['COLLATION_NAME'] ?? ''));
+}

@@ -1,0 +1,134 @@
+import { pipeline, type Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { createGzip } from 'node:zlib';
+import { type CommandPayload, databaseSocketPath, type ServedSite } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import type { Clock } from '../../shared/clock.js';
+import { asSiteUser } from '../../shared/site-user.js';
+import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
+import { withSql } from '../server/sql.js';
+import type { ImportResult } from './database-transfers.js';
+import { assertClientInstalled, dumpDatabase, inspectDatabase, nameDump } from './dump-database.js';
+import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
+import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
+import { type DumpLoad, explainStoppedImport, explainUnsaved, loadDump, readCollations } from './load-dump.js';
+
+export interface SiteDumpsOptions {
+  readonly sites: () => readonly Pick<ServedSite, 'user' | 'uid' | 'state'>[];
+  readonly www: string;
+  /** Where the sockets of the database services are, if not in the usual place. */
+  readonly runDirectory?: string;
+  readonly clock: Clock;
+}
+
+interface Transfer extends Pick<DumpLoad, 'access' | 'name'> {
+  readonly uid: number;
+  readonly directory: string;
+  readonly signal: AbortSignal;
+}
+
+interface WrittenDump {
+  readonly file: string;
+  readonly notes: readonly string[];
+}
+
+/** The agent holds one line in memory. mariadb-dump writes lines of about 1 MiB, unless a single row is larger. */
+const LINE_MAX_MEGABYTES = 32;
+const CLEANUP_MS = 30_000;
+const WITHOUT_ROUTINES = 'The new dump has no stored routines, because some of them belong to another database user.';
+
+/**
+ * Writes and loads dumps in a site's directory. Files are accessed as the site's Linux user, and the database as one
+ * of the site's database users, so a customer reaches nothing that the site's own PHP could not.
+ */
+export class SiteDumps {
+  constructor(private readonly options: SiteDumpsOptions) {}
+
+  async transfer(order: CommandPayload<'database.site-dump'>): Promise<WrittenDump | ImportResult> {
+    const { sites, www, runDirectory, clock } = this.options;
+    const { database: name, user, password, file } = order;
+    if (Date.parse(order.until) < clock.now().getTime())
+      throw new DomainError('conflict', 'The request reached this node too late, so nothing was done.');
+    const site = sites().find((one) => one.user === order.site && one.state === 'active');
+    if (site === undefined) throw new DomainError('conflict', `The site ${order.site} is not active on this node.`);
+    await assertClientInstalled();
+    const access = { user, password, socketPath: databaseSocketPath(order.serviceId, runDirectory) };
+    await withSql(access, (sql) => sql('USE ??', [name])).catch((cause: unknown) => {
+      throw new DomainError('conflict', `${user} cannot open the database ${name}: ${messageOf(cause)}`, { cause });
+    });
+    return withTimeLimit<WrittenDump | ImportResult>(clock, HOUR_MS, 'The transfer', (signal) => {
+      const transfer = { access, name, signal, uid: site.uid, directory: `${www}/${site.user}/dumps` };
+      return file === null ? this.dump(transfer) : this.import(transfer, file);
+    });
+  }
+
+  private async dump({ access, name, uid, directory, signal }: Transfer): Promise<WrittenDump> {
+    const run = asSiteUser(uid);
+    const fileName = nameDump(name, this.options.clock.now());
+    const [file, unfinished] = [`${directory}/${fileName}`, `${directory}/.${fileName}`];
+    const { brokenViews } = await inspectDatabase(access, name);
+    const unreadable = await withSql(access, (sql) =>
+      sql('SELECT 1 FROM information_schema.routines WHERE routine_schema = ? AND routine_definition IS NULL', [name]),
+    );
+    const skipsRoutines = unreadable.length > 0;
+    const output = (sql: Readable): Promise<void> => {
+      const input = pipeline(sql, createGzip(), () => undefined);
+      return run('/usr/bin/dd', [`of=${unfinished}`, 'bs=64K', 'conv=fsync', 'status=none'], { input, signal });
+    };
+    await run('/usr/bin/mkdir', ['-p', '-m', '0700', directory], { signal });
+    try {
+      // The customer may have created the directory with a mode that lets the web server in.
+      await run('/usr/bin/install', ['-T', '-m', '0600', '/dev/null', unfinished], { signal });
+      await dumpDatabase({ access, name, brokenViews, skipsRoutines, output, signal });
+      await run('/usr/bin/mv', ['-T', unfinished, file], { signal });
+    } catch (error) {
+      await run('/usr/bin/rm', ['-f', unfinished], { signal: AbortSignal.timeout(CLEANUP_MS) }).catch(() => undefined);
+      throw error;
+    }
+    return { file, notes: skipsRoutines ? [WITHOUT_ROUTINES] : [] };
+  }
+
+  private async import(transfer: Transfer, file: string): Promise<ImportResult> {
+    const { access, name, uid, directory, signal } = transfer;
+    const decode = chooseDecoder(file, await readHead(transfer, file));
+    await assertMayCreate(transfer);
+    const { isEmpty } = await inspectDatabase(access, name);
+    const previous = isEmpty ? null : await this.dump(transfer).catch(explainUnsaved);
+    const previousDump = previous?.file ?? null;
+    const rewriter = new DumpRewriter(await readCollations(access));
+    const output = (contents: Readable): Promise<void> => {
+      const sql = rewriteDump(decode(contents), rewriter, LINE_MAX_MEGABYTES);
+      return loadDump({ access, name, runsAs: { uid, gid: uid }, sql, signal });
+    };
+    await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
+      throw explainStoppedImport(file, previousDump, error, previous?.notes);
+    });
+    return { previousDump, notes: [...(previous?.notes ?? []), ...rewriter.notes] };
+  }
+}
+
+/** Over its quota, a database's users may drop tables but not create them, so a dump would only destroy data. */
+async function assertMayCreate({ access, name }: Transfer): Promise<void> {
+  const grants = await withSql(access, (sql) =>
+    sql(`SELECT 1 FROM information_schema.schema_privileges WHERE ? LIKE table_schema AND privilege_type = 'CREATE'`, [
+      name,
+    ]),
+  );
+  if (grants.length > 0) return;
+  const remedy = 'If the database is over its quota, make it smaller or have the quota raised first.';
+  throw new DomainError(
+    'conflict',
+    `Nothing was imported, because this user may not create tables in ${name}. ${remedy}`,
+  );
+}
+
+async function readHead({ uid, directory, signal }: Transfer, file: string): Promise<string> {
+  const [run, path] = [asSiteUser(uid), `${directory}/${file}`];
+  await run('/usr/bin/test', ['-f', path, '-a', '-r', path], { signal }).catch((cause: unknown) => {
+    throw new DomainError('not-found', `The site has no readable file dumps/${file}. Upload it there.`, { cause });
+  });
+  let head = '';
+  const output = async (bytes: Readable): Promise<void> => void (head = (await buffer(bytes)).toString('hex'));
+  await run('/usr/bin/head', ['-c', String(HEAD_BYTES), path], { output, signal });
+  return head;
+}

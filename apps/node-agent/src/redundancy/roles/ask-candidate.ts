@@ -1,0 +1,18 @@
+import { CONFIRM_TERMS_PATH, confirmTermsAnswer, type RoleCandidate, type TermToConfirm } from '#libs/contracts';
+import { askAgent } from '../../identity/ask-agent.js';
+import type { Membership } from '../../identity/identity.js';
+
+/** Asks another candidate to confirm this node's terms. All paths are tried at once, because one may be cut. */
+export async function askCandidate(
+  member: Membership | null,
+  { machineId, addresses, agentPort: port }: Pick<RoleCandidate, 'machineId' | 'addresses' | 'agentPort'>,
+  terms: readonly TermToConfirm[],
+  timeoutMs: number,
+): Promise<boolean[]> {
+  if (member === null || port === undefined) return [];
+  const body = { holderId: member.machineId, terms };
+  const answer = await Promise.any(
+    addresses.map((address) => askAgent(member, { machineId, address, port }, CONFIRM_TERMS_PATH, timeoutMs, body)),
+  );
+  return confirmTermsAnswer.parse(JSON.parse(answer)).confirmed;
+}

@@ -1,0 +1,7 @@
+const UNITS = ['', 'K', 'M', 'G', 'T', 'P'];
+
+/** Parses a size such as 500M, 10G or 2T, using powers of 1024. Returns null for any other text. */
+export function parseByteSize(text: string): number | null {
+  const [, count, unit = ''] = /^(\d+(?:\.\d+)?)\s*([KMGTP]?)(?:i?B)?$/i.exec(text) ?? [];
+  return count === undefined ? null : Math.round(Number(count) * 1024 ** UNITS.indexOf(unit.toUpperCase()));
+}

@@ -1,0 +1,87 @@
+import type { Schemas } from '#libs/api-client';
+import { mustRun } from '../../../lab/src/index.js';
+import { makeCliArgv } from '../../scenarios/support/cli.js';
+import { guideCommand, toShellArgv } from '../../scenarios/support/guides.js';
+import { expect, expectEqual, type Measure } from '../../scenarios/support/scenario.js';
+import { CA_FILE, type Chapter, type Installation } from '../support/installation.js';
+import { visitor } from '../support/machine.js';
+import { publishNextRelease } from '../support/next-release.js';
+import { serveReboots } from '../support/reboots.js';
+import { PROJECT } from '../support/wishes.js';
+import { addWitnessAndGateway, found, QUORUM_IP, sendSms, untilPair } from './manager-pair.js';
+
+const RUN_LIMIT_MS = 1_500_000;
+const SETTINGS = '/etc/default/directorate-agent';
+
+/** Runs a command line on the admin's own computer, which is the only one that never reboots. */
+type Admin = (line: string) => Promise<string>;
+
+const fromGuide = (words: string): string =>
+  guideCommand('rolling.md', `directorate rolling ${words}`, { 'web-1': 'node-1', 'web-2': 'node-2' });
+
+async function logInAdmin({ manager }: Installation): Promise<Admin> {
+  const [token = ''] = /dt_\S+/.exec(await manager.run('directorate-manager token rolling')) ?? [];
+  const cli = makeCliArgv(PROJECT, { address: QUORUM_IP, token, caFile: manager.file(CA_FILE) });
+  return (line) => mustRun(visitor, toShellArgv(line, cli), { timeoutMs: RUN_LIMIT_MS });
+}
+
+async function rebootAll(installation: Installation, admin: Admin, measure: Measure): Promise<void> {
+  const [standby, gateway] = installation.nodes;
+  const plan = await admin(fromGuide('reboot --dry-run'));
+  expect(plan.includes(`manager to ${standby.name}`), `the plan: ${plan}`);
+  const rebooted = await serveReboots(installation, admin(fromGuide('reboot --wait')));
+  expectEqual(rebooted, [standby.name, gateway.name, installation.manager.name], 'the reboots');
+  await untilPair('protected', standby);
+  await sendSms(gateway);
+  measure('each node has rebooted once, the active manager last');
+}
+
+async function upgradeAll(installation: Installation, admin: Admin, measure: Measure): Promise<void> {
+  const { grounds, manager, nodes } = installation;
+  const [, gateway] = nodes;
+  const version = await publishNextRelease(grounds.packages, [manager, ...nodes]);
+  await gateway.run(`echo '# edited' >>${SETTINGS}`);
+  await admin(fromGuide('upgrade --wait'));
+  const { steps } = JSON.parse(await admin('directorate rolling status -o json')) as Schemas['RollingRunView'];
+  expectEqual(
+    steps.map(({ name, detail }) => [name, detail]),
+    [manager, ...nodes].map(({ name }) => [name, `Upgraded to ${version}.`]),
+    'the upgrades',
+  );
+  for (const machine of [manager, ...nodes]) {
+    const installed = (await machine.run(`dpkg-query --show 'directorate-*'`)).trim().split('\n');
+    expectEqual(
+      installed.filter((line) => !line.endsWith(version)),
+      [],
+      `old packages on ${machine.name}`,
+    );
+  }
+  await gateway.run(`grep '# edited' ${SETTINGS}`);
+  await untilPair('protected', manager);
+  await sendSms(gateway);
+  measure(`apt has upgraded each node to ${version}, the standby manager first`);
+}
+
+async function rebootSome(installation: Installation, admin: Admin, measure: Measure): Promise<void> {
+  await admin(fromGuide('reboot --nodes'));
+  const rebooted = await serveReboots(installation, admin('directorate rolling status --wait'));
+  expectEqual(rebooted, ['node-1', 'node-2'], 'the reboots');
+  const status = await admin(fromGuide('status'));
+  expectEqual(status.match(/done +Rebooted\./g)?.length, 2, `finished nodes in ${status}`);
+  measure('only the named nodes have rebooted');
+}
+
+export const rolling: Chapter = {
+  name: 'rolling',
+  about: 'a manager pair and its witness are rebooted, and upgraded from an apt repository, one node at a time',
+  isByName: true,
+  async run(installation, measure) {
+    const admin = await logInAdmin(installation);
+    // The guides advise a long outage tolerance for slow nodes.
+    await installation.manager.run('directorate redundancy update --outage-tolerance 20s');
+    await found(installation);
+    await addWitnessAndGateway(installation);
+    measure('the cluster has a manager pair, and a witness that is an SMS gateway');
+    for (const step of [rebootAll, upgradeAll, rebootSome]) await step(installation, admin, measure);
+  },
+};

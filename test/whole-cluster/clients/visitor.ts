@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { waitUnless } from '../../scenarios/support/scenario.js';
+import { SITE, VIRTUAL_IP } from '../cluster/layout.js';
+import { SITE_ROOT_FILE } from '../cluster/site.js';
+import { fetchOnce } from './http.js';
+
+/** As long as a browser waits. */
+const PAGE_TIMEOUT_MS = 120_000;
+
+/** The keys that the site has stored. */
+interface Stored {
+  readonly file: readonly string[];
+  readonly row: readonly string[];
+  readonly cronRuns: readonly string[];
+}
+
+/** Requests a path of the site by HTTPS, and verifies the certificate. */
+function visit(path: string): Promise<string> {
+  const [ca, headers] = [readFileSync(SITE_ROOT_FILE, 'utf8'), { host: SITE.domain }];
+  return fetchOnce({ host: VIRTUAL_IP, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
+}
+
+export async function expectPage(path: string, wanted: string): Promise<void> {
+  const text = await visit(path);
+  waitUnless(text === wanted, `a wrong page: ${text.slice(0, 200)}`);
+}
+
+export const readStored = async (): Promise<Stored> => JSON.parse(await visit('/stored.php')) as Stored;
