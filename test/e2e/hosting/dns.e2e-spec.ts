@@ -107,8 +107,9 @@ beforeAll(async () => {
   for (const address of ['192.0.2.53', '192.0.2.80', '192.0.2.81'])
     await admin.post('/addresses', { spec: { address } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
-  shopId = (await addSite('shop', 'shop.test', 'bücher.test', 'hosting.test', 'team.rival.test')).object.id;
-  await addSite('rival', 'rival.test');
+  shopId = (await addSite('shop', 'shop.test', 'bücher.test', 'hosting.test', 'agency.test', 'team.rival.test')).object
+    .id;
+  await addSite('rival', 'rival.test', 'rival.agency.test');
   const user = await admin.post('/users', { name: 'customer', password: ONE_TIME, spec: { role: 'viewer' } });
   const items = [{ resource: 'site', id: shopId, scopes: ['sites:write'] }];
   await admin.put(`/users/${(user.body as { id: string }).id}/grants`, { items });
@@ -175,11 +176,17 @@ describe('a zone', () => {
   it.each([
     ['rival.test', 400, /not a domain of the site/],
     ['shop.test', 409, /overlaps with the zone shop.test/],
-    ['team.rival.test', 403, /another site uses a domain above or below it/],
+    ['team.rival.test', 409, /is below a domain of another site/],
+    ['agency.test', 403, /another site uses a domain below it/],
     ['hosting.test', 403, /the cluster itself uses a name in it/],
   ])('for %s is refused to that owner', async (domain, status, message) => {
     const answer = await customer.post('/dns-zones', { site: 'shop', name: 'other', spec: { domain } });
     expect([answer.status, answer.text]).toEqual([status, expect.stringMatching(message)]);
+  });
+
+  it("below another site's domain is refused to an admin too, even if that domain has no zone", async () => {
+    const { status, text } = await admin.post('/dns-zones', { site: 'shop', name: 'team.rival.test', spec: {} });
+    expect([status, text]).toEqual([409, expect.stringContaining('is below a domain of another site')]);
   });
 
   it('of another site is closed to that owner, and no zone can be put below it', async () => {
@@ -344,7 +351,7 @@ describe('a name server', () => {
   });
 
   it('stops when the service is deleted, which its zones prevent', async () => {
-    await expect(succeed('sites', 'dns-services', 'remove', 'main')).rejects.toThrow(/still has zones: 3/);
+    await expect(succeed('sites', 'dns-services', 'remove', 'main')).rejects.toThrow(/still has 3 zones/);
     await succeed('sites', 'dns', 'remove', 'shop', 'shop.test', 'books');
     await succeed('sites', 'dns', 'remove', 'rival', 'rival.test');
     await succeed('sites', 'dns-services', 'remove', 'main');

@@ -105,7 +105,7 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
   protected override async assertUnused(tx: EntityManager, { id }: DnsServiceEntity): Promise<void> {
     const count = await tx.countBy(SiteObjectEntity, { kind: 'dns-zone' });
     if (count === 0 || (await this.readWhere(tx, 't.id <> $1', [id])).length > 0) return;
-    throw new DomainError('conflict', `The DNS service still has zones: ${count}.`, {
+    throw new DomainError('conflict', `The DNS service still has ${count} ${count === 1 ? 'zone' : 'zones'}.`, {
       hint: 'Delete the zones first, and purge the deleted sites that have zones.',
     });
   }
