@@ -9,7 +9,7 @@ const queueLine = z.object({
   recipients: z.array(z.object({ address: z.string(), delay_reason: z.string().optional() })),
 });
 
-/** Reads one line of `postqueue -j`. Its texts come from strangers, and still have to be made safe. */
+/** Reads one line of `postqueue -j`. Senders control its texts, so the caller must sanitize them. */
 export function readQueueLine(line: string): QueuedMessage {
   const {
     queue_id: queueId,
@@ -30,7 +30,7 @@ export function readQueueLine(line: string): QueuedMessage {
 
 const LOG_LINE = /^(\w{3} [ \d]\d \d\d:\d\d:\d\d) \S+ postfix\/([\w/-]+)\[\d+\]: ((?:([0-9A-Za-z]{12,30}): )?.*)$/;
 const DAY_MS = 86_400_000;
-/** Bounds the memory for a text that most messages match. */
+/** Limits memory use when the search text matches most messages. */
 const QUEUE_IDS_MAX = 10_000;
 
 /** Finds the lines of Postfix's log that belong to the messages which mention a text. It needs two passes. */

@@ -10,7 +10,7 @@ interface ApacheLines {
   readonly rule: readonly string[];
 }
 
-/** Renders what passes the requests of some sites to their own Apache. Without such a site, it renders nothing. */
+/** Renders the nginx directives that proxy requests to a site's Apache. They are empty if no site uses Apache. */
 export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces): ApacheLines {
   const proxied = sites.flatMap((site) => (site.apache === undefined ? [] : [{ name: keyOf(site), ...site.apache }]));
   if (proxied.length === 0) return { maps: [], rule: [] };

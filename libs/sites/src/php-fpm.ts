@@ -9,13 +9,13 @@ const REQUEST_SECONDS = 330;
 /** The directory with the socket `USER.sock` and the configuration `USER.conf` of each site's PHP-FPM. */
 export const poolsDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/pools`;
 
-/** The name of a site's Apache among the launcher's programs, and of its files. No user name has a dot. */
+/** Names a site's Apache and its files. The dot prevents a clash with a PHP-FPM, which is named after its user. */
 export const apacheNameOf = (user: string): string => `${user}.apache`;
 
 /** The directory with the sendmail program of the sites, and its socket. */
 export const mailDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/mail`;
 
-/** Perl is named, because `/run` allows no programs. Libraries such as Symfony Mailer insist on `-t`. */
+/** Calls Perl explicitly, because `/run` is mounted noexec. Libraries such as Symfony Mailer insist on `-t`. */
 export const sendmailCommandOf = (places: WebPlaces): string =>
   `/usr/bin/perl ${word(mailDirectoryOf(places))}/sendmail.pl -t -i`;
 

@@ -353,7 +353,7 @@ describe('grants', () => {
       const refused = problemOf(await webmaster.patch(`/sites/${own}`, { spec }));
       expect(refused).toMatchObject({
         code: 'forbidden',
-        detail: expect.stringContaining('A grant cannot change') as string,
+        detail: expect.stringContaining('Only an operator can change') as string,
       });
     }
     expect((await webmaster.post(`/sites/${own}/import/examine`, {})).status).toBe(403);

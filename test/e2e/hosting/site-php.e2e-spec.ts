@@ -150,7 +150,7 @@ describe('the PHP settings and limits of a site', () => {
     const { limits } = (await readSite()).spec;
     expect((await patch({ limits, phpSettings: { displayErrors: true } }, customer)).status).toBe(202);
     expect(problemOf(await patch({ limits: { cpuPercent: 0 } }, customer)).detail).toContain(
-      'cannot change the limits',
+      'Only an operator can change the limits',
     );
   });
 

@@ -28,7 +28,11 @@ export async function assertBelowDailyLimit(
 /** A restore ignores the quota and keeps the replaced files, so repeated restores could otherwise fill the store. */
 export function assertWithinQuota({ name, spec, status }: SiteView): void {
   if (spec.quotaBytes === 0 || (status.usedBytes ?? 0) <= spec.quotaBytes) return;
-  throw new DomainError('forbidden', `A grant cannot restore the files of ${name} while the site is over its quota.`, {
-    hint: 'Delete the directories html-before-… and restored-… of earlier restores, or ask an operator.',
-  });
+  throw new DomainError(
+    'forbidden',
+    `Only an operator can restore the files of ${name} while the site is over its quota.`,
+    {
+      hint: 'Delete the directories html-before-… and restored-… of earlier restores, or ask an operator.',
+    },
+  );
 }

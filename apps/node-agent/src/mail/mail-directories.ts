@@ -18,7 +18,8 @@ export async function prepareMailDirectories(places: MailPlaces, host: MailHost,
   const name = MAIL_QUEUE_OWNER;
   if (!(await host.accounts()).users.has(name)) await host.addUser({ name, uid, home: places.data });
   const { users, groups } = await host.accounts();
-  if (users.get(name) !== uid) throw new Error(`The user ${name} must have the id ${uid}.`);
+  if (users.get(name) !== uid)
+    throw new Error(`The user ${name} has another id than ${uid}, which owns the mail queue. Delete that user.`);
   const idOf = (ids: ReadonlyMap<string, number>, account: string): number => {
     const id = ids.get(account);
     if (id === undefined) throw new Error(`The account ${account} does not exist. Install its package again.`);

@@ -27,11 +27,11 @@ export class SiteSteps {
   ) {}
 
   /** Applies all steps now. Returns the error of each site whose step failed, by site id. */
-  async do(planned: readonly PlannedStep[], done: string[]): Promise<ReadonlyMap<string, string>> {
+  async applyAll(planned: readonly PlannedStep[], done: string[]): Promise<ReadonlyMap<string, string>> {
     const faults = new Map<string, string>();
     for (const step of planned) {
       try {
-        await this.doOne(step);
+        await this.applyOne(step);
         done.push(renderSiteStep(step));
       } catch (error) {
         if (!('siteId' in step)) throw error;
@@ -60,7 +60,7 @@ export class SiteSteps {
       if (clock.monotonicMs() > untilMs) break;
       count += 1;
       try {
-        await this.doOne(step);
+        await this.applyOne(step);
         if (step.kind === 'remove-user') removed.add(step.name);
         if (step.kind === 'make-folder') this.prepared.add(step.name);
       } catch (error) {
@@ -73,7 +73,7 @@ export class SiteSteps {
     return failures;
   }
 
-  private doOne(step: PlannedStep): Promise<void> {
+  private applyOne(step: PlannedStep): Promise<void> {
     const { port } = this;
     switch (step.kind) {
       case 'set-link':

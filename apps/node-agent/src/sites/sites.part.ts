@@ -257,7 +257,7 @@ export class SitesPart implements MachinePart {
     const reachable = served.filter(({ id, store }) => !plan.faults.has(id) && !troubles.has(store));
     const homeless = await this.outside.ensure(reachable, steps);
     await this.refreshCache([...plan.movedTo].filter((store) => !troubles.has(store)));
-    const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.do(plan.links, steps))]);
+    const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.applyAll(plan.links, steps))]);
     const certificateFaults = await this.certificates.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     await this.htaccess.setSites(served, readable);
@@ -291,7 +291,7 @@ export class SitesPart implements MachinePart {
       ...(await this.endWriters(quiet, this.usersWithout(served))),
       ...(await this.flush(quiet.filter(({ store, state }) => state === 'paused' && !troubles.has(store)))),
     ]);
-    await this.steps.do(plan.removals.filter(isAboutLinks), steps);
+    await this.steps.applyAll(plan.removals.filter(isAboutLinks), steps);
     const ready = served.filter(({ id, store }) => !faults.has(id) && !troubles.has(store));
     this.steps.postpone([
       ...ready.flatMap((site) => this.temporary(site)),
@@ -429,7 +429,7 @@ export class SitesPart implements MachinePart {
       await servers.stop();
       await this.options.waitingRoom.keep([]);
       await this.endWriters([], [...this.made().values()]);
-      await this.steps.do((await this.plan([], await port.accounts())).removals, steps);
+      await this.steps.applyAll((await this.plan([], await port.accounts())).removals, steps);
       await this.certificates.clear();
       await this.pools.keep(new Set());
       await this.limits.apply([]);

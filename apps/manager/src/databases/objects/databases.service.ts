@@ -105,7 +105,7 @@ export class Databases extends SiteObjects<Database> {
 function assertMaySetQuota(actor: Actor, { spec }: ObjectPatch, otherwise: number): void {
   const { quotaMegabytes = otherwise }: Partial<DatabaseSpec> = spec ?? {};
   if (quotaMegabytes === otherwise || actor.scopes.has('sites:write')) return;
-  throw new DomainError('forbidden', 'A grant cannot change the quota of a database.', ASK_AN_OPERATOR);
+  throw new DomainError('forbidden', 'Only an operator can change the quota of a database.', ASK_AN_OPERATOR);
 }
 
 /** `pointer` is the field in which the user must name a service if there are several. */

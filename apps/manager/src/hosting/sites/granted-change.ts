@@ -20,10 +20,14 @@ export function assertNoSharedSettings(
 ): void {
   if (actor.scopes.has('sites:write')) return;
   if (!isDeepStrictEqual(mergePhpSpec(site, spec).limits, site.limits))
-    throw new DomainError('forbidden', `A grant cannot change the limits of ${site.name}.`, ASK_AN_OPERATOR);
+    throw new DomainError('forbidden', `Only an operator can change the limits of ${site.name}.`, ASK_AN_OPERATOR);
   const field = (Object.keys(SHARED) as Shared[]).find((name) => spec[name] !== undefined && spec[name] !== site[name]);
   if (field === undefined) return;
-  throw new DomainError('forbidden', `A grant cannot change the ${SHARED[field]} of ${site.name}.`, ASK_AN_OPERATOR);
+  throw new DomainError(
+    'forbidden',
+    `Only an operator can change the ${SHARED[field]} of ${site.name}.`,
+    ASK_AN_OPERATOR,
+  );
 }
 
 /** Stores are the provider's business, and a customer cannot see them. */
@@ -36,12 +40,12 @@ export const isStoppedByOperator = ({ state, stoppedByGrant }: Pick<SiteEntity, 
 
 /**
  * Keeps a user who only has a grant on the site from undoing or bypassing an operator's suspension. `action` is
- * inserted into the error message after the words "a grant cannot".
+ * inserted into the error message after the words "only an operator can".
  */
 export function assertNotStoppedByOperator(actor: Actor, site: SiteEntity, action: string): void {
   if (actor.scopes.has('sites:write') || !isStoppedByOperator(site)) return;
   const stopped = site.state === 'archived' ? 'deleted' : 'suspended';
-  const message = `An operator ${stopped} ${site.name}, so a grant cannot ${action}.`;
+  const message = `An operator ${stopped} ${site.name}, so only an operator can ${action}.`;
   throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
 }
 

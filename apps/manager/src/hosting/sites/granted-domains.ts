@@ -112,4 +112,8 @@ const describeRival = ({ role }: Actor, { name }: Claim): string =>
   `another site uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
 
 const refusal = (verb: string, domain: string, reason: string): DomainError =>
-  new DomainError('forbidden', `A grant cannot ${verb} ${shownDomain(domain)}, because ${reason}.`, ASK_AN_OPERATOR);
+  new DomainError(
+    'forbidden',
+    `Only an operator can ${verb} ${shownDomain(domain)}, because ${reason}.`,
+    ASK_AN_OPERATOR,
+  );

@@ -93,5 +93,5 @@ export class MailDomains extends NamedByAddress<MailDomain> {
 /** A customer could otherwise enter any domain, and would get the mail that other customers send to it. */
 function assertIsOperator({ scopes }: Actor): void {
   if (!scopes.has('sites:write'))
-    throw new DomainError('forbidden', 'A grant cannot add, change or delete mail domains.', ASK_AN_OPERATOR);
+    throw new DomainError('forbidden', 'Only an operator can add, change or delete mail domains.', ASK_AN_OPERATOR);
 }
