@@ -20,7 +20,7 @@ const fromGuide = (words: string): string =>
   guideCommand('rolling.md', `directorate rolling ${words}`, { 'web-1': 'node-1', 'web-2': 'node-2' });
 
 async function logInAdmin({ manager }: Installation): Promise<Admin> {
-  const [token = ''] = /dt_\S+/.exec(await manager.run('directorate-manager token rolling')) ?? [];
+  const [token = ''] = /dt_[\w-]+/.exec(await manager.run('directorate-manager token rolling')) ?? [];
   const cli = makeCliArgv(PROJECT, { address: QUORUM_IP, token, caFile: manager.file(CA_FILE) });
   return (line) => mustRun(visitor, toShellArgv(line, cli), { timeoutMs: RUN_LIMIT_MS });
 }
