@@ -76,13 +76,21 @@ describe('redundancy in the panel', () => {
 
   it('creates a group after its preflight, but not with an address that another host has', async () => {
     for (const node of [regular, standby]) node.strangers.set('10.77.0.99', '02:00:00:00:00:99');
+    const since = new Date().toISOString();
+    const services = ['dovecot', 'postfix'].map((name) => ({ name, state: 'stopped' as const, detail: '', since }));
+    regular.more = { services };
+    await expect
+      .poll(async () => (await (await manager.logIn()).get('/nodes')).text, { interval: 500 })
+      .toContain('dovecot');
+    await page.reload();
     await open('Set up a redundancy group');
     await press('Add group');
     await dialog().getByLabel('Group name').fill('office');
     await dialog().getByLabel(/^Name/).fill('mail');
     await dialog().getByLabel('Regular node').selectOption({ label: 'node-1' });
     await dialog().getByLabel('Alias addresses').fill('10.77.0.99');
-    await dialog().getByLabel('Services').fill('postfix');
+    await dialog().getByRole('checkbox', { name: 'postfix' }).check();
+    expect(await dialog().getByLabel('Services').inputValue()).toBe('postfix');
     await dialog()
       .getByRole('combobox', { name: /^Check/ })
       .selectOption('smtp');

@@ -5,7 +5,7 @@ import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
 import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT, STANDBY_DATA_PATH } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, createProbeTools, type Host, ProcessTree, SpawnRunner } from '#libs/host';
+import { BackgroundProcesses, createProbeTools, type Host, InstalledUnits, ProcessTree, SpawnRunner } from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
@@ -55,6 +55,7 @@ import { Reporter } from './reports/reporter.js';
 import { ServiceCatalogue } from './services/service-catalogue.js';
 import { ServiceRecords } from './services/service-records.js';
 import { ServiceSupervisor, type ServiceStatus } from './services/service-supervisor.js';
+import { UnitServices } from './services/unit-services.js';
 import { WordpressInstaller } from './sites/wordpress/wordpress-installer.js';
 import { HostMonitorsPart } from './sms/host-monitors.part.js';
 import { composeBackups } from './storage/backup/compose-backups.js';
@@ -303,6 +304,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
   const services = new ServiceSupervisor({
     catalogue,
     records: serviceRecords,
+    units: new UnitServices(new InstalledUnits(host.commands), serviceRecords),
     processes: new BackgroundProcesses(),
     findTree: (process) => ProcessTree.find(process),
     clock,

@@ -7,6 +7,7 @@ import { CHECK_KINDS } from '../../load-balancing/checks/checks.js';
 import { texts } from '../../texts/index.js';
 import { Choice, Ticks } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { CatalogueTicks } from './catalogue-ticks.js';
 import { type GroupDraft, type IdentityDraft, type IdentityTextField, NEW_IDENTITY } from './group-draft.js';
 
 const t = texts.redundancyGroups;
@@ -66,6 +67,7 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
         )}
       </div>
       <div className="stack below">
+        <CatalogueTicks nodeId={identity.nodeId} value={identity.services} onChange={(services) => set({ services })} />
         {identity.check !== null && (
           <CheckForm
             draft={identity.check}

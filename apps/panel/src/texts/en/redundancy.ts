@@ -263,6 +263,8 @@ export const redundancy = {
     addressesHelp: 'Unused addresses that clients will connect to. They move with the identity on failover.',
     services: 'Services',
     servicesHelp: 'Names from the nodes’ service catalogues.',
+    catalogueOf: (node: string) => `Catalogue of ${node}`,
+    catalogueHelp: 'Select the services in the order in which they must start.',
     directories: 'Directories',
     directoriesHelp:
       'Directory names from the nodes’ catalogues. The holder’s files overwrite those on the other nodes.',
