@@ -355,6 +355,16 @@ describe('redundancy in the panel', () => {
     await submit('Keep both changes');
     await page.getByText('Automatic', { exact: true }).waitFor();
     expect((await other.get('/manager-pair')).body).toMatchObject({ spec: { stableSeconds: 600 } });
+    for (const [index, node] of [regular, standby].entries()) {
+      const settings = [
+        { name: 'DIRECTORATE_API_PORT', digest: 'same' },
+        { name: 'DIRECTORATE_SESSION_HOURS', digest: String(index) },
+      ];
+      node.more = { managerPair: { keptCopies: [], version: `0.3.${index}`, settings } };
+    }
+    await page.getByRole('row', { name: /^node-2 .* 0\.3\.1/ }).waitFor();
+    await page.getByText('The managers run the releases 0.3.0 and 0.3.1.').waitFor();
+    await page.getByText('differ in DIRECTORATE_SESSION_HOURS. Make').waitFor();
     await expectFit(page, 'manager-pair');
     await press('Remove');
     await submit('Remove');

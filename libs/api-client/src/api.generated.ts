@@ -5605,6 +5605,8 @@ export interface components {
             trouble: string | null;
             /** @description Paths on the node of the database copies that were saved before each rewind, newest first. */
             keptCopies: string[];
+            /** @description The release of the node's manager. Null if the node or its manager does not answer. */
+            version: string | null;
             nodeId: string;
             name: string;
         };
@@ -5618,6 +5620,8 @@ export interface components {
             roleId: string | null;
             /** @description The two nodes, the primary first. */
             members: components["schemas"]["ManagerPairMember"][];
+            /** @description How the two managers differ in their releases and settings. Absent if there is no pair. */
+            differences?: string[];
         };
         ManagerPairView: {
             /** @description The revision of the cluster. */

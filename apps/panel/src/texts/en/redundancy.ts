@@ -216,6 +216,7 @@ export const redundancy = {
     memberStates: { active: 'Active', ready: 'Ready', 'not-ready': 'Not ready', silent: 'Not reporting' },
     node: 'Node',
     now: 'State',
+    release: 'Release',
     kept: 'Databases kept for review',
     toRole: 'Hand over or fail back the manager',
     setUp: 'Set up a pair',
