@@ -10302,6 +10302,11 @@ export interface components {
              *     ids of other routers on the segment.
              */
             failover?: components["schemas"]["FailoverSpec"] | null;
+            /**
+             * @description True takes every service off the directors. False brings back those that are enabled. It can only be set
+             *     cluster-wide.
+             */
+            isBalancingStopped?: boolean | null;
         };
         PatchDirectorSettings: {
             spec: components["schemas"]["DirectorSettingsChange"];
@@ -13252,6 +13257,7 @@ export interface components {
                 /** @default null */
                 udpSeconds?: number | null;
             };
+            isBalancingStopped?: boolean;
             sync?: {
                 /** @enum {string} */
                 state: "master" | "backup";

@@ -19,6 +19,7 @@ const SETTINGS: readonly Column<Schemas['KernelSettingView']>[] = [
 
 interface SetOptions extends ControlledOptions {
   readonly node?: string;
+  readonly balancing?: 'on' | 'off';
   readonly tcpTimeout?: number;
   readonly tcpFinTimeout?: number;
   readonly udpTimeout?: number;
@@ -48,6 +49,7 @@ export function addDirectorSettings(program: Command, sessionOf: SessionOf): voi
   asControlledChange(noun.command('update'))
     .description('change director settings; omitted settings are kept')
     .option('--node <name>', 'change only this director')
+    .addOption(new Option('--balancing <on|off>', 'start or stop the balancing of all services').choices(['on', 'off']))
     .option('--tcp-timeout <seconds>', 'idle timeout of TCP connections', wholeNumber)
     .option('--tcp-fin-timeout <seconds>', 'idle timeout of TCP connections after a FIN', wholeNumber)
     .option('--udp-timeout <seconds>', 'idle timeout of UDP flows', wholeNumber)
@@ -109,7 +111,7 @@ async function settingsOf(session: Session, node: string | undefined) {
 }
 
 function changeOf(options: SetOptions): Schemas['DirectorSettingsChange'] {
-  const { tcpTimeout, tcpFinTimeout, udpTimeout, kernel, sync } = options;
+  const { tcpTimeout, tcpFinTimeout, udpTimeout, kernel, sync, balancing } = options;
   const failover = failoverOf(options);
   const timeouts = {
     ...(tcpTimeout === undefined ? {} : { tcpSeconds: tcpTimeout }),
@@ -117,6 +119,7 @@ function changeOf(options: SetOptions): Schemas['DirectorSettingsChange'] {
     ...(udpTimeout === undefined ? {} : { udpSeconds: udpTimeout }),
   };
   return {
+    ...(balancing === undefined ? {} : { isBalancingStopped: balancing === 'off' }),
     ...(Object.keys(timeouts).length === 0 ? {} : { timeouts }),
     ...(kernel === undefined ? {} : { kernel: Object.fromEntries(kernel.map(kernelOf)) }),
     ...(Object.keys(failover).length === 0 ? {} : { failover }),

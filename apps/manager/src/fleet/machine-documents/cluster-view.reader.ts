@@ -79,7 +79,7 @@ export class ClusterViewReader {
       pins: (await this.sections.pins?.(tx)) ?? [],
       sections: await this.sectionsOfMachines(tx, context, isPublished),
     };
-    return this.derivations.reduce((view, derive) => derive(view), stored);
+    return this.derivations.reduce((view, derive) => derive(view), applyBalancingSwitch(stored));
   }
 
   private async sectionsOfMachines(
@@ -101,6 +101,11 @@ export class ClusterViewReader {
     return read(tx);
   }
 }
+
+const applyBalancingSwitch = (view: ClusterView): ClusterView =>
+  view.settings.cluster.isBalancingStopped === true
+    ? { ...view, virtualServices: view.virtualServices.map((service) => ({ ...service, isEnabled: false })) }
+    : view;
 
 const viewOf = ({ id, name, roles, addresses, agentPort, isInMaintenance, facts }: Machine): ViewedMachine => ({
   id,

@@ -22,7 +22,13 @@ export interface DirectorSettingsLayer {
   readonly kernel?: Readonly<Record<string, string>> | undefined;
   /** Only set at cluster level, because all directors must agree. */
   readonly failover?: Partial<FailoverSettings> | undefined;
+  /** Only set at cluster level. While it is true, every service is treated as disabled. */
+  readonly isBalancingStopped?: boolean | undefined;
 }
+
+/** `isBalancingStopped` as an SQL condition. */
+export const IS_BALANCING_STOPPED = `EXISTS (SELECT FROM director_settings
+  WHERE machine_id IS NULL AND settings @> '{"isBalancingStopped": true}')`;
 
 export interface SettingsLayers {
   readonly cluster: DirectorSettingsLayer;

@@ -1,5 +1,5 @@
-import { ApiProperty } from '@nestjs/swagger';
-import { IsDefined, IsObject, ValidateNested } from 'class-validator';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsBoolean, IsDefined, IsObject, ValidateNested } from 'class-validator';
 import { Type } from 'class-transformer';
 import type { DirectorSettings } from '#libs/contracts';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
@@ -42,6 +42,15 @@ export class DirectorSettingsChange {
   @Nullable()
   @FollowsSchema('FailoverSpec', failoverChange)
   failover?: FailoverChange | null;
+
+  /**
+   * True takes every service off the directors. False brings back those that are enabled. It can only be set
+   * cluster-wide.
+   */
+  @ApiPropertyOptional({ type: 'boolean', nullable: true })
+  @Nullable()
+  @IsBoolean()
+  isBalancingStopped?: boolean | null;
 }
 
 export class PatchDirectorSettings {

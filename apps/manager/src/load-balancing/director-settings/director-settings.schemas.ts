@@ -43,6 +43,7 @@ named(
   'DirectorSettingsLayer',
   z.strictObject({
     timeouts: connectionTimeouts.partial().optional(),
+    isBalancingStopped: z.boolean().optional(),
     sync: z.array(syncDaemon).optional(),
     kernel: kernel.unwrap().optional(),
     failover: z.strictObject(failover).partial().optional(),
