@@ -372,6 +372,25 @@ describe('redundancy in the panel', () => {
   });
 });
 
+it('sets up quotas on an external NFS server, and shows why they cannot be set', async () => {
+  await manager.query(`UPDATE machine SET roles = '{app-server}' WHERE id = '${witness.machine.id}'`);
+  const spec = { kind: 'external', servers: ['10.77.0.40'], path: '/www' };
+  await (await manager.logIn()).post('/stores', { name: 'nas', spec });
+  await page.goto('/panel/storage');
+  await press('Actions: nas');
+  await page.getByRole('menuitem', { name: 'Set up quotas' }).press('Enter');
+  await dialog().getByLabel('Quota path').fill('/export/www');
+  await expectFit(page, 'store-quotas-dialog');
+  await submit('Save');
+  await expect.poll(() => witness.state?.sections?.externalQuotas).toMatchObject([{ path: '/export/www' }]);
+  const id = witness.state?.sections?.externalQuotas?.[0]?.id ?? '';
+  const detail = 'The NFS server refuses to set quotas.';
+  const empty = { totalBytes: null, freeBytes: null, folders: [], archives: [] };
+  witness.more = { stores: [{ id, state: 'failed', detail, since: new Date().toISOString(), ...empty }] };
+  await page.getByText(detail, { exact: true }).waitFor();
+  await expectFit(page, 'store-quotas');
+});
+
 it('shows a bond that has lost a link on the page of its node, and as an alarm', async () => {
   const port = { mac: '02:00:00:00:00:01', hasLink: true, bond: null };
   const ports = [

@@ -6936,6 +6936,7 @@ export interface components {
             device: string | null;
             servers: string[] | null;
             path: string | null;
+            quotaPath: string | null;
             nfsVersion: components["schemas"]["NfsVersion"] | null;
             /** @description The number by which NFS clients recognise the file system. It never changes. */
             fsid: number | null;
@@ -6982,6 +6983,10 @@ export interface components {
             /** @description The id of the store's writer role, for a handover, a lock or a drill. */
             roleId: string;
         };
+        StoreQuotasView: {
+            state: components["schemas"]["StoreState"];
+            reason: string;
+        };
         /** @enum {string} */
         StoreMountState: "mounted" | "waiting" | "hung" | "stale" | "failed" | "unknown";
         StoreMountView: {
@@ -7009,6 +7014,8 @@ export interface components {
             /** @description The status of the store's backups. Null if its node makes none. */
             backup: components["schemas"]["StoreBackupView"] | null;
             replica: components["schemas"]["StoreReplicaView"] | null;
+            /** @description Whether the quotas are set on the external NFS server. Null if the store has no `quotaPath`. */
+            quotas: components["schemas"]["StoreQuotasView"] | null;
             /** @description The state of the mount on each node that serves sites. */
             mounts: components["schemas"]["StoreMountView"][];
             /** @description The number of sites on the store, including archived ones. */
@@ -7074,6 +7081,12 @@ export interface components {
              * @example /export/sites
              */
             path?: string | null;
+            /**
+             * @description For an external store: its directory on the NFS server itself. If it is set, the quotas of the store's sites are set
+             *     through the server's rpc.rquotad.
+             * @example /export/sites
+             */
+            quotaPath?: string | null;
             /** @description For an external store: the NFS version. The default is 4.2. */
             nfsVersion?: components["schemas"]["NfsVersion"] | null;
             /**

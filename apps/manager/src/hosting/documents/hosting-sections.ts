@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net';
 import {
   type DocumentSections,
+  type ExternalQuotas,
   type KeptStore,
   MAIL_QUEUE_OWNER,
   type MountedStore,
@@ -60,6 +61,7 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
   const { stores, machines } = view;
   if (stores.length === 0) return new Map();
   const served = servedSites(view);
+  const [quotaNodeId, externalQuotas] = [chooseQuotaNode(machines)?.id, listExternalQuotas(view)];
   return new Map(
     machines.map((machine): [string, DocumentSections] => {
       const kept = stores.filter((store) => store.kind === 'machine' && isOn(store, machine.id));
@@ -76,11 +78,27 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
           ...(isServer ? { sites: sitesSectionOf(machine, served, view) } : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
+          ...(machine.id === quotaNodeId && externalQuotas.length > 0 ? { externalQuotas } : {}),
         },
       ];
     }),
   );
 }
+
+/** Only one node sets the quotas, because two nodes with different revisions would undo each other's work. */
+function chooseQuotaNode(machines: readonly ViewedMachine[]): ViewedMachine | undefined {
+  const servers = machines.filter(({ roles }) => roles.includes('app-server'));
+  const able = servers.filter(({ sections }) => sections?.includes('externalQuotas'));
+  // If all agents are too old, the status of the first node says so.
+  return able.find(({ isInMaintenance }) => !isInMaintenance) ?? able[0] ?? servers[0];
+}
+
+const listExternalQuotas = ({ stores, sites }: HostingView): ExternalQuotas[] =>
+  stores.flatMap(({ id, name, servers, quotaPath: path }) => {
+    if (!path || !servers) return [];
+    const folders = sites.filter(({ storeId, state }) => storeId === id && state !== 'archived').map(siteDirectory);
+    return [{ id, name, servers, path, folders }];
+  });
 
 function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: HostingView): SitesSection {
   const { stores, machines, borrowed, mailRelay } = view;
