@@ -331,6 +331,19 @@ describe('redundancy in the panel', () => {
     await page.goto('/panel/redundancy/groups');
   });
 
+  it('gives an identity a store', async () => {
+    await press('Add group');
+    await dialog().getByLabel('Group name').fill('phones');
+    await dialog().getByLabel(/^Name/).fill('phone');
+    await dialog().getByLabel('Regular node').selectOption({ label: 'node-2' });
+    await dialog().getByLabel('Alias addresses').fill('10.77.0.51');
+    await dialog().getByLabel('Store').selectOption('main');
+    await dialog().getByRole('checkbox', { name: 'node-3' }).check();
+    await takePicture(page, 'redundancy-group-store');
+    await submit('Save');
+    await page.getByRole('row', { name: /^phone .* main/ }).waitFor();
+  });
+
   it('examines two nodes for a manager pair, then orders, changes and cancels the pair', async () => {
     const fit = { obstacles: [], manager: null, postgres: '15', freeBytes: 1e12 };
     regular.results.set('manager-pair.examine', fit);

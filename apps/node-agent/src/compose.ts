@@ -332,6 +332,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     catalogue,
     document: () => documents.current(),
     storeDriver: storage.driver,
+    storeStates: storage.states,
     databaseDriver: databases.part.driver,
     mailDriver: mail.part.driver,
     member: () => identity.member(),

@@ -8897,6 +8897,8 @@ export interface components {
             /** @description The identity's regular (primary) node. */
             nodeId: string;
             services: string[];
+            /** @description Absent if the identity uses no store. */
+            store?: string;
             /** @description Absent if no data is copied. */
             directories?: string[];
         };
@@ -9022,6 +9024,8 @@ export interface components {
             health?: components["schemas"]["IdentityHealthSpec"];
             /** @description The identity's regular (primary) node, which holds it in normal operation. */
             nodeId: string;
+            /** @description The name of a store for the services' data. Every node that may hold the identity mounts it at /srv/stores/NAME. */
+            store?: string;
         };
         RedundancyGroupSpecPatch: {
             /** @default  */

@@ -138,6 +138,9 @@ export const observedReplica = z.object({
   makesBackups: z.boolean().optional(),
 });
 
+/** The store on which the services of an identity keep their data. */
+export const identityStore = z.object({ roleId: id, store: directoryName });
+
 /** A store that this node mounts at `/srv/stores/<name>`. */
 export const mountedStore = z.object({
   id,

@@ -14,6 +14,7 @@ import type { ServiceStatus, ServiceSupervisor } from '../services/service-super
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
+import type { StoreStates } from '../storage/store-states.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
 import { describeLostMajority } from './arbiter/lost-majority.js';
 import { InstalledEtcd } from './arbiter/installed-etcd.js';
@@ -42,6 +43,7 @@ export interface RedundancyContext {
   readonly member: () => Membership | null;
   readonly managerPair: ManagerPair;
   readonly storeDriver: RoleDriver;
+  readonly storeStates: StoreStates;
   readonly databaseDriver: RoleDriver;
   readonly mailDriver: RoleDriver;
   readonly services: ServiceSupervisor;
@@ -129,6 +131,10 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   });
   const identities: IdentityDriver = new IdentityDriver({
     copies: standbyData,
+    stores: {
+      states: context.storeStates,
+      nameFor: (id) => context.document()?.sections?.identityStores?.find(({ roleId }) => roleId === id)?.store,
+    },
     services,
     checks: new IdentityChecks(context),
     clock,

@@ -21,6 +21,7 @@ import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../move-rec
 import type { SiteEntity } from '../sites/site.entity.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
+import type { StoreUser } from '../stores/store-users.js';
 import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
 
 /** The directory of a purged site, which may still exist on its store. */
@@ -43,6 +44,7 @@ export type DocumentSite = SiteEntity & { ownedFields?: Partial<ServedSite> };
 /** All desired state of hosting. */
 export interface HostingView {
   readonly stores: readonly StoreEntity[];
+  readonly users?: readonly StoreUser[];
   readonly sites: readonly DocumentSite[];
   readonly purged: readonly PurgedDirectory[];
   readonly machines: readonly ViewedMachine[];
@@ -65,6 +67,7 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
   return new Map(
     machines.map((machine): [string, DocumentSections] => {
       const kept = stores.filter((store) => store.kind === 'machine' && isOn(store, machine.id));
+      const used = stores.filter((store) => usesStore(machine, store, view));
       const isServer = machine.roles.includes('app-server');
       const [copies, outsideCopies] = [siteCopies(machine, view), copiesOutside(machine, view)];
       return [
@@ -73,8 +76,8 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
           ...(kept.length === 0
             ? {}
             : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, machine, view), store)) }),
-          ...replicaSection(machine, kept, machines),
-          ...(isServer ? { mounts: stores.flatMap((store) => mountedStore(store, machine, view)) } : {}),
+          ...replicaSection(machine, kept, machines, used),
+          ...(used.length > 0 ? { mounts: used.flatMap((store) => mountedStore(store, machine, view)) } : {}),
           ...(isServer ? { sites: sitesSectionOf(machine, served, view) } : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
@@ -111,12 +114,17 @@ function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: Host
   return { ...section, peerAddresses };
 }
 
+const usesStore = ({ id, roles }: ViewedMachine, { name }: StoreEntity, { users = [] }: HostingView): boolean =>
+  roles.includes('app-server') || users.some(({ nodeId, store }) => nodeId === id && store === name);
+
 function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): KeptStore {
   const { sites, purged, machines, borrowed, moving = NO_MOVES } = view;
   const { id, name, fsid, device, sizeBytes } = store;
   const clients = machines
-    .filter((machine) => !isOn(store, machine.id) || mountsOwnExport(machine, store))
-    .filter(({ roles }) => roles.includes('app-server') || roles.includes('storage'))
+    .filter(
+      (machine) => !isOn(store, machine.id) || (usesStore(machine, store, view) && mountsOwnExport(machine, store)),
+    )
+    .filter((machine) => usesStore(machine, store, view) || machine.roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
   const released = moving.copies.filter(({ state }) => state === 'released');
   const gone = [...purged, ...released]

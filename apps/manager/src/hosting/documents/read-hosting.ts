@@ -7,6 +7,7 @@ import { readMailService, toOwnRelay } from '../mail-record/mail-service.entity.
 import { readThumbprint } from '../https-record/read-certificates.js';
 import { readCopies, readOpenMoves } from '../move-record/site-move.repository.js';
 import { StoreEntity } from '../stores/store.entity.js';
+import type { StoreUsers } from '../stores/store-users.js';
 import type { PurgedDirectory } from './hosting-sections.js';
 import { listMovingAddresses } from './moving-addresses.js';
 import { reuseOrBuildSections } from './reused-sections.js';
@@ -20,6 +21,7 @@ export async function readHosting(
   tx: EntityManager,
   { machines, virtualIps, quorumIp }: SectionContext,
   snapshots: SiteSnapshots,
+  users: StoreUsers,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
   const stores = await readEntities(tx, StoreEntity, 'ORDER BY id');
   if (stores.length === 0) return new Map();
@@ -37,6 +39,7 @@ export async function readHosting(
     mailRelay: mail === undefined ? relay && toServedRelay(relay) : toOwnRelay(mail),
     mailQueue: mail && { storeId: mail.store, uid: mail.queueUid },
     stores,
+    users: await users.read(tx),
     sites,
     purged,
     machines,

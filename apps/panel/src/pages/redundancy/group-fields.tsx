@@ -1,6 +1,7 @@
 import { Button, Checkbox } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
+import { storesQuery } from '../../api/hosting.js';
 import { nodesQuery } from '../../api/machines.js';
 import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { CHECK_KINDS } from '../../load-balancing/checks/checks.js';
@@ -35,6 +36,7 @@ function useNodeOptions(chosen: readonly string[]): (readonly [id: string, name:
 
 function IdentityFields({ draft: { identities }, change, identity, place }: IdentityProps): ReactElement {
   const nodes = useNodeOptions([identity.nodeId]);
+  const stores = (useQuery(storesQuery).data?.items ?? []).map(({ name }) => [name, name] as const);
   const set = (part: Partial<IdentityDraft>): void =>
     change({ identities: identities.map((one, at) => (at === place ? { ...one, ...part } : one)) });
   const health = `/spec/identities/${place}/health`;
@@ -61,6 +63,9 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
             max={1440}
             {...field('syncMinutes')}
           />
+        )}
+        {stores.length > 0 && (
+          <Choice label={t.store} help={t.storeHelp} options={[['', t.noStore], ...stores]} {...field('store')} />
         )}
         {identities.length > 1 && (
           <TextField label={t.priority} help={t.priorityHelp} type="number" min={0} max={1000} {...field('priority')} />

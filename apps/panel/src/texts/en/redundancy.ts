@@ -271,6 +271,9 @@ export const redundancy = {
       'Directory names from the nodes’ catalogues. The holder’s files overwrite those on the other nodes.',
     syncMinutes: 'Copy every (minutes)',
     syncMinutesHelp: 'The default is 15 minutes.',
+    store: 'Store',
+    noStore: 'No store',
+    storeHelp: 'Shared storage for the data of the services. The nodes mount it under /srv/stores.',
     copies: {
       title: (identity: string) => `Data of ${identity}`,
       node: 'Node',
