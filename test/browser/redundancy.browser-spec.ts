@@ -173,6 +173,25 @@ describe('redundancy in the panel', () => {
     await expectFit(page, 'redundancy-two-machines');
   });
 
+  it('explains the risk of the tie-breaker, and turns it on and off', async () => {
+    await press('Set: Tie-breaker');
+    await dialog().getByText('If both nodes reach the router but not each other').waitFor();
+    await dialog().getByLabel('Address of the router').fill('192.0.2.1');
+    await dialog().getByLabel('I accept the risk').check();
+    await expectFit(page, 'redundancy-tie-breaker-dialog');
+    await submit('Save');
+    await expect
+      .poll(() => standby.state?.sections?.partnership?.routerAddress, { timeout: PATIENCE_MS })
+      .toBe('192.0.2.1');
+    await page.getByText('Warning: if both nodes reach the router 192.0.2.1').waitFor();
+    await expectFit(page, 'redundancy-tie-breaker');
+    await press('Turn off: Tie-breaker');
+    await submit('Turn off');
+    await expect
+      .poll(() => standby.state?.sections?.partnership?.routerAddress, { timeout: PATIENCE_MS })
+      .toBeUndefined();
+  });
+
   it('lets the last voter continue after a confirmation, and adds a witness later', async () => {
     [regular.isSilent, standby.voting] = [true, { hasQuorum: false }];
     await page.getByRole('button', { name: 'Continue with node-2 alone' }).press('Enter', { timeout: 2 * PATIENCE_MS });

@@ -331,6 +331,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     random,
     catalogue,
     document: () => documents.current(),
+    watchdogPath: config.watchdogPath,
     storeDriver: storage.driver,
     storeStates: storage.states,
     databaseDriver: databases.part.driver,

@@ -10374,10 +10374,21 @@ export interface components {
             weekday: "sunday" | "monday" | "tuesday" | "wednesday" | "thursday" | "friday" | "saturday";
             hourUtc: number;
         };
+        TieBreakerSpec: {
+            /**
+             * @description A router that answers the pings of both voters.
+             * @example 192.0.2.1
+             */
+            routerAddress: string;
+            /** @description Must be true. If both voters reach the router but not each other, both write, and the writes of one are lost. */
+            acceptsSplitBrain: boolean;
+        };
         RedundancySpecView: {
             /** @example 5 */
             outageToleranceSeconds: number;
             drill: components["schemas"]["DrillSchedule"] | null;
+            /** @description Absent while the tie-breaker is off. */
+            tieBreaker?: components["schemas"]["TieBreakerSpec"];
         };
         TakeoverTimeView: {
             /** @description A holder loses its roles after this long without contact: the outage tolerance minus two seconds. */
@@ -10543,6 +10554,8 @@ export interface components {
             outageToleranceSeconds?: number;
             /** @description The time of the weekly drill. If null, drills run only on request. */
             drill?: components["schemas"]["DrillSchedule"] | null;
+            /** @description Null turns the tie-breaker off. */
+            tieBreaker?: components["schemas"]["TieBreakerSpec"] | null;
         };
         PatchRedundancy: {
             spec: components["schemas"]["RedundancySpecPatch"];
@@ -10602,12 +10615,12 @@ export interface components {
             /** @description The user who ordered the move. Null if the move was automatic. */
             orderedBy: string | null;
             /**
-             * @description Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Three
-             *     values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), or
-             *     after an admin's `confirmation`. `unknown` means that the decision was not recorded.
+             * @description Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Four
+             *     values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), by
+             *     the `tie-breaker`, or after an admin's `confirmation`. `unknown` means that the decision was not recorded.
              * @enum {string}
              */
-            decidedBy: "voters" | "directors" | "casting-vote" | "fence" | "confirmation" | "unknown";
+            decidedBy: "voters" | "directors" | "casting-vote" | "fence" | "confirmation" | "tie-breaker" | "unknown";
             /**
              * @description The user who confirmed, shortly before the move, that the other voters were powered off. Null if nobody confirmed
              *     that, or if root gave the confirmation directly on the voter.
@@ -10904,6 +10917,8 @@ export interface components {
         StartHaRun: {
             /** @description How long a step may make no progress before the run stops. A new run has 1800. */
             timeoutSeconds?: number;
+            /** @description Lets a router decide between the two servers, in place of a witness. */
+            tieBreaker?: components["schemas"]["TieBreakerSpec"];
             /**
              * @description Free addresses in a network of both servers, in the order of `addressesNeeded`.
              * @example [

@@ -19,7 +19,7 @@
  * - regular, standby, survivor: the ranks of a role's candidates. The regular is the primary node. A survivor is
  *   the regular of another role, and takes this role as well when no standby is free.
  */
-export { electionSecondsFor, failoverSeconds, RESTART_SECONDS } from './decisions/lease-times.js';
+export { electionSecondsFor, failoverSeconds, RESTART_SECONDS, tieBreakerSeconds } from './decisions/lease-times.js';
 export { whatIf, type Fate, type Situation } from './decisions/what-if.js';
 export type { ElectorEvent, ElectorOptions } from './elector/options.js';
 export { RoleElector } from './elector/role-elector.js';

@@ -90,6 +90,8 @@ describe('two servers', { timeout: 600_000 }, () => {
       [`${ADDRESSES} --name server-1`, 'Two nodes would have the name server-1'],
       [`${ADDRESSES} --witness ${second.joinKey}`, 'must be different hosts'],
       [`${ADDRESSES} --store-device /dev/vdb`, 'in an image file'],
+      [`${ADDRESSES} --tie-breaker 10.77.0.254 --accept-split-brain`, 'either a witness or the tie-breaker'],
+      [`${ADDRESSES} --tie-breaker 10.77.0.80 --accept-split-brain`, 'Give the address of a router'],
     ] as const)
       expect(await enable(flags, 5)).toContain(words);
     const check = { check: 'kernel-modules', title: 'Kernel', measured: 'ip_vs is missing', fix: '' };
@@ -169,6 +171,15 @@ describe('two servers', { timeout: 600_000 }, () => {
     const before = await list('/revisions?limit=1');
     await enable(`${ADDRESSES} --skip-drill --wait 580`);
     expect(await list('/revisions?limit=1')).toEqual(before);
+  });
+
+  it('get a tie-breaker later, if its risk is accepted', async () => {
+    const line = 'ha enable --tie-breaker 10.77.0.254 --skip-drill --wait 580';
+    expect(await cli(line, 2)).toContain('both will write');
+    await cli(`${line} --accept-split-brain`);
+    expect((await admin.get('/redundancy')).body).toMatchObject({
+      spec: { tieBreaker: { routerAddress: '10.77.0.254' } },
+    });
   });
 
   it('get a replacement with the same name and address for a dead server', async () => {

@@ -111,6 +111,13 @@ const COMMANDS: Record<string, Command> = {
   },
   'others-off': ({ agents }, name) => agents.get(name)?.elector.releaseAbandonedRoles(),
   fence: ({ voters }, name) => voters?.fenced.add(name),
+  'tie-breaker': ({ voters }, address) => {
+    if (voters !== null) voters.routerAddress = address === 'none' ? undefined : address;
+  },
+  routerless: ({ voters }, names) => {
+    voters?.routerless.clear();
+    for (const name of names.split(',')) voters?.routerless.add(name);
+  },
   cable: (world, state) => (world.isCut = known({ cut: true, whole: false }, state)),
   confirm: ({ voters, agents }, name) => {
     const process = agents.get(name)?.process;

@@ -26,6 +26,7 @@ import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
+import { Watchdog } from './partnership/watchdog.js';
 import { askCandidate } from './roles/ask-candidate.js';
 import { GapMeter } from './roles/gap-meter.js';
 import type { RoleFilter } from './roles/hand-over-roles.js';
@@ -40,6 +41,7 @@ export interface RedundancyContext {
   readonly probe: CheckEngineOptions['probe'];
   readonly folder: StateDirectory;
   readonly bootId: string;
+  readonly watchdogPath: string;
   readonly member: () => Membership | null;
   readonly managerPair: ManagerPair;
   readonly storeDriver: RoleDriver;
@@ -82,11 +84,13 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   report(): Partial<MachineReport>;
 }
 
+const ping = async (dialer: Dialer, address: string): Promise<boolean> =>
+  (await dialer.ping({ address, port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 })) >= 0;
+
 function heartbeatWays({ dialer, member }: RedundancyContext): [ping: HeartbeatWay, ...HeartbeatWay[]] {
   const agents = new LoadClient(member, 3000);
-  const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
   return [
-    { kind: 'icmp', everyMs: 1000, probe: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
+    { kind: 'icmp', everyMs: 1000, probe: ({ address }) => ping(dialer, address) },
     SMPP_KEEPALIVE,
     // HTTP heartbeats are infrequent because each needs a TLS handshake.
     {
@@ -105,7 +109,16 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const readEtcdVersion = (): Promise<string | undefined> => etcd.readVersion();
   const arbiter = composeArbiter({ ...context, readEtcdVersion });
   const fences = new FenceWatch(host.commands, () => arbiter.voter.hearsOthers(), clock);
-  const partnership = new PartnershipPart({ voter: arbiter.voter, fences, leaseId: () => roles.leaseId(), clock, log });
+  const partnership = new PartnershipPart({
+    voter: arbiter.voter,
+    fences,
+    watchdog: new Watchdog(context.watchdogPath, log),
+    ping: (address) => ping(context.dialer, address).catch(() => false),
+    ownAddresses: context.ownAddresses,
+    leaseId: () => roles.leaseId(),
+    clock,
+    log,
+  });
   const gate = new KernelGate(host.network, context.device);
   const baseAddresses = (): OwnAddress[] =>
     context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));

@@ -206,7 +206,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
   },
   'role-quorum': {
     meaning:
-      'A voter is unreachable, or a fence device is failing. If the alarm is an error, quorum is lost: no majority of the voters responds.',
+      'A voter is unreachable, or a fence device or the tie-breaker is failing. If the alarm is an error, quorum is lost: no majority of the voters responds.',
     effect:
       'No effect while a majority of the voters works. Without a majority no writer role can fail over, and a holder keeps its role only while all other candidates confirm it (failsafe mode).',
     steps: [

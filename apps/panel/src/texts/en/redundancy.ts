@@ -45,6 +45,23 @@ export const redundancy = {
     minutes: (count: number) => (count < 60 ? `${count} minutes` : count === 60 ? '1 hour' : `${count / 60} hours`),
     reason: 'Reason',
   },
+  tieBreaker: {
+    title: 'Tie-breaker',
+    off: 'Off',
+    router: (address: string) => `Router ${address}`,
+    set: 'Set',
+    remove: 'Turn off',
+    about:
+      'When the nodes lose each other on every path, the node that still reaches the router takes over, after the outage tolerance plus about 80 seconds. A holder that is cut off stops its roles and resets itself by its watchdog.',
+    riskTitle: 'One failure looks the same as a dead node',
+    risk: 'If both nodes reach the router but not each other, for example because of a wrong firewall rule or VLAN, both will write (split brain). The writes of one node are then lost. A direct cable between the nodes makes this less likely.',
+    witness:
+      'A router answers both nodes, but a witness votes for only one. Any small third host removes this risk, and fails over within seconds.',
+    address: 'Address of the router',
+    addressHelp: 'It must answer the pings of both nodes, and must not run on either of them.',
+    accept: 'I accept the risk of a split brain',
+    removeWhy: 'Without a witness or a fence device, failover then waits for your confirmation.',
+  },
   twoMachines: {
     title: 'There is no witness',
     fenceOf: (node: string) => `Fence device of ${node}`,
@@ -54,7 +71,8 @@ export const redundancy = {
     setWhy: 'The other voter uses this device to power off this node before it takes over.',
     testWhy: 'The other voter logs in to the device and reads the power state. Nothing is powered off.',
     tested: (node: string) => `The device responded and reports that ${node} is on.`,
-    removeWhy: 'Without a witness or a fence device, failover from this node waits for your confirmation.',
+    removeWhy:
+      'Without a witness, a fence device or the tie-breaker, failover from this node waits for your confirmation.',
     kind: 'Type',
     kinds: {
       redfish: 'Management controller (Redfish)',
@@ -186,6 +204,7 @@ export const redundancy = {
     deciders: {
       voters: 'Voters',
       directors: 'Directors',
+      'tie-breaker': 'One voter, by the tie-breaker',
       'casting-vote': 'One voter, by its casting vote',
       fence: 'One voter, after fencing the other',
       confirmation: 'Confirmation by an admin',

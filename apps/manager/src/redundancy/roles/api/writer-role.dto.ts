@@ -193,9 +193,9 @@ export class RoleSwitchView {
   orderedBy!: string | null;
 
   /**
-   * Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Three
-   * values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), or
-   * after an admin's `confirmation`. `unknown` means that the decision was not recorded.
+   * Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Four
+   * values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), by
+   * the `tie-breaker`, or after an admin's `confirmation`. `unknown` means that the decision was not recorded.
    */
   @ApiProperty({ enum: ['voters', 'directors', ...LONE_GROUNDS, 'unknown'] })
   decidedBy!: 'voters' | 'directors' | LoneGround | 'unknown';
