@@ -28,6 +28,11 @@ async function submit(name: string): Promise<void> {
   await dialog().waitFor({ state: 'detached' });
 }
 
+const choose = async (name: string): Promise<void> => {
+  await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
+  await page.getByRole('menuitem', { name }).press('Enter');
+};
+
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
   manager = await TestManager.start(stores);
@@ -310,22 +315,10 @@ describe('redundancy in the panel', () => {
     for (const node of [regular, standby]) node.trouble = null;
   });
 
-  it('removes a group', async () => {
-    await open('Groups');
-    await press('Remove office');
-    await dialog().getByRole('textbox').fill('office');
-    await submit('Remove');
-    await page.getByText('No redundancy groups yet').waitFor();
-  });
-
-  it('adds a replica to a store after its preflight, shows the sync progress, and removes it', async () => {
+  it('adds a replica to a store after its preflight, and shows the sync progress', async () => {
     await manager.query(`UPDATE machine SET roles = '{storage}' WHERE name IN ('node-1', 'node-2')`);
     const admin = await manager.logIn();
     await admin.post('/stores', { name: 'main', spec: { nodeId: regular.machine.id, sizeBytes: 2 ** 30 } });
-    const choose = async (name: string): Promise<void> => {
-      await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
-      await page.getByRole('menuitem', { name }).press('Enter');
-    };
     await page.goto('/panel/storage');
     await choose('Add replica');
     await dialog().getByLabel('Second node').selectOption({ label: 'node-2' });
@@ -342,12 +335,41 @@ describe('redundancy in the panel', () => {
     await page.getByText('40%').waitFor();
     await page.getByText('Copying: node-1').waitFor();
     await expectFit(page, 'replica');
+  });
+
+  it('ties a role to the store once the agents are new enough, and unties it', async () => {
+    await open('Failover');
+    await press('Tie mail');
+    await press('Tie');
+    await dialog().getByText('The agent on node-1 is too old for tied roles').waitFor();
+    await expectFit(page, 'redundancy-tie-dialog');
+    for (const node of [regular, standby]) node.more = { ...node.more, agentVersion: '0.3.0' };
+    await manager.query(`UPDATE machine SET facts = facts || '{"agentVersion":"0.3.0"}' WHERE name <> 'node-3'`);
+    await submit('Tie');
+    await card().getByText('The role stays with store-main on node-1').waitFor();
+    await expectFit(page, 'redundancy-tied');
+    await press('Untie mail');
+    await submit('Untie');
+    await card().getByRole('button', { name: 'Tie mail', exact: true }).waitFor();
+  });
+
+  it('removes the replica', async () => {
+    await page.goto('/panel/storage');
     await choose('Remove replica');
     await submit('Remove replica');
     await page.getByText('Being removed').waitFor();
-    regular.more = { storeReplica: { ...storeReplica, isHeir: true } };
+    const { storeReplica } = regular.more;
+    regular.more = { storeReplica: storeReplica && { ...storeReplica, isHeir: true } };
     await page.getByText('Being removed').waitFor({ state: 'detached' });
     await page.goto('/panel/redundancy/groups');
+  });
+
+  it('removes a group', async () => {
+    await open('Groups');
+    await press('Remove office');
+    await dialog().getByRole('textbox').fill('office');
+    await submit('Remove');
+    await page.getByText('No redundancy groups yet').waitFor();
   });
 
   it('gives an identity a store', async () => {

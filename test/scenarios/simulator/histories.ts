@@ -190,3 +190,13 @@ export const tieHistories: fc.Arbitrary<string[]> = fc
       'expect manager somebody',
     ].flatMap((text) => text.split('\n')),
   );
+
+/** The usual faults for a tied role. After the repairs and a move of its anchor, the two must be together. */
+export const tiedRoleHistories: fc.Arbitrary<string[]> = histories.map((lines) => [
+  ...SETUP,
+  'role web with=manager',
+  ...lines,
+  'role manager fallback=manual',
+  ...['b', 'a', 'b'].flatMap((name) => [`handover manager ${name}`, 'wait 10']),
+  'expect web manager',
+]);

@@ -126,6 +126,8 @@ export const EXAMPLES: readonly string[] = [
   'redundancy drill mail --wait',
   'redundancy lock mail --for 4h --reason "mailbox migration"',
   'redundancy unlock mail',
+  'redundancy tie mail store-main',
+  'redundancy untie mail',
   'redundancy update --outage-tolerance 30s --drill "sun 03:00"',
   'redundancy disable --for 1h --reason "switch firmware upgrade"',
   'redundancy enable',

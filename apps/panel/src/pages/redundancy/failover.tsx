@@ -101,7 +101,7 @@ export function FailoverPage(): ReactElement {
                 {items
                   .toSorted((one, other) => rank(one) - rank(other))
                   .map((role) => (
-                    <RoleCard key={role.id} role={role} />
+                    <RoleCard key={role.id} role={role} all={items} />
                   ))}
               </div>
             )

@@ -115,7 +115,11 @@ export const redundancy = {
     damped: (until: string) => `The role has moved too often. It will not fail back automatically before ${until}.`,
     lastDrill: 'Last drill',
     passed: 'The role moved to a standby and back.',
-    actions: { handover: 'Hand over', drill: 'Drill', lock: 'Lock', unlock: 'Unlock' },
+    actions: { handover: 'Hand over', drill: 'Drill', lock: 'Lock', unlock: 'Unlock', tie: 'Tie', untie: 'Untie' },
+    staysWith: 'Stays with',
+    tieWhy:
+      'The role moves to the node that holds the other role, now and whenever that role moves. Each move interrupts its clients. If the role cannot run there, it runs on another node until it can.',
+    untieWhy: 'The role moves independently again. With automatic fallback, it returns to its regular node.',
     to: 'Target node',
     passes: 'The pre-check has passed',
     lockWhy: 'The role moves to this node and stays there. It will not fail over, even if the node fails.',
