@@ -39,7 +39,7 @@ import { composeManagerWatchdog } from './manager-watchdog/compose-manager-watch
 import { DocumentStore } from './machine-state/document.store.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { PresentModules } from './machine/present-modules.js';
-import { ownAddresses, readMachineFacts, trackSegmentDevice } from './machine/machine-facts.js';
+import { ownAddresses, readMachineFacts, trackPrivateDevice, trackSegmentDevice } from './machine/machine-facts.js';
 import { TrafficMeter } from './machine/traffic-meter.js';
 import { readResources } from './machine/resources.js';
 import { composeProgramUpdates } from './programs/compose-program-updates.js';
@@ -138,6 +138,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     network: host.network,
     folder: directory,
     device,
+    privateDevice: trackPrivateDevice(() => documents.current()?.privateIp),
     manager: () => waysToManager(identity.member()?.endpoints, config.port),
     clock,
     checkIntervalMs: NETWORK_CHECK_MS,

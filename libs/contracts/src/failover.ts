@@ -40,6 +40,8 @@ export const failoverSection = z.object({
   transport: z.enum(ADVERT_TRANSPORTS),
   /** True in maintenance: the director hands over its addresses and accepts none. */
   isHeld: z.boolean(),
+  /** An address in the network that carries the connection sync by default. Needs message version 3. */
+  syncNetworkIp: ip.optional(),
   groups: z.array(failoverGroup).min(1).max(255),
 });
 

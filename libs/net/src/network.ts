@@ -74,6 +74,8 @@ export const NOTHING_MANAGED: ManagedNetwork = { addresses: [], sysctls: {}, lin
 export interface DesiredNetwork {
   /** The device on the cluster's segment. An address in another device's subnet goes on that device instead. */
   readonly device: string;
+  /** The device on the private network, if the node also has a public one. */
+  readonly privateDevice?: string;
   readonly addresses: readonly MachineAddress[];
   readonly realServer: readonly RealServerPreparation[];
   readonly director: {

@@ -82,8 +82,23 @@ export function patternsOf(desired: DesiredNetwork): string[] {
     ...(desired.director?.probesPaths === true
       ? ['all', desired.device].map((device) => `net.ipv4.conf.${device}.rp_filter`)
       : []),
+    ...privateFilters(desired),
     ...(forwardsFor(desired).has('ipv6') ? ['net.ipv6.conf.*.accept_ra'] : []),
   ];
+}
+
+/** Names the general and the device's own rp_filter, if directly routed requests can arrive on a private device. */
+const privateFilters = ({ privateDevice, realServer }: DesiredNetwork): string[] =>
+  privateDevice !== undefined && realServer.some(({ method }) => method === 'direct-routing')
+    ? ['all', privateDevice].map((device) => `net.ipv4.conf.${device}.rp_filter`)
+    : [];
+
+/** A strict rp_filter would drop requests on the private device, because the route to their clients is public. */
+function acceptPrivateRequests(desired: DesiredNetwork, values: SettingValues, managed: ManagedNetwork): Setting[] {
+  const names = privateFilters(desired);
+  const isStrict = Math.max(...names.map((name) => Number(managed.sysctls[name] ?? values[name] ?? 0))) === 1;
+  const reason = 'requests of public clients arrive on the private network';
+  return isStrict ? names.slice(1).map((name) => ({ name, value: '2', reason })) : [];
 }
 
 const tunnels4 = (desired: DesiredNetwork): Tunnel[] => tunnelsOf(desired).filter(({ family }) => family === 'ipv4');
@@ -223,6 +238,7 @@ export function settingsFor(desired: DesiredNetwork, values: SettingValues, mana
     ...forwarding(desired, values, managed),
     ...suppressArpForVirtualIps(desired),
     ...acceptOwnVirtualIps(desired, values, managed),
+    ...acceptPrivateRequests(desired, values, managed),
     ...openReversePath(desired, values, managed),
     ...refuseRedirects(desired),
     ...promoteSecondaries(desired),

@@ -47,6 +47,7 @@ export interface NetworkPartOptions {
   readonly folder: StateDirectory;
   /** Returns the network device on the cluster's segment. */
   readonly device: () => string;
+  readonly privateDevice?: () => string | undefined;
   /** Returns the endpoints for communicating with the manager, or undefined if they are not known yet. */
   readonly manager?: () => DesiredNetwork['manager'];
   readonly clock: Clock;
@@ -166,7 +167,9 @@ export class NetworkPart implements MachinePart {
     const hasMasquerading = nowMs - this.masqueradedAtMs < FORWARDING_AFTER_MS;
     const probesPaths = services.some(isProbedByIpv4Path);
     const manager = this.options.manager?.();
+    const privateDevice = this.options.privateDevice?.();
     return {
+      ...(privateDevice === undefined ? {} : { privateDevice }),
       ...(manager === undefined ? {} : { manager }),
       device: this.options.device(),
       addresses: document?.addresses ?? [],

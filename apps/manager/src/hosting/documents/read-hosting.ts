@@ -12,6 +12,7 @@ import type { PurgedDirectory } from './hosting-sections.js';
 import { listMovingAddresses } from './moving-addresses.js';
 import { reuseOrBuildSections } from './reused-sections.js';
 import type { SiteSnapshots } from './site-snapshots.js';
+import { withPrivateFirst } from '../../fleet/cluster/private-network.js';
 
 /** The most purged directories that a node's configuration document can list. */
 const PURGED_MAX = 10_000;
@@ -19,7 +20,7 @@ const PURGED_MAX = 10_000;
 /** Reads the sections `stores`, `mounts` and `sites` of all nodes. */
 export async function readHosting(
   tx: EntityManager,
-  { machines, virtualIps, quorumIp }: SectionContext,
+  { machines, virtualIps, quorumIp, privateIp }: SectionContext,
   snapshots: SiteSnapshots,
   users: StoreUsers,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
@@ -42,7 +43,7 @@ export async function readHosting(
     users: await users.read(tx),
     sites,
     purged,
-    machines,
+    machines: machines.map((machine) => withPrivateFirst(machine, privateIp)),
     borrowed,
     moving,
     acmeThumbprint: await readThumbprint(tx),

@@ -1,5 +1,6 @@
 import type { FailoverSection } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
+import { isOnPrivateNetwork, PRIVATE_BALANCING_SINCE } from '../../fleet/cluster/private-network.js';
 import {
   type ActiveDirectorInput,
   directorIpFor,
@@ -10,7 +11,7 @@ import { failoverOf } from './failover-settings.js';
 
 type SharingInput = Pick<
   ClusterView,
-  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins'
+  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins' | 'privateIp'
 >;
 
 /** A group of virtual IPs that fail over together between the same directors. */
@@ -66,6 +67,17 @@ const ownAddressFor = ({ address }: VirtualIp, director: ViewedMachine, view: Sh
 export const addressesIn = (groups: readonly SharedVirtualIps[]): ReadonlySet<string> =>
   new Set(groups.flatMap(({ virtualIps }) => virtualIps.map(({ address }) => canonicalAddress(address))));
 
+/** Directors must sync on the same network, so they use the private one only if all of them can. */
+function syncNetworkOf(
+  { privateIp }: SharingInput,
+  shared: readonly SharedVirtualIps[],
+): Pick<FailoverSection, 'syncNetworkIp'> {
+  const canAll = shared
+    .flatMap(({ directors }) => directors)
+    .every((director) => director.messages >= PRIVATE_BALANCING_SINCE && isOnPrivateNetwork(director, privateIp));
+  return canAll ? { syncNetworkIp: privateIp } : {};
+}
+
 /** Builds a director's failover section. Returns null if the director shares no virtual IP. */
 function failoverSectionOf(
   machine: ViewedMachine,
@@ -81,6 +93,7 @@ function failoverSectionOf(
     advertMilliseconds,
     transport,
     isHeld: machine.isInMaintenance && own.every(hasSuccessor),
+    ...syncNetworkOf(view, shared),
     groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId }) => {
       const [first] = virtualIps;
       const speaking = directors.flatMap((director) => {
