@@ -6046,7 +6046,7 @@ export interface components {
             /** @description The node that runs this server. If omitted, it is looked up by the address. */
             nodeId?: string | null;
             /**
-             * @description Defaults to the node's first address in the service's address family.
+             * @description Defaults to the node's private address with `two-nic`, and otherwise to its first address of the service's family.
              * @example 10.77.0.21
              */
             address?: string;
@@ -6951,7 +6951,7 @@ export interface components {
              */
             device?: string | null;
             /**
-             * @description The second node's address in the network used for replication. If absent, the network of `address` is used.
+             * @description The second node's address in the network used for replication. The default is the private network with `two-nic`, and otherwise the network of `address`.
              * @example 10.78.0.31
              */
             linkAddress?: string;
@@ -10349,8 +10349,9 @@ export interface components {
             } | components["schemas"]["KernelSettingsSpec"] | null;
             /**
              * @description Automatic failover of virtual IPs between directors, using VRRP. It can only be set cluster-wide. `routerId` is the
-             *     VRRP router id of the first group of virtual IPs. It matters only with `multicast`, where it must differ from the
-             *     ids of other routers on the segment.
+             *     VRRP router id of the first group of virtual IPs. It matters only with `multicast` or `usesVirtualMac`, where it
+             *     must differ from the ids of other routers on the segment. `usesVirtualMac` moves a MAC address with the IPv4
+             *     addresses. `checksRouter` raises an alarm if the router does not deliver their packets to the active director.
              */
             failover?: components["schemas"]["FailoverSpec"] | null;
             /**
@@ -11949,7 +11950,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -13358,6 +13359,8 @@ export interface components {
                 advertMilliseconds?: number;
                 /** @enum {string} */
                 transport?: "unicast" | "multicast";
+                usesVirtualMac?: boolean;
+                checksRouter?: boolean;
             };
         };
         DnsService: {
@@ -13450,6 +13453,8 @@ export interface components {
             routerId?: number | null;
             advertMilliseconds?: number | null;
             transport?: ("unicast" | "multicast") | null;
+            usesVirtualMac?: boolean;
+            checksRouter?: boolean;
         };
         HealthCheck: {
             /** @constant */

@@ -82,6 +82,8 @@ export interface DesiredNetwork {
     readonly hasMasquerading: boolean;
     /** At least one IPv4 service is probed through its virtual IP. */
     readonly probesPaths: boolean;
+    /** The node's ports must then leave ARP for virtual IPs to the devices that have the virtual MACs. */
+    readonly usesVirtualMac?: boolean;
   } | null;
   /**
    * The connections between the manager and this node. They must not be routed through a director, which could fail.

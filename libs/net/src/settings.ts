@@ -1,5 +1,6 @@
 import { type AddressFamily, type TunnelType, familyOf } from '#libs/domain';
 import type { ManagedNetwork, DesiredNetwork } from './network.js';
+import { isVirtualMacDevice } from './virtual-mac.js';
 
 /** A sysctl and its desired value. */
 export interface Setting {
@@ -66,7 +67,8 @@ export function tunnelsOf(desired: DesiredNetwork): Tunnel[] {
 const TUNNEL_DEVICES = new Set<string>(Object.values(TUNNELS).flatMap(({ ipv4, ipv6 }) => [ipv4.device, ipv6.device]));
 export const isTunnelDevice = (device: string): boolean => TUNNEL_DEVICES.has(device);
 
-const isOnAWire = (device: string): boolean => !['all', 'default', 'lo'].includes(device) && !isTunnelDevice(device);
+const isOnAWire = (device: string): boolean =>
+  !['all', 'default', 'lo'].includes(device) && !isTunnelDevice(device) && !isVirtualMacDevice(device);
 /** When the sysctl `cause` is set, Linux sets the sysctl `effect` to the opposite value (inet_forward_change). */
 export const DISTURBING = { cause: 'net.ipv4.ip_forward', effect: 'net.ipv4.conf.all.accept_redirects' } as const;
 
@@ -105,7 +107,8 @@ const tunnels4 = (desired: DesiredNetwork): Tunnel[] => tunnelsOf(desired).filte
 
 /** ip-sysctl: the effective arp_ignore and arp_announce are the larger of `all` and the device's. */
 function suppressArpForVirtualIps(desired: DesiredNetwork): Setting[] {
-  if (!desired.realServer.some(({ method }) => method !== 'masquerading')) return [];
+  const isServing = desired.realServer.some(({ method }) => method !== 'masquerading');
+  if (!isServing && desired.director?.usesVirtualMac !== true) return [];
   return ['all', desired.device].flatMap((device) => [
     {
       name: `net.ipv4.conf.${device}.arp_ignore`,

@@ -165,6 +165,7 @@ export class NetworkPart implements MachinePart {
     const nowMs = this.options.clock.monotonicMs();
     if (services.some(isMasquerading)) this.masqueradedAtMs = nowMs;
     const hasMasquerading = nowMs - this.masqueradedAtMs < FORWARDING_AFTER_MS;
+    const usesVirtualMac = document?.sections?.failover?.groups.some((group) => group.usesVirtualMac === true) ?? false;
     const probesPaths = services.some(isProbedByIpv4Path);
     const manager = this.options.manager?.();
     const privateDevice = this.options.privateDevice?.();
@@ -174,7 +175,7 @@ export class NetworkPart implements MachinePart {
       device: this.options.device(),
       addresses: document?.addresses ?? [],
       realServer: document?.realServer ?? [],
-      director: (document?.director ?? null) === null ? null : { hasMasquerading, probesPaths },
+      director: (document?.director ?? null) === null ? null : { hasMasquerading, probesPaths, usesVirtualMac },
     };
   }
 

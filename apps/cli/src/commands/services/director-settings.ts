@@ -29,6 +29,8 @@ interface SetOptions extends ControlledOptions {
   readonly failoverAdvert?: number;
   readonly failoverTransport?: 'unicast' | 'multicast';
   readonly failoverRouter?: number;
+  readonly failoverVirtualMac?: 'on' | 'off';
+  readonly failoverCheck?: 'on' | 'off';
 }
 
 /** Adds `director-settings show | update | kernel`. They apply to all directors, or to one with `--node`. */
@@ -77,6 +79,18 @@ export function addDirectorSettings(program: Command, sessionOf: SessionOf): voi
       '--failover-router <id>',
       'VRRP router id of the first group of virtual IPs; further groups use the following ids',
       wholeNumber,
+    )
+    .addOption(
+      new Option('--failover-virtual-mac <on|off>', 'whether a MAC address moves with the virtual IPs').choices([
+        'on',
+        'off',
+      ]),
+    )
+    .addOption(
+      new Option('--failover-check <on|off>', 'whether directors check that the router follows a failover').choices([
+        'on',
+        'off',
+      ]),
     )
     .action(async (options: SetOptions, command: Command) => {
       const session = sessionOf(command);
@@ -132,11 +146,15 @@ const failoverOf = ({
   failoverAdvert: advertMilliseconds,
   failoverTransport: transport,
   failoverRouter: routerId,
+  failoverVirtualMac,
+  failoverCheck,
 }: SetOptions): Schemas['FailoverSpec'] => ({
   ...(failover === undefined ? {} : { isEnabled: failover === 'on' }),
   ...(advertMilliseconds === undefined ? {} : { advertMilliseconds }),
   ...(transport === undefined ? {} : { transport }),
   ...(routerId === undefined ? {} : { routerId }),
+  ...(failoverVirtualMac === undefined ? {} : { usesVirtualMac: failoverVirtualMac === 'on' }),
+  ...(failoverCheck === undefined ? {} : { checksRouter: failoverCheck === 'on' }),
 });
 
 function kernelOf(text: string): [string, string | null] {

@@ -11,6 +11,8 @@ export interface FailoverSettings extends Pick<FailoverSection, 'advertMilliseco
   readonly isEnabled: boolean;
   /** The VRRP router id of the first group of virtual IPs. Further groups use the following ids. */
   readonly routerId: number;
+  readonly usesVirtualMac: boolean;
+  readonly checksRouter: boolean;
 }
 
 /** Director settings at one level, cluster or node. Absent fields are inherited. */

@@ -51,7 +51,7 @@ export class StoreReplicaSpec {
   @Matches(DEVICE, { message: 'must be a device such as /dev/vdb' })
   device?: string | null;
 
-  /** The second node's address in the network used for replication. If absent, the network of `address` is used. */
+  /** The second node's address in the network used for replication. The default is the private network with `two-nic`, and otherwise the network of `address`. */
   @ApiPropertyOptional({ example: '10.78.0.31' })
   @Optional()
   @IsAddress()

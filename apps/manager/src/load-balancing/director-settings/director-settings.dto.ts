@@ -36,8 +36,9 @@ export class DirectorSettingsChange {
 
   /**
    * Automatic failover of virtual IPs between directors, using VRRP. It can only be set cluster-wide. `routerId` is the
-   * VRRP router id of the first group of virtual IPs. It matters only with `multicast`, where it must differ from the
-   * ids of other routers on the segment.
+   * VRRP router id of the first group of virtual IPs. It matters only with `multicast` or `usesVirtualMac`, where it
+   * must differ from the ids of other routers on the segment. `usesVirtualMac` moves a MAC address with the IPv4
+   * addresses. `checksRouter` raises an alarm if the router does not deliver their packets to the active director.
    */
   @Nullable()
   @FollowsSchema('FailoverSpec', failoverChange)

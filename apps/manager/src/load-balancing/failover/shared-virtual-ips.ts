@@ -22,10 +22,13 @@ export interface SharedVirtualIps {
   readonly directors: readonly ViewedMachine[];
   /** The director that the addresses fail back to whenever it is available. */
   readonly preferredDirectorId: string | null;
+  readonly usesVirtualMac: boolean;
 }
 
 const SECTION = 'failover';
 const ROUTER_IDS = 255;
+/** The first message version whose agents know virtual MACs. */
+const VIRTUAL_MAC_SINCE = 3;
 
 /**
  * Groups the virtual IPs that can fail over. An address needs at least two eligible directors whose agents support
@@ -34,7 +37,7 @@ const ROUTER_IDS = 255;
 export function sharedVirtualIps(view: SharingInput): SharedVirtualIps[] {
   const settings = failoverOf(view.settings, view.clusterId);
   if (!settings.isEnabled) return [];
-  const groups = new Map<string, Omit<SharedVirtualIps, 'routerId'> & { virtualIps: VirtualIp[] }>();
+  const groups = new Map<string, Omit<SharedVirtualIps, 'routerId' | 'usesVirtualMac'> & { virtualIps: VirtualIp[] }>();
   for (const virtualIp of view.virtualIps) {
     const directors = directorsFor(virtualIp, view).filter(
       (director) => director.sections?.includes(SECTION) === true && ownAddressFor(virtualIp, director, view) !== null,
@@ -52,6 +55,11 @@ export function sharedVirtualIps(view: SharingInput): SharedVirtualIps[] {
     // change as rarely as possible.
     virtualIps: [...group.virtualIps.filter(isIpv4), ...group.virtualIps.filter((one) => !isIpv4(one))],
     routerId: ((settings.routerId - 1 + index) % ROUTER_IDS) + 1,
+    // A director with an older agent would take the addresses over without their MAC.
+    usesVirtualMac:
+      settings.usesVirtualMac &&
+      group.virtualIps.some(isIpv4) &&
+      group.directors.every(({ messages }) => messages >= VIRTUAL_MAC_SINCE),
   }));
 }
 
@@ -86,15 +94,16 @@ function failoverSectionOf(
 ): FailoverSection | null {
   const own = shared.filter(({ directors }) => directors.some(({ id }) => id === machine.id));
   if (own.length === 0) return null;
-  const { advertMilliseconds, transport } = failoverOf(view.settings, view.clusterId);
+  const { advertMilliseconds, transport, checksRouter } = failoverOf(view.settings, view.clusterId);
   const hasSuccessor = ({ directors }: SharedVirtualIps): boolean =>
     directors.some(({ id, isInMaintenance }) => id !== machine.id && !isInMaintenance);
   return {
     advertMilliseconds,
     transport,
+    ...(checksRouter ? { checksRouter } : {}),
     isHeld: machine.isInMaintenance && own.every(hasSuccessor),
     ...syncNetworkOf(view, shared),
-    groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId }) => {
+    groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId, usesVirtualMac }) => {
       const [first] = virtualIps;
       const speaking = directors.flatMap((director) => {
         const address = first === undefined ? null : ownAddressFor(first, director, view);
@@ -118,6 +127,7 @@ function failoverSectionOf(
             ...(view.adoptions.addresses.includes(address) ? { adopted: true } : {}),
           })),
           isPreferred: preferredDirectorId === machine.id,
+          ...(usesVirtualMac ? { usesVirtualMac } : {}),
           ...(pin === undefined || pin.nodeId === machine.id ? {} : { disabledUntil: pin.until }),
           ownAddress,
           others: speaking.filter(({ id }) => id !== machine.id).map(({ name, address }) => ({ name, address })),
