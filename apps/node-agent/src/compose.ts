@@ -5,7 +5,15 @@ import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
 import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT, STANDBY_DATA_PATH } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, createProbeTools, type Host, InstalledUnits, ProcessTree, SpawnRunner } from '#libs/host';
+import {
+  BackgroundProcesses,
+  createProbeTools,
+  type Host,
+  InstalledUnits,
+  LinuxLayout,
+  ProcessTree,
+  SpawnRunner,
+} from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
@@ -14,6 +22,8 @@ import { findMissingOfSets, findMissingPackages } from './machine/missing-packag
 import { AddressWatch } from './network/address-watch.js';
 import { NetworkPorts } from './network/network-ports.js';
 import { Segment } from './network/segment.js';
+import { NetworkChanges } from './network/settings/network-changes.js';
+import { SettingsFiles } from './network/settings/settings-files.js';
 import { Agent } from './agent.js';
 import { CommandExecutor } from './commands/command-executor.js';
 import { CommandJournal } from './commands/command-journal.js';
@@ -151,6 +161,23 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
     onChange: () => reporter.wake(),
+  });
+  const networkChanges: NetworkChanges = new NetworkChanges({
+    files: new SettingsFiles(new StateDirectory(directory.pathOf('network')), new BackgroundProcesses()),
+    layout: new LinuxLayout(host.commands),
+    network: host.network,
+    bootId: machine.bootId,
+    configuredDevice: config.device,
+    document: () => documents.current(),
+    ownAddresses,
+    isClusterAddress: (at, address) =>
+      networkPart.isManaged(at, address) || failover.watch.isShared(address) || redundancy.gate.isGuarded(address),
+    isCopy: () => copyCheck.reason() !== null,
+    clock,
+    log,
+    outbox,
+    onChange: () => reporter.wake(),
+    onAddressLost: () => queue.reconnect('an address of this node was removed'),
   });
   const tools = createProbeTools(host.commands);
   const probeOnce: HandlerParts['probe'] = (check, target) => probe(check, target, tools);
@@ -429,6 +456,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     failover: failover.watch,
     redundancy,
     network: networkPart,
+    networkChanges,
     storage,
     databases,
     services,
@@ -482,6 +510,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
+      networkChanges,
       packages: {
         system: host.system,
         findMissing,
@@ -622,6 +651,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     failover,
     redundancy,
     networkPart,
+    networkChanges,
     sites,
     siteLogs,
     cron,

@@ -33,3 +33,6 @@ export {
   type MarkingTable,
   type PacketMark,
 } from './packet-marks.js';
+export { changeSettings, NO_NETWORK_SETTINGS } from './layout/change-settings.js';
+export { parseLayout, type Layout } from './layout/layout.js';
+export { planLayout, type LayoutPlan } from './layout/plan-layout.js';

@@ -5,6 +5,7 @@ import { hosting } from '../hosting/hosting-suite.js';
 import { managerPair } from '../manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../manager-pair/two-machines.js';
+import { twoNetworks } from '../network/network-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
 import { smsPairs } from '../redundancy/sms-suite.js';
@@ -20,6 +21,7 @@ import type { Suite } from '../support/scenario.js';
 export const SUITES: readonly Suite<unknown>[] = [
   balancing,
   directorPair,
+  twoNetworks,
   demonstrations,
   redundancyGroups,
   fiveVoters,
