@@ -61,7 +61,6 @@ export class HaPlanner {
       outageToleranceSeconds,
       advertMilliseconds,
       skipDrill,
-      routerAddress: readRouterAddress(input),
     };
     const hosts = witness === null ? [second] : [second, witness];
     const obstacles = [...describeChecks(hosts, 'fail'), ...findObstacles(facts, layout)];
@@ -141,9 +140,6 @@ export class HaPlanner {
     }
   }
 }
-
-const readRouterAddress = ({ tieBreaker }: StartHaRun): string | null =>
-  tieBreaker === undefined ? null : canonicalAddress(tieBreaker.routerAddress);
 
 function findLostNode(facts: Facts, { replacesNodeId, witnessKey }: StartHaRun): NodeFacts | null {
   if (replacesNodeId === undefined) return null;

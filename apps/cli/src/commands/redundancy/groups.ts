@@ -41,7 +41,6 @@ interface IdentityOptions extends ControlledOptions, IdentityCheckOptions {
   readonly services?: string[];
   readonly directories?: string[];
   readonly syncMinutes?: number;
-  readonly store?: string;
   readonly priority?: number;
 }
 
@@ -221,7 +220,6 @@ const withIdentityOptions = (command: Command): Command =>
       'comma-separated catalogue directories to copy to the standbys, or "none"',
       listOrNone,
     )
-    .option('--store <name>', 'a store that the nodes mount for the data of the services, or "none"')
     .option('--sync-minutes <minutes>', 'the time between two scheduled copies (default: 15)', wholeNumber)
     .option(
       '--priority <number>',
@@ -244,7 +242,7 @@ async function specOf(session: Session, options: GroupOptions): Promise<Spec> {
 
 async function identityOf(
   session: Session,
-  { store: presentStore, ...present }: Partial<Identity> & { name: string },
+  present: Partial<Identity> & { name: string },
   options: IdentityOptions,
 ): Promise<Identity> {
   const {
@@ -254,7 +252,6 @@ async function identityOf(
     priority,
     directories,
     syncMinutes,
-    store = presentStore,
   } = options;
   if (node === undefined || addresses === undefined)
     throw new UsageError('A new identity needs --node and --addresses.');
@@ -267,7 +264,6 @@ async function identityOf(
     ...(services === undefined ? {} : { services }),
     ...(directories === undefined ? {} : { directories }),
     ...(syncMinutes === undefined ? {} : { syncMinutes }),
-    ...(store === undefined || options.store === 'none' ? {} : { store }),
     ...(priority === undefined ? {} : { priority }),
   };
 }
