@@ -61,6 +61,7 @@ export class HaPlanner {
       outageToleranceSeconds,
       advertMilliseconds,
       skipDrill,
+      routerAddress: readRouterAddress(input),
     };
     const hosts = witness === null ? [second] : [second, witness];
     const obstacles = [...describeChecks(hosts, 'fail'), ...findObstacles(facts, layout)];
@@ -140,6 +141,9 @@ export class HaPlanner {
     }
   }
 }
+
+const readRouterAddress = ({ tieBreaker }: StartHaRun): string | null =>
+  tieBreaker === undefined ? null : canonicalAddress(tieBreaker.routerAddress);
 
 function findLostNode(facts: Facts, { replacesNodeId, witnessKey }: StartHaRun): NodeFacts | null {
   if (replacesNodeId === undefined) return null;

@@ -51,6 +51,10 @@ const ABANDONED =
 
 const asLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 500);
 
+/** A tied role that has a choice of nodes lets its anchor choose first, so that it does not have to move twice. */
+const awaitsAnchor = ({ anchor, offer }: RoleSnapshot, successors: readonly Successor[]): boolean =>
+  anchor?.holderId === null && offer === null && successors.length > 1;
+
 /** Runs the election of one role on this node: applies the decision rules and keeps the timers that they need. */
 export class RoleElection {
   private readonly epochAge: Stopwatch;
@@ -171,7 +175,9 @@ export class RoleElection {
     if (holderId !== null) return { isAccepting: true };
     const isEarly = own.cause === 'failure' && lastHolderId !== machineId && poll.reachableMs < GRACE_MS;
     const isBehindOfferedSuccessor = place > 0 && successors[0]?.machineId === snapshot.offer?.machineId;
-    const patienceMs = place * PATIENCE_MS + (isBehindOfferedSuccessor ? OFFERED_SUCCESSOR_WAIT_MS : 0);
+    const patienceMs =
+      (place + Number(awaitsAnchor(snapshot, successors))) * PATIENCE_MS +
+      (isBehindOfferedSuccessor ? OFFERED_SUCCESSOR_WAIT_MS : 0);
     if (isEarly || waitedMs < patienceMs || !this.runner.mayCampaign()) return {};
     if (own.displacedId === null) {
       return { win: this.win(snapshot, poll.clusterState, this.preemptedAtEpoch === epoch ? 'preemption' : own.cause) };
@@ -181,14 +187,14 @@ export class RoleElection {
     return {};
   }
 
-  private win({ role, epoch, lastHolderId }: RoleSnapshot, clusterState: ClusterState, cause: Cause): Win {
+  private win({ role, epoch, lastHolderId, anchor }: RoleSnapshot, clusterState: ClusterState, cause: Cause): Win {
     const { machineId, clock } = this.options;
     const last = clusterState.winOf(role.id);
-    const hasRegularFailed =
+    const hasPreferredFailed =
       (cause === 'failure' || cause === 'preemption') &&
       lastHolderId !== machineId &&
-      rankOf(role, lastHolderId) === 'regular';
-    const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasRegularFailed);
+      (anchor === undefined ? rankOf(role, lastHolderId) === 'regular' : anchor.holderId === lastHolderId);
+    const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasPreferredFailed);
     return {
       machineId,
       fromMachineId: lastHolderId,

@@ -41,6 +41,7 @@ interface IdentityOptions extends ControlledOptions, IdentityCheckOptions {
   readonly services?: string[];
   readonly directories?: string[];
   readonly syncMinutes?: number;
+  readonly store?: string;
   readonly priority?: number;
 }
 
@@ -220,6 +221,7 @@ const withIdentityOptions = (command: Command): Command =>
       'comma-separated catalogue directories to copy to the standbys, or "none"',
       listOrNone,
     )
+    .option('--store <name>', 'a store that the nodes mount for the data of the services, or "none"')
     .option('--sync-minutes <minutes>', 'the time between two scheduled copies (default: 15)', wholeNumber)
     .option(
       '--priority <number>',
@@ -242,7 +244,7 @@ async function specOf(session: Session, options: GroupOptions): Promise<Spec> {
 
 async function identityOf(
   session: Session,
-  present: Partial<Identity> & { name: string },
+  { store: presentStore, ...present }: Partial<Identity> & { name: string },
   options: IdentityOptions,
 ): Promise<Identity> {
   const {
@@ -252,6 +254,7 @@ async function identityOf(
     priority,
     directories,
     syncMinutes,
+    store = presentStore,
   } = options;
   if (node === undefined || addresses === undefined)
     throw new UsageError('A new identity needs --node and --addresses.');
@@ -264,6 +267,7 @@ async function identityOf(
     ...(services === undefined ? {} : { services }),
     ...(directories === undefined ? {} : { directories }),
     ...(syncMinutes === undefined ? {} : { syncMinutes }),
+    ...(store === undefined || options.store === 'none' ? {} : { store }),
     ...(priority === undefined ? {} : { priority }),
   };
 }

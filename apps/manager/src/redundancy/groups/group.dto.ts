@@ -82,6 +82,11 @@ export class IdentityInput {
   @Max(SYNC_MINUTES.max)
   syncMinutes?: number;
 
+  /** The name of a store for the services' data. Every node that may hold the identity mounts it at /srv/stores/NAME. */
+  @Optional()
+  @IsName()
+  store?: string;
+
   /** The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first. */
   @ApiPropertyOptional({ type: 'integer', default: DEFAULT_PRIORITY })
   @Optional()
@@ -200,6 +205,9 @@ export class IdentityView {
   addresses!: string[];
 
   services!: string[];
+
+  /** Absent if the identity uses no store. */
+  store?: string;
 
   /** Absent if no data is copied. */
   directories?: string[];

@@ -5,6 +5,8 @@ import { KindsModule } from '../../changes/kinds/kinds.module.js';
 import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
+import { HostingModule } from '../../hosting/hosting.module.js';
+import { StoreUsers } from '../../hosting/stores/store-users.js';
 import { EncryptedChecks } from '../../load-balancing/services/health/encrypted-checks.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
@@ -19,6 +21,7 @@ import { CopyWatch } from './copy-watch.js';
 import { GroupDataController } from './group-data.controller.js';
 import { dataSections } from './group-data.js';
 import { rolesOf } from './group-roles.js';
+import { addStoreSections, listStoreUsers } from './group-stores.js';
 import { GroupViews } from './group-views.js';
 import { groupApi } from './group.dto.js';
 import { RedundancyGroupEntity } from './group.entity.js';
@@ -34,6 +37,7 @@ import { RedundancyGroups } from './groups.service.js';
     ObservationsModule,
     RoleSourcesModule,
     ArbiterModule,
+    HostingModule,
     SecretsModule,
     OutboxModule,
     AlarmsModule,
@@ -44,8 +48,18 @@ import { RedundancyGroups } from './groups.service.js';
   providers: [RedundancyGroups, GroupViews, EncryptedChecks, CopyWatch],
 })
 export class RedundancyGroupsModule {
-  constructor(sources: RoleSources, groups: RedundancyGroups, views: GroupViews, cluster: ClusterViewReader) {
-    cluster.contributeSections(async (tx) => dataSections(await groups.all(tx)));
+  constructor(
+    sources: RoleSources,
+    groups: RedundancyGroups,
+    views: GroupViews,
+    cluster: ClusterViewReader,
+    storeUsers: StoreUsers,
+  ) {
+    cluster.contributeSections(async (tx) => {
+      const all = await groups.all(tx);
+      return addStoreSections(tx, all, dataSections(all));
+    });
+    storeUsers.register(async (tx) => listStoreUsers(await groups.all(tx)));
     sources.register(async (tx, context) => rolesOf(await groups.all(tx), context));
     sources.registerGauge(async (tx, context) => views.shortfalls(await groups.all(tx), context));
   }

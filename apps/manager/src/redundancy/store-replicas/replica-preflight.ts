@@ -3,6 +3,7 @@ import { canonicalAddress } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
+import { findPrivateAddress } from '../../fleet/cluster/private-network.js';
 import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { isFresh, staleReason } from '../../fleet/observations/freshness.js';
@@ -75,7 +76,9 @@ export class ReplicaPreflight {
       );
     const use = (await this.useOf(tx, address, context)) ?? describeReservedAddress({ address, prefixLength }, [near]);
     if (use !== null) throw fault('/address', use);
-    const linkAddress = canonicalAddress(wanted.linkAddress ?? near.address);
+    const [firstPrivate, secondPrivate] = [first, second].map((node) => findPrivateAddress(node, context.privateIp));
+    const privateLink = firstPrivate === undefined ? undefined : secondPrivate;
+    const linkAddress = canonicalAddress(wanted.linkAddress ?? privateLink ?? near.address);
     if (!has(second, linkAddress) || has(first, linkAddress))
       throw fault('/linkAddress', `must be an address that only ${second.name} has`);
     const copies = [

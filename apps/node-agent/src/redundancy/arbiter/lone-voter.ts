@@ -55,11 +55,14 @@ export class LoneVoter {
     { section, others }: ArbiterConfig,
     self: Voter,
     ground: LoneGround,
-    mayStill: () => boolean,
+    mayStill: () => boolean | Promise<boolean>,
   ): Promise<void> {
     const { server, clock } = this;
     await server.stop();
-    if (!mayStill()) throw new Error("The node's casting vote expired before it could continue alone.");
+    if (!(await mayStill()))
+      throw new Error(
+        'The node does not continue alone: its casting vote expired, or the tie-breaker no longer allows it.',
+      );
     this.isUnbroken = false;
     await this.write({ arbiterId: section.id, ground, offset: null });
     const aside = new VoterPaths({ ...section, voters: [self] }, ARBITER_PORTS.aside);
