@@ -15,6 +15,20 @@ async function learnForGood(networks: TwoNetworks): Promise<string> {
   return mac;
 }
 
+/** The virtual IP must answer only with the virtual MAC, and the directors' own addresses must keep working without it. */
+async function expectSeparateMacs(networks: TwoNetworks): Promise<void> {
+  const askForMacs = async (address: string): Promise<string[]> => {
+    const replies = await networks.shell(ROUTER, `arping -b -c 2 -I eth1 ${address}`);
+    return [...new Set(replies.toLowerCase().match(/(?<=\[)[\da-f:]{17}/g))];
+  };
+  expectEqual(await askForMacs(VIRTUAL_IP), [VIRTUAL_MAC], 'the MACs that answer for the virtual IP');
+  for (const director of [FIRST, SECOND]) {
+    const mac = (await networks.shell(director, 'cat /sys/class/net/eth1/address')).trim();
+    expectEqual(await askForMacs(publicAddress(director)), [mac], `the MACs that answer for ${director.name}`);
+    await networks.shell(director, `ip neigh flush dev eth1; ping -c 1 -w 10 ${publicAddress(ROUTER)}`);
+  }
+}
+
 const untilAlarm = ({ cluster }: TwoNetworks, isRaised: boolean): Promise<{ ms: number }> =>
   eventually(
     `the alarm to be ${isRaised ? 'raised' : 'cleared'}`,
@@ -44,6 +58,7 @@ export const virtualMac: Scenario<TwoNetworks> = {
     await networks.until(ROUTER, `arping -c 1 -w 2 -I eth1 ${VIRTUAL_IP} | grep -i ${VIRTUAL_MAC}`);
     expectEqual(await learnForGood(networks), VIRTUAL_MAC, 'the MAC that the router has learned');
     await untilAlarm(networks, false);
+    await expectSeparateMacs(networks);
     const [dead] = await networks.untilProtected();
     await networks.shell(dead, 'ip link set eth1 down');
     measure(`with it, the link of ${dead.name} is cut: served after ${await networks.untilServed()} ms`);

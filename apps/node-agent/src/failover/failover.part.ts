@@ -15,6 +15,7 @@ import type { Clock } from '../shared/clock.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
 import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
+import { needsRestart } from './needs-restart.js';
 import { addressesOf, hasPreferred, isDisabled, sharedAddresses } from './shared-addresses.js';
 import { type VirtualMacPlaces, VirtualMacs } from './virtual-macs.js';
 
@@ -209,6 +210,7 @@ export class FailoverPart implements MachinePart {
     };
     const text = keepalivedText(section, files, deviceOf);
     if (text === this.text) return;
+    const formerText = (await folder.read(FILE)) ?? '';
     await folder.prepare();
     await folder.write(LIFE, LIFE_PROGRAM);
     await folder.write(TAKEN, TAKEN_PROGRAM);
@@ -217,6 +219,10 @@ export class FailoverPart implements MachinePart {
     await folder.replace(FILE, TRIAL);
     this.text = text;
     steps.push('write the configuration of keepalived');
+    if (needsRestart(formerText, text, this.options.ownAddresses()) && (await this.isRunning())) {
+      steps.push('restart keepalived to move virtual IPs to another interface');
+      await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    }
   }
 
   /** Returns the port of a held address. A probe from a virtual MAC would draw the address's traffic to this director. */

@@ -12,6 +12,9 @@ export type VirtualMacPlaces = ReadonlyMap<string, string>;
  * rewrites rp_filter on all devices, which the agent manages too, and sets arp_filter on the port.
  */
 export class VirtualMacs {
+  /** Spares a director without virtual MACs the search for leftovers in every round. */
+  private mayHaveDevices = true;
+
   constructor(
     private readonly commands: CommandRunner,
     private readonly network: Pick<NetworkPort, 'observe' | 'apply'>,
@@ -34,6 +37,7 @@ export class VirtualMacs {
 
   /** Removes unused devices, and virtual IPs that stayed on a port, where they would answer with the port's MAC. */
   async removeLeftovers(places: VirtualMacPlaces, steps: string[]): Promise<void> {
+    if (!this.mayHaveDevices) return;
     const { links, addresses } = await this.network.observe([]);
     const used = new Set(places.values());
     for (const { name } of links) {
@@ -45,9 +49,11 @@ export class VirtualMacs {
       // Unlike `del`, this succeeds if keepalived has just removed the address.
       await this.runIp(['addr', 'flush', 'dev', device, 'to', `${address}/32`], steps);
     }
+    this.mayHaveDevices = places.size > 0;
   }
 
   private async provideDevice(routerId: number, port: string, steps: string[]): Promise<string> {
+    this.mayHaveDevices = true;
     const device = virtualMacDevice(routerId, deviceIndexOf(port));
     if (deviceIndexOf(device) === 0) {
       // In the mode `private`, a backup's port would not receive the broadcasts that come from the same MAC.
