@@ -55,7 +55,9 @@ afterAll(async () => {
 it('mounts a store by its private address only with two-nic', async () => {
   await isSent(user, { mounts: [{ source: { servers: ['192.0.2.21', '10.77.0.21'] } }] });
   await setTopology('two-nic');
-  await isSent(user, { mounts: [{ source: { servers: ['10.77.0.21', '192.0.2.21'] } }] });
+  await isSent(user, {
+    mounts: [{ source: { servers: ['10.77.0.21'], formerServers: ['10.77.0.21', '192.0.2.21'] } }],
+  });
 });
 
 it('replicates on the private network even if the floating address is public', async () => {

@@ -15,6 +15,7 @@ import {
 } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import { servedNames } from '#libs/sites';
+import { findPrivateAddress, isOnPrivateNetwork } from '../../fleet/cluster/private-network.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { usesAutomaticHttps } from '../https-record/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../move-record/site-move.js';
@@ -50,6 +51,8 @@ export interface HostingView {
   readonly machines: readonly ViewedMachine[];
   /** The virtual IPs and the quorum IP. These addresses move between nodes, so they do not identify a node. */
   readonly borrowed: ReadonlySet<string>;
+  /** Identifies the private network. Absent with one network. */
+  readonly privateIp?: string | undefined;
   /** Absent if there are no moves or copies. */
   readonly moving?: MovesView;
   readonly mailRelay?: ServedMailRelay | undefined;
@@ -236,7 +239,13 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
   if (store.nodeId === machine.id && !mountsOwnExport(machine, store)) return [{ id, name, source: { kind: 'own' } }];
   const storeNode = view.machines.find((other) => other.id === store.nodeId);
   const servers = storeNode === undefined ? [] : nearestFirst(storeNode, machine, view.borrowed);
-  return servers.length === 0 ? [] : [{ id, name, source: { ...source, servers, version: '4.2' } }];
+  if (storeNode === undefined || servers.length === 0) return [];
+  const privateAddress = findPrivateAddress(storeNode, view.privateIp) ?? '';
+  if (!servers.includes(privateAddress) || !isOnPrivateNetwork(machine, view.privateIp))
+    return [{ id, name, source: { ...source, servers, version: '4.2' } }];
+  // With a public address to fall back on, a node would mount by it whenever the server starts between two attempts.
+  const mounted = [...new Set([...servers, ...(source.formerServers ?? [])])].slice(0, SERVERS_MAX);
+  return [{ id, name, source: { ...source, servers: [privateAddress], formerServers: mounted, version: '4.2' } }];
 }
 
 function formerServers(

@@ -44,6 +44,7 @@ export async function readHosting(
     sites,
     purged,
     machines: machines.map((machine) => withPrivateFirst(machine, privateIp)),
+    privateIp,
     borrowed,
     moving,
     acmeThumbprint: await readThumbprint(tx),
