@@ -3,7 +3,7 @@ import type { Grounds } from '../../install/support/grounds.js';
 import { Machine } from '../../install/support/machine.js';
 import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
 import { type Examples, guideCommand, listCommands } from '../../scenarios/support/guides.js';
-import { eventually, expect, expectEqual } from '../../scenarios/support/scenario.js';
+import { expect, expectEqual } from '../../scenarios/support/scenario.js';
 import { writeDuring } from '../clients/write-during.js';
 import { baseOf, RECOVERY_MS, WholeCluster } from '../cluster/cluster.js';
 import { installWitness, removeLastRun, saveCredentials } from '../cluster/install.js';
@@ -12,6 +12,7 @@ import { readJoinKey } from '../cluster/second-server.js';
 import { slowHealthChecks } from '../cluster/setup.js';
 import { obtainCertificate, publishSite } from '../cluster/site.js';
 import { describeMemory } from './memory.js';
+import { cutPowerWithTieBreaker, unplugWithFenceDevices, untilTakenOver } from './without-witness.js';
 
 type Say = (line: string) => void;
 
@@ -28,6 +29,7 @@ const fromTwoServers = (beginning: string, keys: Examples = {}): string =>
 async function installServer(grounds: Grounds, { name, address }: Pick<Machine, 'name' | 'address'>): Promise<Machine> {
   const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages);
+  if (name !== REPLACEMENT.name) await machine.run('apt install fence-agents');
   await machine.run(`${fromDeployment('apt install')} && sync`);
   await machine.installKernel(USER_MODE_LINUX);
   return machine;
@@ -82,11 +84,9 @@ async function resumeCancelledRun(cluster: WholeCluster): Promise<void> {
 async function replaceFirstServer(cluster: WholeCluster): Promise<void> {
   const [dead, survivor] = cluster.servers;
   await dead.cutPower();
-  const hasTakenOver = async (): Promise<boolean> =>
-    (await cluster.readRoles()).every(({ state, holder }) => state === 'active' && holder?.name === survivor.name);
   const [replacement] = await Promise.all([
     installServer(cluster.grounds, REPLACEMENT),
-    eventually(`${survivor.name} to take over`, RECOVERY_MS, hasTakenOver, 3000),
+    untilTakenOver(cluster, survivor),
   ]);
   const key = await readJoinKey(replacement, fromTwoServers('directorate-setup --standby'));
   const [, ...words] = fromTwoServers('directorate ha replace', { "'KEY'": key }).split(' ');
@@ -107,6 +107,10 @@ export async function followTwoServerGuides(grounds: Grounds, say: Say): Promise
   say('Add the second server');
   const key = await readJoinKey(second, fromDeployment('directorate-setup --standby'));
   await addSecondServer(cluster, key, say);
+  say('Cut the power of the first server, with the tie-breaker');
+  await writeDuring(() => cutPowerWithTieBreaker(cluster), say);
+  say('Unplug the second server, with fence devices');
+  await writeDuring(() => unplugWithFenceDevices(cluster), say);
   say('Add the witness');
   await addWitness(cluster, key, say);
   say('Resume a cancelled run');
