@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
 import type { CommandEnvelope } from '#libs/contracts';
 import { NO_NETWORK_SETTINGS } from '#libs/net';
 import type { ApiClient } from '../e2e/harness/api-client.js';
@@ -89,4 +90,32 @@ it('creates and confirms a bond, and undoes a change of address', async () => {
     { type: 'network.undo' },
   ]);
   expect((await admin.get('/audit')).text).toContain('network.confirm');
+});
+
+it("asks for a new address when a node's own address is entered as an alias", async () => {
+  const { spec } = (await admin.get(`/nodes/${node.machine.id}`)).body as Schemas['NodeView'];
+  const [{ address, prefixLength }] = spec.addresses as [Schemas['NodeAddressView']];
+  node.more.addresses = [{ device: 'eth0', address, prefixLength, managed: false }];
+  await expect.poll(async () => (await admin.get(`/nodes/${node.machine.id}/network`)).text).toContain(`"${address}"`);
+  await page.goto('/panel/redundancy/groups');
+  await click('Add group');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Group name').fill('office');
+  await dialog.getByLabel(/^Name/).fill('mail');
+  await dialog.getByLabel('Regular node').selectOption({ label: 'node-1' });
+  await dialog.getByLabel('Alias addresses').fill(address);
+  await dialog.getByLabel('New address of node-1').fill('203.0.113.9');
+  await click('Preflight');
+  await dialog.getByText(`another address in the network of ${address}`).first().waitFor();
+  await expectFit(page, 'redundancy-address-swap');
+});
+
+it('refuses that swap to a token that may change groups but not nodes', async () => {
+  const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
+  const made = await admin.post('/tokens', { name: 'groups', spec: { scopes: ['cluster:write'], expiresAt } });
+  const spec = { identities: [{ name: 'mail', nodeId: node.machine.id, addresses: ['10.77.0.21'] }] };
+  const answer = await admin
+    .with((made.body as { secret: string }).secret)
+    .post('/redundancy-groups/with-address-swap?newNodeAddress=10.77.0.121', { name: 'office', spec });
+  expect([answer.status, answer.text]).toEqual([403, expect.stringContaining('nodes:write')]);
 });

@@ -122,6 +122,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [NodeExaminer, NodeJoiningService, NodesService, PackageInstallations],
+  exports: [NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
 })
 export class NodesModule {}

@@ -4,10 +4,12 @@ import { kindController } from '../../changes/kinds/kind-api.js';
 import { KindsModule } from '../../changes/kinds/kinds.module.js';
 import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { HostingModule } from '../../hosting/hosting.module.js';
 import { StoreUsers } from '../../hosting/stores/store-users.js';
 import { EncryptedChecks } from '../../load-balancing/services/health/encrypted-checks.js';
+import { NodesModule } from '../../membership/nodes/nodes.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { OutboxModule } from '../../fleet/commands/outbox.module.js';
@@ -17,6 +19,8 @@ import { AuditModule } from '../../records/audit/audit.module.js';
 import { ArbiterModule } from '../arbiter/arbiter.module.js';
 import { RoleSources } from '../sources/role-sources.js';
 import { RoleSourcesModule } from '../sources/role-sources.module.js';
+import { AddressSwapsController } from './address-swaps.controller.js';
+import { AddressSwaps } from './address-swaps.service.js';
 import { CopyWatch } from './copy-watch.js';
 import { GroupDataController } from './group-data.controller.js';
 import { dataSections } from './group-data.js';
@@ -34,6 +38,8 @@ import { RedundancyGroups } from './groups.service.js';
     KindsModule,
     ClusterModule,
     MachineStatesModule,
+    MachinesModule,
+    NodesModule,
     ObservationsModule,
     RoleSourcesModule,
     ArbiterModule,
@@ -44,8 +50,8 @@ import { RedundancyGroups } from './groups.service.js';
     AuditModule,
     TypeOrmModule.forFeature([RedundancyGroupEntity]),
   ],
-  controllers: [kindController(groupApi, RedundancyGroups), GroupDataController],
-  providers: [RedundancyGroups, GroupViews, EncryptedChecks, CopyWatch],
+  controllers: [kindController(groupApi, RedundancyGroups), GroupDataController, AddressSwapsController],
+  providers: [RedundancyGroups, GroupViews, EncryptedChecks, CopyWatch, AddressSwaps],
 })
 export class RedundancyGroupsModule {
   constructor(

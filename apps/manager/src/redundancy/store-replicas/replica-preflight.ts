@@ -119,7 +119,7 @@ export class ReplicaPreflight {
     if (!sections.includes('storeReplica')) return `The agent on ${name} is too old for replicas: update it.`;
     const [seen, now] = [this.observations.getLatest(id), this.clock.now()];
     if (!isFresh(seen, now)) return staleReason(name, seen, now);
-    if (seen.report.hasDrbd !== true) return `${name} has no DRBD: apt install drbd-utils.`;
+    if (seen.report.hasDrbd !== true) return `${name} has no DRBD: apt install --no-install-recommends drbd-utils.`;
     const freeBytes = seen.report.resources?.diskFreeBytes ?? Infinity;
     return freeBytes < neededBytes ? `${name} has ${inGib(freeBytes)} free and needs ${inGib(neededBytes)}.` : null;
   }

@@ -76,6 +76,20 @@ export const isComplete = ({ name, identities }: GroupDraft): boolean =>
   [name, ...identities.flatMap((one) => [one.name, one.nodeId, one.addresses])].every((text) => text.trim() !== '') &&
   identities.every(({ check }) => check === null || isValidCheck(check));
 
+/** Finds an alias that is still an address of its regular node. That node needs a new address. */
+export function findOwnAlias(
+  { identities }: GroupDraft,
+  nodes: readonly Pick<Schemas['NodeView'], 'id' | 'name' | 'spec'>[],
+): { nodeName: string; address: string } | undefined {
+  for (const { nodeId, addresses } of identities) {
+    const aliases = new Set(wordsIn(addresses).map((text) => text.toLowerCase().replace(/\/\d+$/, '')));
+    const node = nodes.find(({ id }) => id === nodeId);
+    const own = node?.spec.addresses.find(({ address }) => aliases.has(address));
+    if (node !== undefined && own !== undefined) return { nodeName: node.name, address: own.address };
+  }
+  return undefined;
+}
+
 function buildHealth({ check, health, warmUpSeconds }: IdentityDraft): Pick<Schemas['IdentityInput'], 'health'> {
   const [saved = null, ...others] = health?.checks ?? [];
   const checks = [check === null ? saved : buildCheck(check), ...others].filter((one) => one !== null);

@@ -284,7 +284,10 @@ export const redundancy = {
     lostNode: 'A removed node',
     runsOn: 'Runs on',
     addresses: 'Alias addresses',
-    addressesHelp: 'Unused addresses that clients will connect to. They move with the identity on failover.',
+    addressesHelp: 'The addresses that clients connect to: unused ones, or the current address of the regular node.',
+    newNodeAddress: (node: string) => `New address of ${node}`,
+    newNodeAddressHelp: (alias: string) =>
+      `${alias} becomes an alias, so the node needs an unused address in the same network. If the node cannot reach the manager with it, the change is rolled back. Afterwards, enter the new address in the node's own network configuration too.`,
     services: 'Services',
     servicesHelp: 'Names from the nodes’ service catalogues.',
     catalogueOf: (node: string) => `Catalogue of ${node}`,
