@@ -47,7 +47,7 @@ export const addressSwap: Scenario<RoleCluster> = {
     await expectRefused(cluster, addGroup(cluster, CLIENT.ipv4), 'Another host');
     await expectRefused(cluster, addGroup(cluster, NEW_ADDRESS, ' --services unknown'), 'has no service unknown');
     // This conflict is found only after the swap, which must then be reversed.
-    await expectRefused(cluster, addGroup(cluster, NEW_ADDRESS, `,${CLIENT.ipv4}`), 'address-in-use');
+    await expectRefused(cluster, addGroup(cluster, NEW_ADDRESS, `,${CLIENT.ipv4}`), `already uses ${CLIENT.ipv4}`);
     await cluster.run(MANAGER, 'nft', FIREWALL);
     await expectRefused(cluster, addGroup(cluster, BLOCKED_ADDRESS), `returns to ${MAIL.ipv4}`);
     measure('after four failed attempts, the server has its address');

@@ -60,6 +60,8 @@ async function installServer(grounds: Grounds, { name, address }: (typeof SERVER
   await machine.receive(grounds.packages);
   await machine.run(SLIM_RSPAMD);
   await machine.run(`apt install ./directorate-*.deb ${SERVER_PACKAGES}`);
-  await machine.run('systemctl disable --now etcd mariadb proftpd knot postfix dovecot rspamd php8.2-fpm');
+  await machine.run(
+    'systemctl disable --now etcd mariadb mariadb.socket proftpd knot postfix dovecot rspamd php8.2-fpm',
+  );
   return machine;
 }
