@@ -48,8 +48,11 @@ export const addressSwap: Scenario<RoleCluster> = {
     await expectRefused(cluster, addGroup(cluster, NEW_ADDRESS, ' --services unknown'), 'has no service unknown');
     // This conflict is found only after the swap, which must then be reversed.
     await expectRefused(cluster, addGroup(cluster, NEW_ADDRESS, `,${CLIENT.ipv4}`), `already uses ${CLIENT.ipv4}`);
+    // The node would otherwise reach the manager on its second network.
+    await cluster.cut(MAIL, ['heartbeat']);
     await cluster.run(MANAGER, 'nft', FIREWALL);
     await expectRefused(cluster, addGroup(cluster, BLOCKED_ADDRESS), `returns to ${MAIL.ipv4}`);
+    await cluster.reconnect(MAIL);
     measure('after four failed attempts, the server has its address');
 
     const startedAt = performance.now();
