@@ -12,6 +12,7 @@ import { CronRunners } from '#libs/host';
 import { mailDirectoryOf } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
+const hasPostfix = existsSync('/usr/sbin/postdrop');
 const SOON = { timeout: 30_000, interval: 100 };
 const PAGES = {
   'index.php':
@@ -24,6 +25,7 @@ const PAGES = {
     $sendmail = popen($command, "w");
     fwrite($sendmail, "To: list@example.org\\nSubject: News\\n\\nHello\\n");
     echo pclose($sendmail);`,
+  'direct.php': '<?php system("echo Hello | /usr/sbin/sendmail ada@example.org", $status); echo $status;',
   'path.php': '<?php echo ini_get("sendmail_path");',
 };
 
@@ -140,9 +142,16 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     expect((await rig.get(blog, path)).body).not.toContain('mail.hosting.example');
   });
 
-  it("uses the node's own sendmail again when the relay is removed", async () => {
+  it("uses the node's own sendmail again when the relay is removed, unless it is that of Postfix", async () => {
     await useRelay(undefined);
-    await expect.poll(async () => (await rig.get(shop, '/path.php')).body, SOON).toMatch(/^\/usr\/sbin\/sendmail/);
+    await expect
+      .poll(async () => (await rig.get(shop, '/path.php')).body, SOON)
+      .toMatch(hasPostfix ? /false$/ : /^\/usr\/sbin\/sendmail/);
     await expect(readFile(join(rig.places.state, 'mail-submitter.conf'))).rejects.toThrow('ENOENT');
+  });
+
+  it.skipIf(!hasPostfix)("fails instead of waiting for ever for Postfix's sendmail", async () => {
+    expect(await send(shop)).toBe('refused');
+    expect((await rig.get(shop, '/direct.php')).body).toBe('75');
   });
 });
