@@ -69,6 +69,7 @@ export class LoneVoter {
     const parting = { ground, otherIds: others.map(({ machineId }) => machineId), foundedMs: decodeTime(section.id) };
     const offset = await this.retryDuringStart(async () => {
       await server.runAside(self);
+      if (!(await server.hasSnapshot())) throw new Error('etcd has not taken a snapshot.');
       return beginEra(new EtcdLeaseStore(() => aside), { ...parting, nowMs: clock.now().getTime() });
     }).finally(() => server.stop());
     await this.write({ arbiterId: section.id, ground, offset });
