@@ -201,7 +201,7 @@ export class RoleRunner {
   }
 
   isReady(): boolean {
-    return this.departure === null && this.heldTerm === null && this.trouble() === null && !this.isCheckOutdated();
+    return this.departure === null && this.heldTerm === null && this.trouble() === null;
   }
 
   /**
@@ -221,12 +221,6 @@ export class RoleRunner {
     const { heldTerm } = this;
     if (heldTerm === null || heldTerm.isOver() || heldTerm.services === null) return [];
     return this.role.addresses.filter(({ address }) => heldTerm.addresses.includes(address));
-  }
-
-  /** A former holder passes its check until the new holder writes its record. That result must not invite a handover. */
-  private isCheckOutdated(): boolean {
-    const { holderId, record } = this.view;
-    return holderId !== null && holderId !== this.context.machineId && this.lastCheck?.view?.record !== record;
   }
 
   private async run(): Promise<void> {
