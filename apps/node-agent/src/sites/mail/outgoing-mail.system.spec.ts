@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { ServedMailRelay, ServedSite } from '#libs/contracts';
+import { type ServedMailRelay, type ServedSite, withDatabaseSocket } from '#libs/contracts';
 import { freePort } from '#libs/free-port';
 import { CronRunners } from '#libs/host';
 import { mailDirectoryOf } from '#libs/sites';
@@ -107,14 +107,14 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
       .toMatchObject([{ siteId: blog.id, limit: 'mailsPerHour' }]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job', async () => {
+  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job of a site with a database', async () => {
     await new CronRunners(join(rig.root, 'cron')).start({
       run: { siteId: shop.id, jobId: ulid(), dueMs: Date.now(), trigger: 'request' },
       mode: 'claim',
       nodeId: ulid(),
       uid: shop.uid,
       home: rig.homeOf(shop),
-      command: 'php html/cron.php',
+      command: withDatabaseSocket('php html/cron.php', ulid()),
       timeZone: 'UTC',
       timeLimitSeconds: 30,
       outputBytes: 100,
