@@ -106,16 +106,17 @@ export class EtcdServer {
    * has been raised (see `beginEra`).
    *
    * `--force-new-cluster` can drop entries from the log that are already in the database. A voter that joined by
-   * replaying that log would hold different data for ever, and elect a second holder. So etcd takes a snapshot here:
+   * replaying that log would hold different data for ever, and elect a second holder. So etcd needs a snapshot:
    * after its next start, it sends new voters its database instead of its log.
    */
   async runAside(self: Voter): Promise<void> {
     const args = this.argsFor(self, [peerOf(self)], 'existing', ARBITER_PORTS.aside);
-    await this.start([...args, '--force-new-cluster', '--snapshot-count=1']);
+    if (!(await this.hasSnapshot())) args.push('--snapshot-count=1');
+    await this.start([...args, '--force-new-cluster']);
   }
 
   async hasSnapshot(): Promise<boolean> {
-    const names = await readdir(this.options.folder.pathOf(`${DATA}/member/snap`));
+    const names = await readdir(this.options.folder.pathOf(`${DATA}/member/snap`)).catch(() => []);
     return names.some((name) => name.endsWith('.snap'));
   }
 
