@@ -212,6 +212,7 @@ describe('two servers', { timeout: 600_000 }, () => {
     expect(await cli(`ha enable ${fresh.joinKey} --name server-3`, 5)).toContain('already paired');
     await first.powerOff();
     await soon(() => cli(`${replace} --dry-run`));
+    expect(fresh.testRequest).toMatchObject({ directors: [{ name: 'server-2' }] });
     await cli(`${replace} --wait 500`);
     await expectPairOf(second, fresh);
   });
