@@ -4,6 +4,7 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { Change } from '../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { moveMentions, moveServers } from '../../membership/following/moved-addresses.js';
 import { NodeNetwork } from '../../membership/network/node-network.service.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { type AddressSwap, findSwap, toNetworkChange } from './address-swap.js';
@@ -65,6 +66,9 @@ export class AddressSwaps {
       insistOnAddresses: true,
       work: async (tx) => {
         await this.machines.change(tx, node.id, { addresses });
+        const moves = new Map([[swap.from, swap.to]]);
+        await moveServers(tx, node.id, moves);
+        await moveMentions(tx, moves);
         return change.work(tx);
       },
     });
@@ -79,12 +83,16 @@ export class AddressSwaps {
     try {
       await this.network.change(actor, swap.nodeId, order, false);
       await this.waitForReport(swap);
-      await this.network.confirm(actor, swap.nodeId);
     } catch (error) {
       throw new DomainError('conflict', `The move to ${swap.to} was not confirmed: ${messageOf(error)}`, {
         hint: `The node returns to ${swap.from} within ${ROLLBACK_SECONDS} seconds. Check that your firewalls allow ${swap.to}.`,
       });
     }
+    await this.network.confirm(actor, swap.nodeId).catch((error: unknown) => {
+      throw new DomainError('conflict', `It is unknown whether the node keeps ${swap.to}: ${messageOf(error)}`, {
+        hint: `Check the node's addresses in a minute. If it has ${swap.to}, save the group without a new node address.`,
+      });
+    });
   }
 
   private async restoreAddress(actor: Actor, swap: AddressSwap, refusal: unknown): Promise<void> {
