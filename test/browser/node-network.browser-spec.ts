@@ -94,8 +94,7 @@ it('creates and confirms a bond, and undoes a change of address', async () => {
 
 it("asks for a new address when a node's own address is entered as an alias", async () => {
   const { spec } = (await admin.get(`/nodes/${node.machine.id}`)).body as Schemas['NodeView'];
-  const [{ address, prefixLength }] = spec.addresses as [Schemas['NodeAddressView']];
-  node.more.addresses = [{ device: 'eth0', address, prefixLength, managed: false }];
+  const [{ address }] = spec.addresses as [Schemas['NodeAddressView']];
   await expect.poll(async () => (await admin.get(`/nodes/${node.machine.id}/network`)).text).toContain(`"${address}"`);
   await page.goto('/panel/redundancy/groups');
   await click('Add group');
