@@ -207,7 +207,9 @@ describe('the agent', () => {
       outcome: 'succeeded',
       result: { revision: 1, appliedRevision: 1, failures: [] },
     });
-    const seen = await lastReport(({ services }) => services.some(({ state }) => state === 'running'));
+    const seen = await lastReport(
+      ({ services, appliedRevision }) => appliedRevision > 0 && services.some(({ state }) => state === 'running'),
+    );
     expect(seen).toMatchObject({
       appliedRevision: 1,
       virtualServices: [{ presence: 'ours', config: { scheduler: 'rr' } }],
