@@ -15,18 +15,19 @@ interface Exception {
 
 /** The commands of the guides that the tier `manual` leaves to other tests. */
 export const EXCEPTIONS: readonly Exception[] = [
+  // The tests of the next two entries use these commands with other addresses and options, and not as written.
   {
     pattern: /^deployment\.md: /,
     section: 'Two servers that do everything',
     count: 6,
     needs: 'systemd and DRBD',
-    runBy: 'whole-cluster/guide/two-servers.ts',
+    runBy: 'whole-cluster/cluster/setup.ts',
   },
   {
     pattern: /^two-servers\.md: /,
     count: 7,
     needs: 'systemd and DRBD',
-    runBy: 'whole-cluster/guide/two-servers.ts',
+    runBy: 'e2e/redundancy/high-availability.e2e-spec.ts',
   },
   {
     pattern: /^installation\.md: /,

@@ -67,7 +67,6 @@ import { StoreEntity } from './stores/store.entity.js';
 import { storeKind } from './stores/store.kind.js';
 import { StoreUsage } from './stores/store-usage.js';
 import { UsageHistory } from './stores/usage-history.js';
-import { StoreUsers } from './stores/store-users.js';
 import { StoreViews } from './stores/store-views.js';
 import { StoresController } from './stores/stores.controller.js';
 import { StoresService } from './stores/stores.service.js';
@@ -107,7 +106,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     SiteProofsController,
     SiteImportsController,
   ],
-  exports: [HostingMeasures, Reports, SiteServices, SiteSnapshots, SitesService, SiteViews, StoresService, StoreUsers],
+  exports: [HostingMeasures, Reports, SiteServices, SiteSnapshots, SitesService, SiteViews, StoresService],
   providers: [
     NfsExportChecks,
     HtaccessChecks,
@@ -133,7 +132,6 @@ import { StorageWatch } from './watch/storage-watch.js';
     Reports,
     StoresService,
     StoreUsage,
-    StoreUsers,
     StoreViews,
     NewSiteNodes,
     SitesService,
@@ -154,10 +152,9 @@ export class HostingModule {
     stores: StoresService,
     sites: SitesService,
     snapshots: SiteSnapshots,
-    users: StoreUsers,
   ) {
     view.contributeSteps(HOSTING_STEPS);
-    view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users));
+    view.contributeSections((tx, context) => readHosting(tx, context, snapshots));
     snapshots.contribute({ table: 'site_object', read: readServedCronJobs });
     snapshots.contribute({ table: 'automatic_certificate', read: readServedCertificates });
     kinds.register(storeKind(stores));

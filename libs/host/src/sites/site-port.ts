@@ -34,7 +34,6 @@ export interface WebPrograms {
   readonly phpFpm: ReadonlyMap<string, string>;
   readonly apache?: string | undefined;
   readonly hasMsmtp?: boolean;
-  readonly hasPostfix?: boolean;
 }
 
 /**

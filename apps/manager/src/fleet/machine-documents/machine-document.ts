@@ -10,7 +10,6 @@ import {
   rolesForAgent,
 } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
-import { hasBothNetworks, PRIVATE_BALANCING_SINCE } from '../cluster/private-network.js';
 import { withListReferences } from '../stored-documents/shared-list.js';
 import { settingsOf } from './settings-layers.js';
 import { activeDirectorOfAddress } from './active-director.js';
@@ -103,11 +102,6 @@ function agentOf({ id, addresses, agentPort }: ViewedMachine, served: string): D
   return own === undefined ? null : { machineId: id, address: own.address, port: agentPort };
 }
 
-function privateNetworkOf(machine: ViewedMachine, { privateIp }: ClusterView): Pick<MachineState, 'privateIp'> {
-  if (privateIp === undefined || machine.messages < PRIVATE_BALANCING_SINCE) return {};
-  return hasBothNetworks(machine, privateIp) ? { privateIp } : {};
-}
-
 const preparationsFor = ({ id }: ViewedMachine, view: ClusterView): MachineState['realServer'] =>
   new Preparations(view).byMachine(view.virtualServices).get(id)?.list() ?? [];
 
@@ -139,7 +133,6 @@ export function buildMachineState(
         }
       : null,
     realServer,
-    ...privateNetworkOf(machine, view),
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),
   };

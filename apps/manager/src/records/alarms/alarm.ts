@@ -13,7 +13,6 @@ export const ALARM_CODES = [
   'maintenance-overdue',
   'node-state',
   'bond-degraded',
-  'router-check',
   'queue-silent',
   'restart-needed',
   'role-damped',

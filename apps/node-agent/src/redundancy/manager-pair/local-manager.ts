@@ -9,7 +9,6 @@ import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import {
   type ManagerConfig,
-  pairAddressFile,
   pairNoticeFile,
   type PairOrder,
   pairOrderFile,
@@ -75,18 +74,9 @@ export class LocalManager {
   }
 
   /** Sets the text that the standby manager shows instead of naming its partner as active. Null removes it. */
-  writeNotice(text: string | null): Promise<void> {
-    return this.writeText(pairNoticeFile, text);
-  }
-
-  /** Sets the quorum IP that the standby manager links to. Null removes the link. */
-  writeAddress(address: string | null): Promise<void> {
-    return this.writeText(pairAddressFile, address);
-  }
-
-  private async writeText(fileIn: (stateDir: string) => string, text: string | null): Promise<void> {
+  async writeNotice(text: string | null): Promise<void> {
     const { stateDir } = await this.config();
-    const file = fileIn(stateDir);
+    const file = pairNoticeFile(stateDir);
     if (text === null) await rm(file, { force: true });
     else if ((await readIfThere(file)) !== text) {
       await writeWhole(file, text, { mode: 0o640, owner: await ownerOf(stateDir) });

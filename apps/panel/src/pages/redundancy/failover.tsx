@@ -80,10 +80,10 @@ export function FailoverPage(): ReactElement {
     <Page title={t.group} about={t.about} actions={actions}>
       <div className="stack">
         <Loaded query={redundancy}>
-          {({ spec, status, revision }) => (
+          {({ status, revision }) => (
             <>
               <Availability status={status} />
-              <TwoMachines spec={spec} status={status} revision={revision} />
+              <TwoMachines status={status} revision={revision} />
               <Voters status={status} />
               <Resources resources={status.resources} />
             </>
@@ -101,7 +101,7 @@ export function FailoverPage(): ReactElement {
                 {items
                   .toSorted((one, other) => rank(one) - rank(other))
                   .map((role) => (
-                    <RoleCard key={role.id} role={role} all={items} />
+                    <RoleCard key={role.id} role={role} />
                   ))}
               </div>
             )

@@ -122,7 +122,6 @@ function baseViewOf(snapshot: RolesSnapshot, role: WriterRole): BaseRoleView {
     dampedUntil: roleReport?.dampedUntil ?? null,
     expectedGapMs: snapshot.usualGapsMs.get(id) ?? null,
     lastDrill,
-    ...(role.staysWith && { staysWith: role.staysWith }),
   };
 }
 
