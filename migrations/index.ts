@@ -78,6 +78,8 @@ import { SmsCampaigns1798600020000 } from './1798600020000-sms-campaigns.js';
 import { Dns1798700000000 } from './1798700000000-dns.js';
 import { Mail1798700010000 } from './1798700010000-mail.js';
 import { HaRun1798800000000 } from './1798800000000-ha-run.js';
+import { RoleTies1798900000000 } from './1798900000000-role-ties.js';
+import { StoreQuotaPath1798920000000 } from './1798920000000-store-quota-path.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -161,4 +163,6 @@ export const MIGRATIONS = [
   Dns1798700000000,
   Mail1798700010000,
   HaRun1798800000000,
+  RoleTies1798900000000,
+  StoreQuotaPath1798920000000,
 ];

@@ -572,4 +572,18 @@ describe('load balancing in the panel', () => {
       .toEqual(['192.0.2.117 (Customer 117)', 'A new virtual IP']);
     await takePicture(page, 'wizard-addresses');
   });
+
+  it('stops all balancing after a confirmation, and starts it again', async () => {
+    const notice = page.getByText('No director forwards any traffic.');
+    await page.goto('/panel/services');
+    await button('Stop balancing').click();
+    await dialog().getByRole('textbox').fill('stop');
+    await inDialog('Stop balancing').click();
+    await dialog().waitFor({ state: 'detached' });
+    await notice.waitFor();
+    await expectFit(page, 'balancing-stopped');
+    await button('Start balancing').press('Enter');
+    await inDialog('Start balancing').click();
+    await notice.waitFor({ state: 'detached' });
+  });
 });

@@ -28,6 +28,11 @@ async function submit(name: string): Promise<void> {
   await dialog().waitFor({ state: 'detached' });
 }
 
+const choose = async (name: string): Promise<void> => {
+  await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
+  await page.getByRole('menuitem', { name }).press('Enter');
+};
+
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
   manager = await TestManager.start(stores);
@@ -76,13 +81,21 @@ describe('redundancy in the panel', () => {
 
   it('creates a group after its preflight, but not with an address that another host has', async () => {
     for (const node of [regular, standby]) node.strangers.set('10.77.0.99', '02:00:00:00:00:99');
+    const since = new Date().toISOString();
+    const services = ['dovecot', 'postfix'].map((name) => ({ name, state: 'stopped' as const, detail: '', since }));
+    regular.more = { services };
+    await expect
+      .poll(async () => (await (await manager.logIn()).get('/nodes')).text, { interval: 500 })
+      .toContain('dovecot');
+    await page.reload();
     await open('Set up a redundancy group');
     await press('Add group');
     await dialog().getByLabel('Group name').fill('office');
     await dialog().getByLabel(/^Name/).fill('mail');
     await dialog().getByLabel('Regular node').selectOption({ label: 'node-1' });
     await dialog().getByLabel('Alias addresses').fill('10.77.0.99');
-    await dialog().getByLabel('Services').fill('postfix');
+    await dialog().getByRole('checkbox', { name: 'postfix' }).check();
+    expect(await dialog().getByLabel('Services').inputValue()).toBe('postfix');
     await dialog()
       .getByRole('combobox', { name: /^Check/ })
       .selectOption('smtp');
@@ -163,6 +176,25 @@ describe('redundancy in the panel', () => {
     await page.getByText('reports that node-1 is on').waitFor();
     await page.getByText(AVAILABLE).waitFor();
     await expectFit(page, 'redundancy-two-machines');
+  });
+
+  it('explains the risk of the tie-breaker, and turns it on and off', async () => {
+    await press('Set: Tie-breaker');
+    await dialog().getByText('If both nodes reach the router but not each other').waitFor();
+    await dialog().getByLabel('Address of the router').fill('192.0.2.1');
+    await dialog().getByLabel('I accept the risk').check();
+    await expectFit(page, 'redundancy-tie-breaker-dialog');
+    await submit('Save');
+    await expect
+      .poll(() => standby.state?.sections?.partnership?.routerAddress, { timeout: PATIENCE_MS })
+      .toBe('192.0.2.1');
+    await page.getByText('Warning: if both nodes reach the router 192.0.2.1').waitFor();
+    await expectFit(page, 'redundancy-tie-breaker');
+    await press('Turn off: Tie-breaker');
+    await submit('Turn off');
+    await expect
+      .poll(() => standby.state?.sections?.partnership?.routerAddress, { timeout: PATIENCE_MS })
+      .toBeUndefined();
   });
 
   it('lets the last voter continue after a confirmation, and adds a witness later', async () => {
@@ -283,22 +315,10 @@ describe('redundancy in the panel', () => {
     for (const node of [regular, standby]) node.trouble = null;
   });
 
-  it('removes a group', async () => {
-    await open('Groups');
-    await press('Remove office');
-    await dialog().getByRole('textbox').fill('office');
-    await submit('Remove');
-    await page.getByText('No redundancy groups yet').waitFor();
-  });
-
-  it('adds a replica to a store after its preflight, shows the sync progress, and removes it', async () => {
+  it('adds a replica to a store after its preflight, and shows the sync progress', async () => {
     await manager.query(`UPDATE machine SET roles = '{storage}' WHERE name IN ('node-1', 'node-2')`);
     const admin = await manager.logIn();
     await admin.post('/stores', { name: 'main', spec: { nodeId: regular.machine.id, sizeBytes: 2 ** 30 } });
-    const choose = async (name: string): Promise<void> => {
-      await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
-      await page.getByRole('menuitem', { name }).press('Enter');
-    };
     await page.goto('/panel/storage');
     await choose('Add replica');
     await dialog().getByLabel('Second node').selectOption({ label: 'node-2' });
@@ -315,12 +335,54 @@ describe('redundancy in the panel', () => {
     await page.getByText('40%').waitFor();
     await page.getByText('Copying: node-1').waitFor();
     await expectFit(page, 'replica');
+  });
+
+  it('ties a role to the store once the agents are new enough, and unties it', async () => {
+    await open('Failover');
+    await press('Tie mail');
+    await press('Tie');
+    await dialog().getByText('The agent on node-1 is too old for tied roles').waitFor();
+    await expectFit(page, 'redundancy-tie-dialog');
+    for (const node of [regular, standby]) node.more = { ...node.more, agentVersion: '0.3.0' };
+    await manager.query(`UPDATE machine SET facts = facts || '{"agentVersion":"0.3.0"}' WHERE name <> 'node-3'`);
+    await submit('Tie');
+    await card().getByText('The role stays with store-main on node-1').waitFor();
+    await expectFit(page, 'redundancy-tied');
+    await press('Untie mail');
+    await submit('Untie');
+    await card().getByRole('button', { name: 'Tie mail', exact: true }).waitFor();
+  });
+
+  it('removes the replica', async () => {
+    await page.goto('/panel/storage');
     await choose('Remove replica');
     await submit('Remove replica');
     await page.getByText('Being removed').waitFor();
-    regular.more = { storeReplica: { ...storeReplica, isHeir: true } };
+    const { storeReplica } = regular.more;
+    regular.more = { storeReplica: storeReplica && { ...storeReplica, isHeir: true } };
     await page.getByText('Being removed').waitFor({ state: 'detached' });
     await page.goto('/panel/redundancy/groups');
+  });
+
+  it('removes a group', async () => {
+    await open('Groups');
+    await press('Remove office');
+    await dialog().getByRole('textbox').fill('office');
+    await submit('Remove');
+    await page.getByText('No redundancy groups yet').waitFor();
+  });
+
+  it('gives an identity a store', async () => {
+    await press('Add group');
+    await dialog().getByLabel('Group name').fill('phones');
+    await dialog().getByLabel(/^Name/).fill('phone');
+    await dialog().getByLabel('Regular node').selectOption({ label: 'node-2' });
+    await dialog().getByLabel('Alias addresses').fill('10.77.0.51');
+    await dialog().getByLabel('Store').selectOption('main');
+    await dialog().getByRole('checkbox', { name: 'node-3' }).check();
+    await takePicture(page, 'redundancy-group-store');
+    await submit('Save');
+    await page.getByRole('row', { name: /^phone .* main/ }).waitFor();
   });
 
   it('examines two nodes for a manager pair, then orders, changes and cancels the pair', async () => {
@@ -347,11 +409,40 @@ describe('redundancy in the panel', () => {
     await submit('Keep both changes');
     await page.getByText('Automatic', { exact: true }).waitFor();
     expect((await other.get('/manager-pair')).body).toMatchObject({ spec: { stableSeconds: 600 } });
+    for (const [index, node] of [regular, standby].entries()) {
+      const settings = [
+        { name: 'DIRECTORATE_API_PORT', digest: 'same' },
+        { name: 'DIRECTORATE_SESSION_HOURS', digest: String(index) },
+      ];
+      node.more = { managerPair: { keptCopies: [], version: `0.3.${index}`, settings } };
+    }
+    await page.getByRole('row', { name: /^node-2 .* 0\.3\.1/ }).waitFor();
+    await page.getByText('The managers run the releases 0.3.0 and 0.3.1.').waitFor();
+    await page.getByText('differ in DIRECTORATE_SESSION_HOURS. Make').waitFor();
     await expectFit(page, 'manager-pair');
     await press('Remove');
     await submit('Remove');
     await page.getByText('The manager is not paired').waitFor();
   });
+});
+
+it('sets up quotas on an external NFS server, and shows why they cannot be set', async () => {
+  await manager.query(`UPDATE machine SET roles = '{app-server}' WHERE id = '${witness.machine.id}'`);
+  const spec = { kind: 'external', servers: ['10.77.0.40'], path: '/www' };
+  await (await manager.logIn()).post('/stores', { name: 'nas', spec });
+  await page.goto('/panel/storage');
+  await press('Actions: nas');
+  await page.getByRole('menuitem', { name: 'Set up quotas' }).press('Enter');
+  await dialog().getByLabel('Quota path').fill('/export/www');
+  await expectFit(page, 'store-quotas-dialog');
+  await submit('Save');
+  await expect.poll(() => witness.state?.sections?.externalQuotas).toMatchObject([{ path: '/export/www' }]);
+  const id = witness.state?.sections?.externalQuotas?.[0]?.id ?? '';
+  const detail = 'The NFS server refuses to set quotas.';
+  const empty = { totalBytes: null, freeBytes: null, folders: [], archives: [] };
+  witness.more = { stores: [{ id, state: 'failed', detail, since: new Date().toISOString(), ...empty }] };
+  await page.getByText(detail, { exact: true }).waitFor();
+  await expectFit(page, 'store-quotas');
 });
 
 it('shows a bond that has lost a link on the page of its node, and as an alarm', async () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../scenarios/simulator/commands.js';
-import { majorityHistories } from '../scenarios/simulator/histories.js';
+import { majorityHistories, tieHistories } from '../scenarios/simulator/histories.js';
 import { VoterChanges } from '../scenarios/simulator/voter-changes.js';
 import { World } from '../scenarios/simulator/world.js';
 
@@ -47,6 +47,29 @@ describe('the failsafe mode', { timeout: Math.max(300_000, STEPS) }, () => {
     expect(elector?.confirmTerms('a', [term])).toEqual([true]);
     expect(elector?.confirmTerms('t', [term])).toEqual([false]);
     for (const other of others) expect(elector?.confirmTerms('a', [{ ...term, ...other }])).toEqual([false]);
+  });
+});
+
+describe('the tie-breaker', { timeout: Math.max(300_000, STEPS) }, () => {
+  it('breaks no invariant as long as nodes that reach the router reach each other', async () => {
+    let [steps, takeovers] = [0, 0];
+    const property = fc.asyncProperty(tieHistories, async (lines) => {
+      const { time, log } = await simulate(lines);
+      steps += time.steps;
+      takeovers += log.filter((line) => line.endsWith('votes alone: tie-breaker')).length;
+    });
+    for (let seed = SEED; steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1, endOnFailure: true });
+    expect(takeovers).toBeGreaterThan(0);
+  });
+
+  it('does not start the watchdog of a holder that was only frozen', async () => {
+    const lines = ['voters a,s', 'tie-breaker 192.0.2.254', 'role web on=a,s', 'wait 5', 'off s', 'wait 1', 'freeze a'];
+    expect((await simulate([...lines, 'wait 90', 'thaw a', 'wait 20'])).log.join()).not.toContain('watchdog');
+  });
+
+  it('has two writers if both nodes reach the router but not each other, as the panel warns', async () => {
+    const lines = ['voters a,s', 'tie-breaker 192.0.2.254', 'role web on=a,s', 'wait 5', 'cable cut', 'wait 85'];
+    await expect(simulate(lines)).rejects.toThrow('two open gates');
   });
 });
 

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { electionSecondsFor, failoverSeconds, RESTART_SECONDS, whatIf } from '#libs/redundancy';
 import { simulate } from '../scenarios/simulator/commands.js';
-import { histories, pairHistories } from '../scenarios/simulator/histories.js';
+import { histories, pairHistories, tiedRoleHistories } from '../scenarios/simulator/histories.js';
 import { TwoVoters } from '../scenarios/simulator/two-voters.js';
 import { World } from '../scenarios/simulator/world.js';
 
@@ -103,9 +103,12 @@ describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
     expect(seen.commands).toBeGreaterThan(STEPS / 1000);
   });
 
-  it('finds no such history for two nodes', async () => {
+  it.each([
+    ['two nodes', pairHistories],
+    ['a tied role', tiedRoleHistories],
+  ])('finds no such history for %s', async (_, chosen) => {
     let steps = 0;
-    const property = fc.asyncProperty(pairHistories, async (lines) => {
+    const property = fc.asyncProperty(chosen, async (lines) => {
       steps += (await simulate(lines)).time.steps;
     });
     for (let seed = SEED; steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1 });

@@ -15,19 +15,18 @@ interface Exception {
 
 /** The commands of the guides that the tier `manual` leaves to other tests. */
 export const EXCEPTIONS: readonly Exception[] = [
-  // The tests of the next two entries use these commands with other addresses and options, and not as written.
   {
     pattern: /^deployment\.md: /,
     section: 'Two servers that do everything',
     count: 6,
     needs: 'systemd and DRBD',
-    runBy: 'whole-cluster/cluster/setup.ts',
+    runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
     pattern: /^two-servers\.md: /,
     count: 7,
     needs: 'systemd and DRBD',
-    runBy: 'e2e/redundancy/high-availability.e2e-spec.ts',
+    runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
     pattern: /^installation\.md: /,

@@ -5,11 +5,13 @@ import { Clients } from './clients/clients.js';
 import { WholeCluster } from './cluster/cluster.js';
 import { installCluster } from './cluster/install.js';
 import { setUpCluster } from './cluster/setup.js';
+import { followTwoServerGuides } from './guide/two-servers.js';
 import { readOptions } from './options.js';
 import { selectTrials } from './trials/catalogue.js';
 import { Experiment } from './trials/experiment.js';
 
 const [groundsJson = '', ...args] = process.argv.slice(2);
+const grounds = JSON.parse(groundsJson) as Grounds;
 const options = readOptions(args);
 const startedMs = performance.now();
 const say = (line: string): void =>
@@ -17,7 +19,6 @@ const say = (line: string): void =>
 const counts = { passed: 0, failed: 0 };
 
 async function runTrials(): Promise<void> {
-  const grounds = JSON.parse(groundsJson) as Grounds;
   const cluster = options.isResumed ? await WholeCluster.resume(grounds) : await installCluster(grounds, say);
   await setUpCluster(cluster, say);
   const experiment = new Experiment(cluster, await Clients.start(cluster), say);
@@ -35,8 +36,14 @@ async function runTrials(): Promise<void> {
   }
 }
 
+async function followGuides(): Promise<void> {
+  await followTwoServerGuides(grounds, say);
+  say('✓ guides');
+  counts.passed += 1;
+}
+
 try {
-  await runTrials();
+  await (options.followsGuides ? followGuides() : runTrials());
 } catch (error) {
   say(`✗ ${messageOf(error)}`);
   counts.failed += 1;

@@ -3,8 +3,10 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
+       npm run whole-cluster -- --guides [OPTIONS]
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--only KIND,…] [OPTIONS]
 
+  --guides         follow the guides for two servers, instead of running trials
   --packages DIR   use packages that are already built
   --resume         boot the disks of the last run, instead of installing again
   --keep           leave the machines running at the end, until Ctrl-C`;
@@ -14,6 +16,7 @@ export interface Options {
   readonly trials: readonly string[];
   /** A directory with built packages. If undefined, the packages are built first. */
   readonly packages: string | undefined;
+  readonly followsGuides: boolean;
   readonly isResumed: boolean;
   readonly isKept: boolean;
   readonly chaos: ChaosOptions;
@@ -37,12 +40,24 @@ export function readOptions(args: readonly string[]): Options {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { packages: text, resume: flag, keep: flag, minutes: text, faults: text, seed: text, only: text },
+    options: {
+      guides: flag,
+      packages: text,
+      resume: flag,
+      keep: flag,
+      minutes: text,
+      faults: text,
+      seed: text,
+      only: text,
+    },
   });
+  if (values.guides && (values.resume || positionals.length > 0))
+    throw new RangeError('--guides starts from empty hosts, so it cannot be combined with --resume or a trial.');
   const faults = readWholeNumber('faults', values.faults);
   return {
     trials: positionals,
     packages: values.packages === undefined ? undefined : resolve(values.packages),
+    followsGuides: values.guides,
     isResumed: values.resume,
     isKept: values.keep,
     chaos: {

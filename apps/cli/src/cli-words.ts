@@ -85,6 +85,7 @@ const FIELDS: readonly (readonly [RegExp, string])[] = [
   [/^\/(addresses|roles)\/\d+$/, '--$1'],
   [/^\/(durationSeconds|minutes)$/, '--for'],
   [/^\/spec\/outageToleranceSeconds$/, '--outage-tolerance'],
+  [/^(\/spec)?\/tieBreaker\/routerAddress$/, '--tie-breaker'],
   [/^\/spec\/primaryNodeId$/, '<primary>'],
   [/^\/spec\/secondaryNodeId$/, '<secondary>'],
   [/^\/nodeId$/, '[node]'],

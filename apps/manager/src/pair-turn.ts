@@ -1,9 +1,11 @@
 import { watchFile } from 'node:fs';
+import { isIPv6 } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type ManagerConfig,
   type PairOrder,
   pairOrderFile,
+  readPairAddress,
   readPairNotice,
   readPairOrder,
   withPairDatabase,
@@ -18,6 +20,11 @@ const END_MS = 5000;
 
 const turnOf = (order: PairOrder | null): string =>
   JSON.stringify([order?.pairId, order?.epoch, order?.mode === 'standby']);
+
+function findPanelUrl({ stateDir, apiPort }: ManagerConfig): string | null {
+  const address = readPairAddress(stateDir);
+  return address === null ? null : `https://${isIPv6(address) ? `[${address}]` : address}:${apiPort}/`;
+}
 
 /**
  * Waits until this manager is the active manager, and then returns its settings. In a manager pair, the local agent
@@ -35,6 +42,7 @@ export async function awaitTurn(config: ManagerConfig, warmUp: () => Promise<unk
       standbyAnswers(
         () => partnerName,
         () => readPairNotice(stateDir),
+        () => findPanelUrl(config),
       ),
     );
     log(`On standby in the manager pair with ${partnerName}.`);

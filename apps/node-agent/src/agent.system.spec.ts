@@ -130,6 +130,7 @@ describe('the agent', () => {
     await writeFile(join(base, 'services/web.json'), '{"name":"web","argv":["/bin/sleep","60"]}', { mode: 0o644 });
     config = {
       stateDir: join(base, 'state'),
+      watchdogPath: join(base, 'watchdog'),
       controlSocket: join(base, 'state', 'agent.sock'),
       roles: ['director'],
       port: await freePort(),
@@ -206,7 +207,9 @@ describe('the agent', () => {
       outcome: 'succeeded',
       result: { revision: 1, appliedRevision: 1, failures: [] },
     });
-    const seen = await lastReport(({ services }) => services.some(({ state }) => state === 'running'));
+    const seen = await lastReport(
+      ({ services, appliedRevision }) => appliedRevision > 0 && services.some(({ state }) => state === 'running'),
+    );
     expect(seen).toMatchObject({
       appliedRevision: 1,
       virtualServices: [{ presence: 'ours', config: { scheduler: 'rr' } }],

@@ -16,6 +16,7 @@ import type { Failure } from './machine-state/part.js';
 import type { Reconciler } from './machine-state/reconciler.js';
 import type { QueueConnection } from './queue/queue-connection.js';
 import type { AddressWatch } from './network/address-watch.js';
+import type { NetworkChanges } from './network/settings/network-changes.js';
 import type { NetworkPart } from './network/network.part.js';
 import type { ProgramUpdates } from './programs/program-updates.js';
 import type { Redundancy } from './redundancy/compose-redundancy.js';
@@ -48,6 +49,7 @@ export interface AgentParts {
   readonly director: Director;
   readonly failover: Failover;
   readonly redundancy: Redundancy;
+  readonly networkChanges: NetworkChanges;
   readonly networkPart: NetworkPart;
   readonly sites: SitesPart;
   readonly siteLogs: SiteLogs;
@@ -95,6 +97,7 @@ export class Agent {
   async start(): Promise<void> {
     const { parts } = this;
     await this.load();
+    await parts.networkChanges.start();
     const applied = parts.reconciler.wake();
     parts.reconciler.start();
     parts.director.start();
@@ -145,6 +148,7 @@ export class Agent {
     await Promise.all([statistics, cron, director, storage, addressWatch, failover.watch].map((part) => part.stop()));
     await parts.programUpdates.stop();
     await parts.executor.idle(COMMAND_GRACE_MS);
+    await parts.networkChanges.stop();
     await parts.reconciler.stop();
     if (isRestart) await Promise.all([failover.part.awaitNextAgent(), parts.redundancy.stopForRestart()]);
     else await parts.redundancy.stop();

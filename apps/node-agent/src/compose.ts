@@ -5,7 +5,15 @@ import { probe } from '#libs/checks';
 import type { AgentConfig } from '#libs/config';
 import { DNS_PORT, FTPS_PORT, type ManagerEndpoints, SFTP_PORT, STANDBY_DATA_PATH } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, createProbeTools, type Host, ProcessTree, SpawnRunner } from '#libs/host';
+import {
+  BackgroundProcesses,
+  createProbeTools,
+  type Host,
+  InstalledUnits,
+  LinuxLayout,
+  ProcessTree,
+  SpawnRunner,
+} from '#libs/host';
 import { type DesiredNetwork, TUNNEL_MODULES } from '#libs/net';
 import { createKeyAndCsr, managerServerName } from '#libs/pki';
 import { SITES_FOLDER } from '#libs/sites';
@@ -14,6 +22,8 @@ import { findMissingOfSets, findMissingPackages } from './machine/missing-packag
 import { AddressWatch } from './network/address-watch.js';
 import { NetworkPorts } from './network/network-ports.js';
 import { Segment } from './network/segment.js';
+import { NetworkChanges } from './network/settings/network-changes.js';
+import { SettingsFiles } from './network/settings/settings-files.js';
 import { Agent } from './agent.js';
 import { CommandExecutor } from './commands/command-executor.js';
 import { CommandJournal } from './commands/command-journal.js';
@@ -39,7 +49,7 @@ import { composeManagerWatchdog } from './manager-watchdog/compose-manager-watch
 import { DocumentStore } from './machine-state/document.store.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { PresentModules } from './machine/present-modules.js';
-import { ownAddresses, readMachineFacts, trackSegmentDevice } from './machine/machine-facts.js';
+import { ownAddresses, readMachineFacts, trackPrivateDevice, trackSegmentDevice } from './machine/machine-facts.js';
 import { TrafficMeter } from './machine/traffic-meter.js';
 import { readResources } from './machine/resources.js';
 import { composeProgramUpdates } from './programs/compose-program-updates.js';
@@ -55,6 +65,7 @@ import { Reporter } from './reports/reporter.js';
 import { ServiceCatalogue } from './services/service-catalogue.js';
 import { ServiceRecords } from './services/service-records.js';
 import { ServiceSupervisor, type ServiceStatus } from './services/service-supervisor.js';
+import { UnitServices } from './services/unit-services.js';
 import { WordpressInstaller } from './sites/wordpress/wordpress-installer.js';
 import { HostMonitorsPart } from './sms/host-monitors.part.js';
 import { composeBackups } from './storage/backup/compose-backups.js';
@@ -137,6 +148,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     network: host.network,
     folder: directory,
     device,
+    privateDevice: trackPrivateDevice(() => documents.current()?.privateIp),
     manager: () => waysToManager(identity.member()?.endpoints, config.port),
     clock,
     checkIntervalMs: NETWORK_CHECK_MS,
@@ -149,6 +161,23 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     clock,
     log,
     onChange: () => reporter.wake(),
+  });
+  const networkChanges: NetworkChanges = new NetworkChanges({
+    files: new SettingsFiles(new StateDirectory(directory.pathOf('network')), new BackgroundProcesses()),
+    layout: new LinuxLayout(host.commands),
+    network: host.network,
+    bootId: machine.bootId,
+    configuredDevice: config.device,
+    document: () => documents.current(),
+    ownAddresses,
+    isClusterAddress: (at, address) =>
+      networkPart.isManaged(at, address) || failover.watch.isShared(address) || redundancy.gate.isGuarded(address),
+    isCopy: () => copyCheck.reason() !== null,
+    clock,
+    log,
+    outbox,
+    onChange: () => reporter.wake(),
+    onAddressLost: () => queue.reconnect('an address of this node was removed'),
   });
   const tools = createProbeTools(host.commands);
   const probeOnce: HandlerParts['probe'] = (check, target) => probe(check, target, tools);
@@ -303,6 +332,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
   const services = new ServiceSupervisor({
     catalogue,
     records: serviceRecords,
+    units: new UnitServices(new InstalledUnits(host.commands), serviceRecords),
     processes: new BackgroundProcesses(),
     findTree: (process) => ProcessTree.find(process),
     clock,
@@ -329,7 +359,9 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     random,
     catalogue,
     document: () => documents.current(),
+    watchdogPath: config.watchdogPath,
     storeDriver: storage.driver,
+    storeStates: storage.states,
     databaseDriver: databases.part.driver,
     mailDriver: mail.part.driver,
     member: () => identity.member(),
@@ -424,6 +456,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     failover: failover.watch,
     redundancy,
     network: networkPart,
+    networkChanges,
     storage,
     databases,
     services,
@@ -477,6 +510,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
       diagnosis,
       leaveCluster,
       segment,
+      networkChanges,
       packages: {
         system: host.system,
         findMissing,
@@ -617,6 +651,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
     failover,
     redundancy,
     networkPart,
+    networkChanges,
     sites,
     siteLogs,
     cron,

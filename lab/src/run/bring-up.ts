@@ -17,7 +17,7 @@ import { kvmWorks } from '../qemu/kvm-probe.js';
 import { namespaceFolder, readBootId, writeRunRecord, type RunRecord } from './run-record.js';
 import { mustRun, Runner } from '../programs/runner.js';
 import { Steps } from './steps.js';
-import { cleanUpLeftovers, takeDown } from './teardown.js';
+import { cleanUpLeftovers, cleanUpNamesakes, takeDown } from './teardown.js';
 import type { LabKernelMode, LabOptions } from '../types.js';
 
 const DEFAULT_NAME = 'dlab';
@@ -43,6 +43,7 @@ export async function bringUp(options: LabOptions): Promise<RunningLab> {
   const layout = layOut(options.name ?? DEFAULT_NAME, options.machines);
   checkRoot();
   const leftovers = await cleanUpLeftovers(stateDir);
+  await cleanUpNamesakes([layout.switchNamespace]);
   const { needsGuest, cached } = await steps.run(
     'Check this host',
     () => lookAtMachine(options, stateDir, layout),

@@ -37,6 +37,22 @@ export async function cleanUpLeftovers(stateDir: string): Promise<Leftovers | un
   return takeDown(stateDir, record);
 }
 
+/** Removes killed labs that ran from other state directories and still occupy these network namespaces. */
+export async function cleanUpNamesakes(namespaces: readonly string[]): Promise<void> {
+  const ending = namespaceFolder('/');
+  const folders = (await mountPoints()).filter((point) => point.endsWith(ending));
+  const labs = await Promise.all(
+    folders.map(async (folder) => {
+      const stateDir = folder.slice(0, -ending.length);
+      const record = await readRunRecord(stateDir);
+      if (record?.namespaces.some((name) => namespaces.includes(name)) !== true) return [];
+      return [{ stateDir, isRunning: await isAlive(record.owner) }];
+    }),
+  );
+  if (labs.flat().some(({ isRunning }) => isRunning)) return;
+  for (const { stateDir } of labs.flat()) await cleanUpLeftovers(stateDir);
+}
+
 /** Ends every process in the lab's namespaces, then removes mounts, namespaces and the run's files. */
 export async function takeDown(stateDir: string, record: RunRecord): Promise<Leftovers> {
   const runner = new Runner(new LocalPrograms());

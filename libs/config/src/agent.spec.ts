@@ -19,6 +19,7 @@ describe(readAgentConfig.name, () => {
       port: 7480,
       pagePort: 7481,
       device: null,
+      watchdogPath: '/dev/watchdog',
     });
   });
 

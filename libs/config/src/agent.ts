@@ -40,6 +40,8 @@ export interface AgentConfig {
   readonly managerSettingsFile: string;
   /** Network device for virtual IPs; null: the device of the first address. */
   readonly device: string | null;
+  /** The device that resets this node after it has lost a tie-break. */
+  readonly watchdogPath: string;
   /** How this node backs up the stores that it serves. Null disables backups. */
   readonly backup: StoreBackupConfig | null;
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error';
@@ -83,6 +85,7 @@ const agentEnvironment = z
       .default('/var/lib/directorate-db'),
     DIRECTORATE_AGENT_MANAGER_SETTINGS: absolutePath.default('/etc/directorate/manager.env'),
     DIRECTORATE_AGENT_DEVICE: device.nullable().default(null),
+    DIRECTORATE_AGENT_WATCHDOG: absolutePath.default('/dev/watchdog'),
     DIRECTORATE_AGENT_BACKUP_TO: parsed(parseBackupPlace).nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE: absolutePath.default('/etc/directorate/backup-password'),
     DIRECTORATE_AGENT_BACKUP_SSH_KEY_FILE: absolutePath.nullable().default(null),
@@ -105,6 +108,7 @@ const agentEnvironment = z
     databasesDir: env.DIRECTORATE_AGENT_DATABASES_DIR,
     managerSettingsFile: env.DIRECTORATE_AGENT_MANAGER_SETTINGS,
     device: env.DIRECTORATE_AGENT_DEVICE,
+    watchdogPath: env.DIRECTORATE_AGENT_WATCHDOG,
     backup:
       env.DIRECTORATE_AGENT_BACKUP_TO === null
         ? null

@@ -5,9 +5,11 @@ export type { DatabaseEndpoint, DatabaseTls, Target } from './database-url.js';
 export { processEnvironment, type Environment } from './environment.js';
 export { MANAGER_SETTINGS, readManagerConfig, type ManagerConfig } from './manager.js';
 export {
+  pairAddressFile,
   pairNoticeFile,
   type PairOrder,
   pairOrderFile,
+  readPairAddress,
   readPairNotice,
   readPairOrder,
   withPairDatabase,

@@ -44,9 +44,16 @@ export function withPairDatabase(config: ManagerConfig, order = readPairOrder(co
 export const pairNoticeFile = (stateDir: string): string => join(stateDir, 'pair.notice');
 
 /** Returns null if the agent has nothing to add. */
-export function readPairNotice(stateDir: string): string | null {
+export const readPairNotice = (stateDir: string): string | null => readOrNull(pairNoticeFile(stateDir));
+
+/** The agent writes the pair's quorum IP here, so that the standby manager's page can link to the panel. */
+export const pairAddressFile = (stateDir: string): string => join(stateDir, 'pair.address');
+
+export const readPairAddress = (stateDir: string): string | null => readOrNull(pairAddressFile(stateDir));
+
+function readOrNull(file: string): string | null {
   try {
-    return readFileSync(pairNoticeFile(stateDir), 'utf8');
+    return readFileSync(file, 'utf8');
   } catch {
     return null;
   }

@@ -4,6 +4,7 @@ import { siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
 import { databaseDump, databaseImport, siteDumpTransfer } from './databases.js';
+import { networkOrder } from './network-settings.js';
 import { nfsExportRequest } from './nfs-export.js';
 import { machineState } from './machine-state.js';
 import { cpanelMailImport, cpanelMailQuestion, mailQueueChange, mailSearch, mailTest } from './mail.js';
@@ -62,6 +63,15 @@ export const commandPayloads = {
    * section.
    */
   'director.hand-over': z.strictObject({}),
+  /**
+   * Change the node's addresses or bonds until a deadline. Never repeated after an interruption. The commands
+   * `network.*` are known to agents that report `networkSettings`.
+   */
+  'network.change': networkOrder,
+  /** Keep the pending network change. Never repeated after an interruption. */
+  'network.confirm': z.strictObject({}),
+  /** Roll the pending network change back now. Never repeated after an interruption. */
+  'network.undo': z.strictObject({}),
   /** Report whether the node could join a manager pair. Repeatable. Needs the `managerPair` section. */
   'manager-pair.examine': z.strictObject({}),
   /** Query the other voter's fence device for its power state. Repeatable. Needs the `partnership` section. */

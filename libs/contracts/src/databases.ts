@@ -25,7 +25,7 @@ export function withDatabaseSocket(
   const settings = `${runDirectory}/${serviceId}`;
   return serviceId === undefined
     ? command
-    : `export PHP_INI_SCAN_DIR=:${settings} MARIADB_HOME=${settings}; ${command}`;
+    : `export PHP_INI_SCAN_DIR="$PHP_INI_SCAN_DIR:${settings}" MARIADB_HOME=${settings}; ${command}`;
 }
 
 const RESERVED = new RegExp(

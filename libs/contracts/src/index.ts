@@ -50,3 +50,4 @@ export * from './manager-watchdog.js';
 export * from './uploads.js';
 export * from './wordpress.js';
 export * from './dns.js';
+export * from './network-settings.js';

@@ -121,6 +121,8 @@ export const machineState = z.object({
     })
     .nullable(),
   realServer: z.array(realServerPreparation).max(8192),
+  /** An address in the private network, if the node also has a public one. Needs message version 3. */
+  privateIp: ip.optional(),
   /** Which services from the node's own catalogue must run. */
   services: z.array(z.object({ name: name, enabled: z.boolean() })).max(256),
   /** Contains only the sections that the agent has reported as known. */

@@ -32,6 +32,7 @@ import {
   virtualServiceConfig,
   virtualServiceKey,
 } from './values.js';
+import { observedNetworkSettings } from './network-settings.js';
 
 /** Seconds after which an observation is stale and shown as unknown. */
 export const OBSERVATION_TTL_SECONDS = 10;
@@ -228,6 +229,8 @@ export const machineReport = z.object({
   restartsNeeded: z.array(restartNeeded).max(64).optional(),
   /** The Debian packages that the node's stores, sites and databases need, and that it lacks. Absent if none. */
   missingPackages: z.array(line(60)).max(200).optional(),
+  /** The addresses and bonds that were configured through the cluster. Agents before 0.3 omit it. */
+  networkSettings: observedNetworkSettings.optional(),
   /** Whether drbd-utils is installed. */
   hasDrbd: z.boolean().optional(),
   /** Each `NodeAbility` that the agent has on this host. Agents of releases 0.1 and 0.2 omit it. */

@@ -14,7 +14,15 @@ import { writerRolesSection } from './redundancy/writer-roles.js';
 import { sitesSection } from './sites.js';
 import { HOST_MONITORS_MAX, hostMonitor } from './sms/host-monitors.js';
 import { smsSection } from './sms/sms-configuration.js';
-import { keptStore, mountedStore, outsideCopy, siteCopy, storeReplicaSection } from './storage.js';
+import {
+  externalQuotas,
+  identityStore,
+  keptStore,
+  mountedStore,
+  outsideCopy,
+  siteCopy,
+  storeReplicaSection,
+} from './storage.js';
 import { uploadsSection } from './uploads.js';
 
 /**
@@ -43,6 +51,8 @@ export const documentSections = z.object({
   copies: z.array(siteCopy).max(64).optional(),
   /** The sites that this node copies to or from an external NFS server. */
   outsideCopies: z.array(outsideCopy).max(64).optional(),
+  /** The external NFS servers on which this node sets the quotas of sites. */
+  externalQuotas: z.array(externalQuotas).max(64).optional(),
   /** The keys of this node's SFTP and FTPS servers. Their accounts are in the entries of the sites. */
   uploads: uploadsSection.optional(),
   /** The zones that this node's name server serves. */
@@ -70,6 +80,8 @@ export const documentSections = z.object({
   writerRoles: writerRolesSection.optional(),
   /** The directories that move with identities. An agent that knows this section knows the commands `identity-data.*`. */
   identityData: z.array(identityData).max(256).optional(),
+  /** The stores that must be mounted before this node may hold these identities. */
+  identityStores: z.array(identityStore).max(256).optional(),
   /** Whom this node's manager watchdog notifies when no manager is available. */
   lookout: managerWatchdogSection.optional(),
 });
@@ -86,6 +98,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   sites: 'sites',
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',
+  externalQuotas: 'quotas on external NFS servers',
   uploads: 'SFTP',
   dns: 'DNS',
   mail: 'mail service',
@@ -98,6 +111,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   managerPair: 'manager pair',
   writerRoles: 'writer roles',
   identityData: 'data copies for standbys',
+  identityStores: 'stores of identities',
   lookout: 'alarms while no manager is available',
 };
 

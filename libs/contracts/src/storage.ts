@@ -138,6 +138,9 @@ export const observedReplica = z.object({
   makesBackups: z.boolean().optional(),
 });
 
+/** The store on which the services of an identity keep their data. */
+export const identityStore = z.object({ roleId: id, store: directoryName });
+
 /** A store that this node mounts at `/srv/stores/<name>`. */
 export const mountedStore = z.object({
   id,
@@ -161,7 +164,18 @@ export const mountedStore = z.object({
   ]),
 });
 
-/** A node's report on a store that it hosts. */
+/** The quotas that this node sets on an external NFS server. It reports the outcome and the usage as an `observedStore`. */
+export const externalQuotas = z.object({
+  /** The id of the store. */
+  id,
+  name: directoryName,
+  servers: z.array(ip).min(1).max(16),
+  /** The store's directory on the server itself. */
+  path: line(1024).startsWith('/'),
+  folders: z.array(storeDirectory).max(10_000),
+});
+
+/** A node's report on a store that it hosts, or whose quotas it sets. */
 export const observedStore = z.object({
   id,
   state: z.enum(['ready', 'preparing', 'failed']),
@@ -223,6 +237,7 @@ export const observedCopy = z.object({
 export type KeptStore = z.infer<typeof keptStore>;
 export type StoreReplicaSection = z.infer<typeof storeReplicaSection>;
 export type ObservedReplica = z.infer<typeof observedReplica>;
+export type ExternalQuotas = z.infer<typeof externalQuotas>;
 export type StoreBacking = z.infer<typeof storeBacking>;
 export type StoreDirectory = z.infer<typeof storeDirectory>;
 export type MountedStore = z.infer<typeof mountedStore>;

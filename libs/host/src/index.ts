@@ -2,6 +2,7 @@ export { pipeProgram, type PipedProgram } from './processes/pipe-program.js';
 export { type FollowedProgram, followProgram } from './processes/follow-program.js';
 export { runToEnd } from './processes/run-to-end.js';
 export { isUnitRestarting } from './processes/restart-job.js';
+export { InstalledUnits, type UnitState } from './systemd/installed-units.js';
 export { findUser } from './processes/find-user.js';
 export { missingPackagesOf } from './storage/installed.js';
 export { wrapCommand, type CommandLine, type ProcessUser, type RunAs } from './processes/run-as.js';
@@ -61,3 +62,4 @@ export type {
 export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';
+export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';

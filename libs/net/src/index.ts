@@ -12,6 +12,7 @@ export {
 } from './network.js';
 export { findAheadOfOwn } from './address-order.js';
 export { announcementFrames } from './announcement.js';
+export { isVirtualMacDevice, virtualMacDevice, virtualMacOf, virtualMacSettings } from './virtual-mac.js';
 export { deviceOfLabel } from './labels.js';
 export { holderIn, isReplyFrom, questionFrame, requestFrame } from './question.js';
 export { parseAddresses, parseDecapsulations, parseRoutes, parseRules } from './parse.js';
@@ -32,3 +33,6 @@ export {
   type MarkingTable,
   type PacketMark,
 } from './packet-marks.js';
+export { changeSettings, NO_NETWORK_SETTINGS } from './layout/change-settings.js';
+export { parseLayout, type Layout } from './layout/layout.js';
+export { planLayout, type LayoutPlan } from './layout/plan-layout.js';

@@ -74,12 +74,16 @@ export const NOTHING_MANAGED: ManagedNetwork = { addresses: [], sysctls: {}, lin
 export interface DesiredNetwork {
   /** The device on the cluster's segment. An address in another device's subnet goes on that device instead. */
   readonly device: string;
+  /** The device on the private network, if the node also has a public one. */
+  readonly privateDevice?: string;
   readonly addresses: readonly MachineAddress[];
   readonly realServer: readonly RealServerPreparation[];
   readonly director: {
     readonly hasMasquerading: boolean;
     /** At least one IPv4 service is probed through its virtual IP. */
     readonly probesPaths: boolean;
+    /** The node's ports must then leave ARP for virtual IPs to the devices that have the virtual MACs. */
+    readonly usesVirtualMac?: boolean;
   } | null;
   /**
    * The connections between the manager and this node. They must not be routed through a director, which could fail.

@@ -1,5 +1,6 @@
 import { type AddressFamily, type TunnelType, familyOf } from '#libs/domain';
 import type { ManagedNetwork, DesiredNetwork } from './network.js';
+import { isVirtualMacDevice } from './virtual-mac.js';
 
 /** A sysctl and its desired value. */
 export interface Setting {
@@ -66,7 +67,8 @@ export function tunnelsOf(desired: DesiredNetwork): Tunnel[] {
 const TUNNEL_DEVICES = new Set<string>(Object.values(TUNNELS).flatMap(({ ipv4, ipv6 }) => [ipv4.device, ipv6.device]));
 export const isTunnelDevice = (device: string): boolean => TUNNEL_DEVICES.has(device);
 
-const isOnAWire = (device: string): boolean => !['all', 'default', 'lo'].includes(device) && !isTunnelDevice(device);
+const isOnAWire = (device: string): boolean =>
+  !['all', 'default', 'lo'].includes(device) && !isTunnelDevice(device) && !isVirtualMacDevice(device);
 /** When the sysctl `cause` is set, Linux sets the sysctl `effect` to the opposite value (inet_forward_change). */
 export const DISTURBING = { cause: 'net.ipv4.ip_forward', effect: 'net.ipv4.conf.all.accept_redirects' } as const;
 
@@ -82,15 +84,31 @@ export function patternsOf(desired: DesiredNetwork): string[] {
     ...(desired.director?.probesPaths === true
       ? ['all', desired.device].map((device) => `net.ipv4.conf.${device}.rp_filter`)
       : []),
+    ...privateFilters(desired),
     ...(forwardsFor(desired).has('ipv6') ? ['net.ipv6.conf.*.accept_ra'] : []),
   ];
+}
+
+/** Names the general and the device's own rp_filter, if directly routed requests can arrive on a private device. */
+const privateFilters = ({ privateDevice, realServer }: DesiredNetwork): string[] =>
+  privateDevice !== undefined && realServer.some(({ method }) => method === 'direct-routing')
+    ? ['all', privateDevice].map((device) => `net.ipv4.conf.${device}.rp_filter`)
+    : [];
+
+/** A strict rp_filter would drop requests on the private device, because the route to their clients is public. */
+function acceptPrivateRequests(desired: DesiredNetwork, values: SettingValues, managed: ManagedNetwork): Setting[] {
+  const names = privateFilters(desired);
+  const isStrict = Math.max(...names.map((name) => Number(managed.sysctls[name] ?? values[name] ?? 0))) === 1;
+  const reason = 'requests of public clients arrive on the private network';
+  return isStrict ? names.slice(1).map((name) => ({ name, value: '2', reason })) : [];
 }
 
 const tunnels4 = (desired: DesiredNetwork): Tunnel[] => tunnelsOf(desired).filter(({ family }) => family === 'ipv4');
 
 /** ip-sysctl: the effective arp_ignore and arp_announce are the larger of `all` and the device's. */
 function suppressArpForVirtualIps(desired: DesiredNetwork): Setting[] {
-  if (!desired.realServer.some(({ method }) => method !== 'masquerading')) return [];
+  const isServing = desired.realServer.some(({ method }) => method !== 'masquerading');
+  if (!isServing && desired.director?.usesVirtualMac !== true) return [];
   return ['all', desired.device].flatMap((device) => [
     {
       name: `net.ipv4.conf.${device}.arp_ignore`,
@@ -223,6 +241,7 @@ export function settingsFor(desired: DesiredNetwork, values: SettingValues, mana
     ...forwarding(desired, values, managed),
     ...suppressArpForVirtualIps(desired),
     ...acceptOwnVirtualIps(desired, values, managed),
+    ...acceptPrivateRequests(desired, values, managed),
     ...openReversePath(desired, values, managed),
     ...refuseRedirects(desired),
     ...promoteSecondaries(desired),

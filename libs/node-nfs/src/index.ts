@@ -10,3 +10,4 @@ export { XdrReader } from './xdr/reader.js';
 export { XdrWriter } from './xdr/writer.js';
 export { listServices, portOf, type RegisteredService } from './v3/portmap.js';
 export { askForMount, forgetMount, listExports, type Export, type MountedRoot } from './v3/mount.js';
+export { RquotaClient, type UserQuota } from './rquota/rquota-client.js';

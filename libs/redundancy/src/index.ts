@@ -12,6 +12,7 @@
  * - term: the time for which one node holds a role, in one epoch.
  * - record: a note that a holder leaves for its successors, such as which standby has all commits.
  * - offer: a holder's proposal to hand its role to a successor. The holder serves until the successor accepts.
+ * - anchor: the role that another role is tied to. The tied role follows it from node to node.
  * - gate: the kernel's packet filter for a role's addresses. It shuts on a timer unless the lease is renewed.
  * - failsafe mode: a holder that has lost the arbiter keeps a role while all other candidates confirm it (ADR 0045).
  * - restart note: what a restarting agent leaves on disk, so that the next agent can resume its terms (ADR 0031).
@@ -19,7 +20,7 @@
  * - regular, standby, survivor: the ranks of a role's candidates. The regular is the primary node. A survivor is
  *   the regular of another role, and takes this role as well when no standby is free.
  */
-export { electionSecondsFor, failoverSeconds, RESTART_SECONDS } from './decisions/lease-times.js';
+export { electionSecondsFor, failoverSeconds, RESTART_SECONDS, tieBreakerSeconds } from './decisions/lease-times.js';
 export { whatIf, type Fate, type Situation } from './decisions/what-if.js';
 export type { ElectorEvent, ElectorOptions } from './elector/options.js';
 export { RoleElector } from './elector/role-elector.js';

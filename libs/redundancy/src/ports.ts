@@ -131,7 +131,7 @@ export interface OwnVoter {
   /** Whether another voter's node responds, even if its etcd is not running. */
   hearsOthers(): Promise<boolean>;
   /** Stops etcd and, if `mayStill` returns true after that, restarts it as the only voter. */
-  goAlone(ground: LoneGround, mayStill: () => boolean): Promise<void>;
+  goAlone(ground: LoneGround, mayStill: () => boolean | Promise<boolean>): Promise<void>;
 }
 
 /** Controls the power of the other voter. */
@@ -140,4 +140,13 @@ export interface Fence {
   isOff(limitMs?: number): Promise<boolean>;
   /** Resolves once the node is certainly off. */
   switchOff(limitMs: number): Promise<void>;
+}
+
+/** What the tie-breaker of two voters needs from its node. Pings settle within about a second, and never reject. */
+export interface TieBreakerHost {
+  pingRouter(address: string): Promise<boolean>;
+  /** Whether the other voter answers on any path. */
+  pingPartner(): Promise<boolean>;
+  /** Starts or stops the countdown of the watchdog that resets this node. Repeated calls have no effect. */
+  setReset(isWanted: boolean): void;
 }

@@ -32,7 +32,6 @@ export function renderPhpFpm(pool: PhpPool, places: WebPlaces): string {
     settings.openBasedir === false
       ? 'php_admin_value[realpath_cache_ttl] = 2'
       : `php_admin_value[open_basedir] = ${home}/:/usr/share/php/`;
-  const mail = pool.usesMailRelay === true ? `php_admin_value[sendmail_path] = "${sendmailCommandOf(places)}"\n` : '';
   return `; Written by directorate-agent; what is changed here is overwritten.
 [global]
 error_log = /dev/null
@@ -65,7 +64,7 @@ php_admin_value[post_max_size] = ${uploadMegabytes}M
 ; Debian leaves the removal of old sessions to a cron job that knows only the paths in php.ini.
 php_value[session.gc_probability] = 1
 php_value[session.gc_divisor] = 100
-${renderChosenSettings(pool)}${renderDatabaseSocket(pool.databaseSocket)}${mail}`;
+${renderChosenSettings(pool)}${renderDatabaseSocket(pool.databaseSocket)}${renderMailSettings(pool, places)}`;
 }
 
 /** These are defaults, which the site's own `.user.ini` and `ini_set()` can override. */
@@ -87,3 +86,14 @@ const renderDatabaseSocket = (path: string | undefined): string =>
   path === undefined
     ? ''
     : ['mysqli', 'pdo_mysql'].map((driver) => `php_admin_value[${driver}.default_socket] = ${word(path)}\n`).join('');
+
+/**
+ * Sites cannot gain privileges, and Postfix's sendmail retries for ever without them. A missing configuration directory
+ * makes it exit at once. That is not enough for `mail()`, which takes this exit status for success.
+ */
+function renderMailSettings({ usesMailRelay, hasPostfix }: PhpPool, places: WebPlaces): string {
+  const refusal = 'echo This cluster has neither a mail relay nor a mail service. >&2 && false';
+  const sendmail = `php_admin_value[sendmail_path] = "${usesMailRelay === true ? sendmailCommandOf(places) : refusal}"\n`;
+  if (hasPostfix === true) return `${sendmail}env[MAIL_CONFIG] = /sites-cannot-use-postfix\n`;
+  return usesMailRelay === true ? sendmail : '';
+}

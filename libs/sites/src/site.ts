@@ -60,6 +60,8 @@ export interface PhpPool {
   readonly settings: PhpSettings;
   /** Whether `mail()` goes to the cluster's relay instead of the node's own sendmail. */
   readonly usesMailRelay?: boolean;
+  /** Whether the node's own sendmail is that of Postfix. */
+  readonly hasPostfix?: boolean | undefined;
 }
 
 /** The directories and listen addresses of this node's web servers. */

@@ -42,5 +42,5 @@ export {
   type MountsPlan,
   type MountStep,
 } from './plan-mounts.js';
-export { parseQuotas, renderQuotas, type ProjectQuota, type ProjectUse } from './quotas.js';
+export { parseQuotas, quotaOf, renderQuotas, type ProjectQuota, type ProjectUse } from './quotas.js';
 export { EXPORTS_FILE, exportedPaths, parseExportTable, serverNameOf, SETTINGS_FILE } from './server-files.js';

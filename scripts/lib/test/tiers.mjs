@@ -146,6 +146,15 @@ export const TIERS = [
     ...scenarios,
     timeoutMinutes: 120,
   },
+  {
+    name: 'two-servers',
+    what: 'the guides for two servers, from empty hosts to the replacement of a dead server',
+    stage: 'lab',
+    packages: WHOLE_CLUSTER,
+    command: node('dist/test/whole-cluster/run.js', '--guides'),
+    ...scenarios,
+    timeoutMinutes: 120,
+  },
 ].map((tier) => ({ timeoutMinutes: 20, ...tier }));
 
 /** A failure in one of these stages ends the run at once. */

@@ -252,6 +252,23 @@ describe('several directors', () => {
     await eventually('the address to come back', 5000, () => Promise.resolve(first.state?.addresses.length === 1));
   });
 
+  it('all stop balancing at one switch, which leaves the services as they are configured', async () => {
+    const counts = (): unknown[] => [first, second].map(({ state }) => state?.director?.virtualServices.length);
+    const before = counts();
+    const stop = { spec: { isBalancingStopped: true } };
+    const refused = await admin.patch(`/nodes/${second.machine.id}/director-settings`, stop);
+    expect(problemOf(refused).errors).toMatchObject([{ pointer: '/spec/isBalancingStopped' }]);
+    await admin.patch('/director-settings', stop);
+    await admin.patch('/director-settings', { spec: { timeouts: { tcpSeconds: 500 } } });
+    await expect.poll(() => first.state?.director?.settings.timeouts.tcpSeconds).toBe(500);
+    await expect.poll(counts).toEqual([0, 0]);
+    await expect
+      .poll(async () => (await admin.get(`/virtual-services/${serviceId}`)).body as object)
+      .toMatchObject({ spec: { enabled: true }, status: { state: 'down', reason: 'All balancing is stopped.' } });
+    await admin.patch('/director-settings', { spec: { isBalancingStopped: false } });
+    await expect.poll(counts).toEqual(before);
+  });
+
   it('each get the cluster-wide settings and their own', async () => {
     await admin.patch('/director-settings', { spec: { timeouts: { tcpSeconds: 600 }, kernel: { drop_entry: '0' } } });
     const own = `/nodes/${second.machine.id}/director-settings`;

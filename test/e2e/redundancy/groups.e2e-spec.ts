@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
-import { KNOWN_SECTIONS } from '#libs/contracts';
+import { type DocumentSections, KNOWN_SECTIONS } from '#libs/contracts';
 import { ClusterViewReader } from '../../../apps/manager/src/fleet/machine-documents/cluster-view.reader.js';
 import { MachineStateRepository } from '../../../apps/manager/src/fleet/machine-documents/machine-state.repository.js';
 import { sealedSecretsOf, withOpened } from '../../../apps/manager/src/platform/secrets/document-secrets.js';
@@ -204,6 +204,34 @@ describe('a redundancy group', () => {
     );
     expect(await cli('redundancy-groups sync office mail', 5)).toContain('No node reports that it has the newest');
     expect(await cli('redundancy-groups sync office nobody', 4)).toContain('no identity nobody');
+  });
+
+  it("has an identity's store exported to its nodes and mounted there, and keeps the store from being removed", async () => {
+    const sectionsOf = async (number: number): Promise<DocumentSections | undefined> =>
+      (await manager.app.get(MachineStateRepository, { strict: false }).newest()).get(node(number))?.sections;
+    const add = 'redundancy-groups add fax --node node-4 --addresses 10.77.0.54 --standbys node-5 --store main';
+    expect(await cli(add, 1)).toContain('is not the name of a store');
+    await database.rows(`UPDATE machine SET roles = '{storage}' WHERE id = $1`, [node(FAR)]);
+    for (const name of ['main', 'other']) await cli(`stores add ${name} --node node-${FAR} --size 1G`);
+    expect(await cli(`${add} --preloaded`, 1)).toContain('cannot be used in a preloaded group');
+    await cli(add);
+    await cli('redundancy-groups set-identity fax fax --priority 5');
+    const roleId = (await roles()).find(({ name }) => name === 'fax')?.id;
+    for (const number of [4, 5]) {
+      const sections = await sectionsOf(number);
+      expect(sections).toMatchObject({ mounts: [{ name: 'main' }], identityStores: [{ roleId, store: 'main' }] });
+      expect(sections?.sites).toBeUndefined();
+    }
+    expect((await sectionsOf(FAR))?.stores?.map(({ clients }) => clients.map(({ address }) => address))).toEqual([
+      ['10.77.0.14', 'fd77::14', '10.77.0.15', 'fd77::15'],
+      [],
+    ]);
+    expect(await cli('export --kinds redundancy-group')).toContain('store: main');
+    expect(await cli('stores remove main', 5)).toContain('The identity fax needs the store main');
+    await cli('redundancy-groups set-identity fax fax --store none');
+    expect((await sectionsOf(4))?.mounts).toBeUndefined();
+    await cli('stores remove main other');
+    await cli('redundancy-groups remove fax');
   });
 
   it('is exported and applied with the names of its nodes', async () => {

@@ -90,6 +90,8 @@ describe('two servers', { timeout: 600_000 }, () => {
       [`${ADDRESSES} --name server-1`, 'Two nodes would have the name server-1'],
       [`${ADDRESSES} --witness ${second.joinKey}`, 'must be different hosts'],
       [`${ADDRESSES} --store-device /dev/vdb`, 'in an image file'],
+      [`${ADDRESSES} --tie-breaker 10.77.0.254 --accept-split-brain`, 'either a witness or the tie-breaker'],
+      [`${ADDRESSES} --tie-breaker 10.77.0.80 --accept-split-brain`, 'Give the address of a router'],
     ] as const)
       expect(await enable(flags, 5)).toContain(words);
     const check = { check: 'kernel-modules', title: 'Kernel', measured: 'ip_vs is missing', fix: '' };
@@ -171,6 +173,38 @@ describe('two servers', { timeout: 600_000 }, () => {
     expect(await list('/revisions?limit=1')).toEqual(before);
   });
 
+  it('keep a tied role with its store', async () => {
+    const tie = 'redundancy tie database-main store-main';
+    const isOn = (name: string): Promise<unknown> =>
+      soon(async () =>
+        expect(await cli('redundancy roles database-main')).toMatch(
+          new RegExp(`yes .*stays with store-main on ${name}`),
+        ),
+      );
+    expect(await cli(`${tie} --dry-run`)).toContain('tie database-main to store-main');
+    await cli(`${tie} --wait`);
+    expect(await cli('redundancy tie manager manager', 5)).toContain('to itself');
+    for (const roles of ['store-main database-main', 'store-main manager', 'manager database-main'])
+      expect(await cli(`redundancy tie ${roles}`, 5)).toContain('cannot form a chain');
+    expect(await cli('redundancy what-if server-1')).toContain('stays with store-main, which moves to server-2');
+    for (const name of ['server-2', 'server-1']) {
+      await soon(() => cli(`redundancy handover store-main ${name} --dry-run`));
+      await cli(`redundancy handover store-main ${name} --wait`);
+      await isOn(name);
+    }
+    await cli('redundancy untie database-main --wait');
+    expect(await cli('redundancy roles database-main')).not.toContain('STAYS WITH');
+  });
+
+  it('get a tie-breaker later, if its risk is accepted', async () => {
+    const line = 'ha enable --tie-breaker 10.77.0.254 --skip-drill --wait 580';
+    expect(await cli(line, 2)).toContain('both will write');
+    await cli(`${line} --accept-split-brain`);
+    expect((await admin.get('/redundancy')).body).toMatchObject({
+      spec: { tieBreaker: { routerAddress: '10.77.0.254' } },
+    });
+  });
+
   it('get a replacement with the same name and address for a dead server', async () => {
     const fresh = await servers.add('server-1', '10.77.0.1');
     const replace = `ha replace server-1 ${fresh.joinKey} --skip-drill --accept-warnings`;
@@ -178,6 +212,7 @@ describe('two servers', { timeout: 600_000 }, () => {
     expect(await cli(`ha enable ${fresh.joinKey} --name server-3`, 5)).toContain('already paired');
     await first.powerOff();
     await soon(() => cli(`${replace} --dry-run`));
+    expect(fresh.testRequest).toMatchObject({ directors: [{ name: 'server-2' }] });
     await cli(`${replace} --wait 500`);
     await expectPairOf(second, fresh);
   });

@@ -163,7 +163,11 @@ export class KeepingNode {
     const report = this.machine.machineReport({
       ...AGENT,
       ...this.more,
-      addresses: [own, ...this.carried.map((alias) => ({ ...own, ...alias, managed: true }))],
+      addresses: [
+        own,
+        ...(this.more.addresses ?? []),
+        ...this.carried.map((alias) => ({ ...own, ...alias, managed: true })),
+      ],
       resources: this.resources,
       writerRoles: this.elector.report(),
       ...(arbiter === undefined

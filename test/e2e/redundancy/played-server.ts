@@ -72,6 +72,7 @@ export class PlayedServer {
   joinKey = '';
   node: KeepingNode | undefined;
   checks: CheckResult[] = [];
+  testRequest: unknown;
   installFault: string | null = null;
   readonly installed = new Set<PackageSet>();
   /** Every document that the node has received. */
@@ -191,7 +192,10 @@ export class PlayedServer {
 
   private async answerJoin(path: string | undefined, body: unknown): Promise<object> {
     const { id: nodeId, hostname, address } = this;
-    if (path === JOIN_PATHS.test) return { checks: this.checks };
+    if (path === JOIN_PATHS.test) {
+      this.testRequest = body;
+      return { checks: this.checks };
+    }
     if (path === JOIN_PATHS.csr) return { csrPem: (await createKeyAndCsr({ machineId: nodeId })).csrPem };
     if (path === JOIN_PATHS.enrol) return this.enrol(body as Enrolment);
     const system = {

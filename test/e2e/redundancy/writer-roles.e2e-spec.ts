@@ -439,6 +439,17 @@ describe('writer roles', () => {
     expect(await redundancy('test-fence node-1', false)).toContain('no fence device');
   });
 
+  it('sets a tie-breaker only if its risk is accepted', async () => {
+    const tieBreaker = { routerAddress: '192.0.2.1', acceptsSplitBrain: false };
+    expect(JSON.stringify((await admin.patch('/redundancy', { spec: { tieBreaker } })).body)).toContain('must be true');
+    expect(await redundancy('update --tie-breaker 192.0.2.1', false)).toContain('both will write');
+    expect(await redundancy('update --tie-breaker 127.0.0.1 --accept-split-brain', false)).toContain('--tie-breaker');
+    await redundancy('update --tie-breaker 192.0.2.1 --accept-split-brain');
+    expect(await cli('export --kinds redundancy')).toContain('routerAddress: 192.0.2.1');
+    await redundancy('update --tie-breaker none');
+    expect(await cli('export --kinds redundancy')).not.toContain('tieBreaker');
+  });
+
   it('gives an outlet of a power strip to only one node', async () => {
     const strip = '--kind apc --host 192.0.2.110 --target';
     await redundancy(`set-fence node-1 ${strip} 1+2`);

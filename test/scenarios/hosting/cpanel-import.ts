@@ -13,6 +13,7 @@ import { SiteClient } from './site-client.js';
 const SOURCE = 'cpmove-moved.tar.gz';
 const PAGES = 'homedir/public_html/blog';
 const COMMENT = 'written before the move';
+const DUMP_WITHOUT_TABLES = '-- MariaDB dump 10.19\n/*!40101 SET NAMES utf8mb4 */;\n-- Dump completed\n';
 
 /** Packs the backup with this dump, and imports it into a new site. Returns the site's path in the API. */
 async function importIntoNewSite(cluster: HostingCluster, name: string, dump: Buffer): Promise<string> {
@@ -36,7 +37,7 @@ const runTar = (args: readonly string[]): Promise<void> => pipeProgram({ program
 /** Installs WordPress on a site that stands for the former server, and returns its dump after purging that site. */
 async function makeDump(cluster: HostingCluster, blog: Blog): Promise<Buffer> {
   const { api } = cluster.nodes;
-  const site = await importIntoNewSite(cluster, 'former', Buffer.alloc(0));
+  const site = await importIntoNewSite(cluster, 'former', Buffer.from(DUMP_WITHOUT_TABLES));
   await blog.install();
   await blog.logIn();
   await blog.usePermalinks();

@@ -1,7 +1,7 @@
 import { RESPONDER } from '../support/agent.js';
 import type { ApiAnswer } from '../support/api.js';
 import { WRITER_ROLES } from '../support/covered.js';
-import { MANAGER, type ScenarioMember } from '../support/machines.js';
+import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
 import { eventually, expect, expectEqual, type Scenario, type Suite } from '../support/scenario.js';
 import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
 import { smsOneBind } from './sms-one-bind.js';
@@ -51,6 +51,15 @@ const managerFailover: Scenario<PairCluster> = {
     const { roles, witness } = cluster;
     const [active, standby] = await cluster.paired();
     measure('the pair is protected');
+    await eventually("both releases, and the standby's link to the panel", LIMIT_MS, async () => {
+      const { members } = await cluster.until(active, 'protected');
+      const url = `https://${standby.member.ipv4}:${MANAGER.apiPort}/`;
+      const page = await roles.run(CLIENT, 'curl', '-sk', '--noproxy', '*', '-m', '20', url);
+      return (
+        page.includes(`href="https://${PAIR_IP}:`) &&
+        members.every(({ version }) => page.includes(`release ${version}.`))
+      );
+    });
     const logIn = { cookie: true, userName: 'admin', password: roles.stack.adminPassword };
     await cluster.browse('/sessions', '--json', JSON.stringify(logIn));
     await roles.agent(witness).kill();

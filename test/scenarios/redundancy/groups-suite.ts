@@ -12,6 +12,7 @@ import {
   waitUnless,
   waitUnlessEqual,
 } from '../support/scenario.js';
+import { addressSwap } from './address-swap.js';
 import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';
 import { standbyData } from './standby-data.js';
@@ -239,6 +240,7 @@ export const redundancyGroups: Suite<RoleCluster> = {
     timedDisable,
     flapping,
     standbyData,
+    addressSwap,
   ],
   up: (place) => RoleCluster.up(place, { name: 'dgrp', members: MEMBERS }),
   traces: async (cluster) => `${await cluster.traces()}\n${await cluster.stack.managerLog()}`,

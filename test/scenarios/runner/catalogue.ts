@@ -3,11 +3,14 @@ import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorPair } from '../directors/directors-suite.js';
 import { hosting } from '../hosting/hosting-suite.js';
 import { managerPair } from '../manager-pair/pair-suite.js';
+import { tieBreakerPower } from '../manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../manager-pair/two-machines.js';
+import { twoNetworks } from '../network/network-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
 import { smsPairs } from '../redundancy/sms-suite.js';
 import { smsLocations } from '../redundancy/sms-two-locations.js';
+import { tieBreakerCables } from '../redundancy/tie-breaker-cables.js';
 import { replicatedStore } from '../replicated-store/drbd-suite.js';
 import { storeFencing } from '../replicated-store/fencing-suite.js';
 import { mailStore } from '../replicated-store/mail-suite.js';
@@ -18,6 +21,7 @@ import type { Suite } from '../support/scenario.js';
 export const SUITES: readonly Suite<unknown>[] = [
   balancing,
   directorPair,
+  twoNetworks,
   demonstrations,
   redundancyGroups,
   fiveVoters,
@@ -25,6 +29,8 @@ export const SUITES: readonly Suite<unknown>[] = [
   smsLocations,
   managerPair,
   twoMachines,
+  tieBreakerPower,
+  tieBreakerCables,
   replicatedStore,
   servingStore,
   mailStore,

@@ -12,6 +12,7 @@ import { firewall } from './firewall.js';
 import { forwarding } from './forwarding.js';
 import { hostContract } from './host-contract.js';
 import { hungMount } from './hung-mount.js';
+import { identityStore } from './identity-store.js';
 import { join } from './join.js';
 import { managerDown } from './manager-down.js';
 import { nfsProbe } from './nfs-probe.js';
@@ -84,6 +85,13 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...dns, covers: ['apps/manager/src/hosting/dns', 'apps/node-agent/src/dns', 'libs/dns'] },
     { ...noisyNeighbour, covers: [...HOSTING, 'libs/host/src/sites'] },
     { ...hungMount, covers: HOSTING },
+    // This scenario changes the roles of the nodes.
+    {
+      ...identityStore,
+      needsFreshCluster: true,
+      spoilsCluster: true,
+      covers: [...STORAGE, 'apps/manager/src/redundancy/groups', 'apps/node-agent/src/redundancy/identity'],
+    },
     // This scenario leaves hundreds of sites behind.
     { ...storageLocal, spoilsCluster: true, covers: HOSTING },
     // This scenario creates three stores of its own, and leaves them behind.

@@ -15,6 +15,7 @@ import {
 } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 import { asUser, SharedStorage } from '../support/shared-storage.js';
+import { checkExternalQuotas } from './external-quotas.js';
 
 const ADDRESS = virtualIp('ipv4', 92);
 const EXPORT = { name: 'chroot', fsid: 11, clients: '10.86.0.0/24' } as const;
@@ -98,6 +99,10 @@ async function prove(cluster: ScenarioCluster, filer: NfsStore, measure: Measure
     return stdout.trim() === 'hello';
   });
   measure('a site on it is served by both nodes once its directory could be created');
+
+  const site = { id, uid, name: 'outside-1' };
+  await checkExternalQuotas(cluster, { filer, storage, site, path: `${filer.pathOf(EXPORT.name)}/home` });
+  measure("the site's quota is set through rpc.rquotad, and stops a write over NFS");
 
   await filer.changeExport(EXPORT.name, { fsid: 99 });
   await untilAll('failed', /another file system: fsid 99, not 11/);

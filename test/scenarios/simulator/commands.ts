@@ -49,6 +49,7 @@ const ROLE_SETTINGS: Record<string, (value: string) => Partial<WriterRole>> = {
   addresses: (value) => ({ addresses: value.split(',').map((address) => ({ address, prefixLength: 24 })) }),
   services: (value) => ({ services: value.split(',') }),
   preloaded: (value) => ({ isPreloaded: value === '1' }),
+  with: (name) => ({ staysWith: name === 'none' ? undefined : { roleId: name, name } }),
   group: (groupId) => ({ groupId }),
   priority: (value) => ({ priority: Number(value) }),
   hold: (value) => ({ minimumHoldSeconds: Number(value) }),
@@ -111,6 +112,13 @@ const COMMANDS: Record<string, Command> = {
   },
   'others-off': ({ agents }, name) => agents.get(name)?.elector.releaseAbandonedRoles(),
   fence: ({ voters }, name) => voters?.fenced.add(name),
+  'tie-breaker': ({ voters }, address) => {
+    if (voters !== null) voters.routerAddress = address === 'none' ? undefined : address;
+  },
+  routerless: ({ voters }, names) => {
+    voters?.routerless.clear();
+    for (const name of names.split(',')) voters?.routerless.add(name);
+  },
   cable: (world, state) => (world.isCut = known({ cut: true, whole: false }, state)),
   confirm: ({ voters, agents }, name) => {
     const process = agents.get(name)?.process;
@@ -147,9 +155,10 @@ const COMMANDS: Record<string, Command> = {
     arbiter.commitMs = Number(seconds) * 1000;
   },
   revoke: ({ arbiter }, name) => arbiter.revokeEarly(name === 'all' ? undefined : name),
-  expect: (world, name, [wanted]) => {
+  expect: (world, name, [wanted = '']) => {
     const holder = holderOf(world, name) ?? 'nobody';
-    const isMet = wanted === 'somebody' ? world.machines.has(holder) : holder === wanted;
+    const place = world.roles.has(wanted) ? holderOf(world, wanted) : wanted;
+    const isMet = wanted === 'somebody' ? world.machines.has(holder) : holder === place;
     if (!isMet) throw new Error(`${name} is served by ${holder}`);
   },
   report: (world, machine) => {

@@ -155,3 +155,48 @@ export const pairHistories: fc.Arbitrary<string[]> = fc.noBias(
       ]);
   }),
 );
+
+const RECONNECTED = 'cable whole\nrouterless none\nrepair a\nthaw a\non a\nrepair s\nthaw s\non s';
+const loss = line(any('off', 'cable cut\nrouterless'), any('a', 'a', 's'));
+const tieFault = fc.oneof(
+  { weight: 4, arbitrary: line(any('cable cut\nrouterless'), any('a', 'a', 's', 's', 'a,s')) },
+  { weight: 3, arbitrary: line(any('off', 'off', 'kill', 'stop', 'freeze', 'thaw', 'on'), partner) },
+  line(any('restart'), partner, restartSeconds),
+  line(any('set'), partner, fc.oneof(commits, any('voteless', 'unfenceable'))),
+  line(any('handover manager'), partner),
+  any('tie-breaker none', 'disable 30', 'tie-breaker 192.0.2.253', 'routerless a,s'),
+);
+const tieWait = fc.oneof(wait, any('wait 14', 'wait 25', 'wait 39', 'wait 76'));
+const tieFaults = (maxLength: number): fc.Arbitrary<string[][]> => fc.array(fc.tuple(tieFault, tieWait), { maxLength });
+/** One node is lost for long enough that the other could take over, with more faults before and after that. */
+const incident = fc.tuple(tieFaults(1), loss, tieWait, tieFaults(2), any('wait 85'));
+
+/** Random commands for two nodes with a tie-breaker. While the cable is cut, at most one of them reaches the router. */
+export const tieHistories: fc.Arbitrary<string[]> = fc
+  .noBias(
+    fc.tuple(fc.subarray(['fence a', 'fence s'], { maxLength: 1 }), fc.array(incident, { minLength: 1, maxLength: 3 })),
+  )
+  .map(([fences, incidents]) =>
+    [
+      'voters a,s',
+      ...fences,
+      'role web on=s,a preloaded',
+      'role manager on=a,s group=managers',
+      ...incidents.flatMap((steps) => ['tie-breaker 192.0.2.254', 'wait 20', ...steps.flat(2), RECONNECTED]),
+      'wait 62',
+      RECONNECTED,
+      'wait 70',
+      'expect web somebody',
+      'expect manager somebody',
+    ].flatMap((text) => text.split('\n')),
+  );
+
+/** The usual faults for a tied role. After the repairs and a move of its anchor, the two must be together. */
+export const tiedRoleHistories: fc.Arbitrary<string[]> = histories.map((lines) => [
+  ...SETUP,
+  'role web with=manager',
+  ...lines,
+  'role manager fallback=manual',
+  ...['b', 'a', 'b'].flatMap((name) => [`handover manager ${name}`, 'wait 10']),
+  'expect web manager',
+]);

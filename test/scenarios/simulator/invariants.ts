@@ -35,6 +35,11 @@ export class Invariants {
     this.findLoss();
   }
 
+  /** A watchdog may only reset a node that has already stopped serving. */
+  resets({ name, kernel }: Machine): void {
+    if (kernel.answering().length > 0) this.violation = `${name} starts its watchdog while it serves`;
+  }
+
   /** Throws if an invariant is broken. Returns the node on which each address is open. */
   check(machines: Iterable<Machine>): Map<string, string> {
     const open = new Map<string, string>();

@@ -1,6 +1,7 @@
 import type { LoneGround } from '#libs/contracts';
-import type { Fence, OwnVoter } from '#libs/redundancy';
+import type { Fence, OwnVoter, TieBreakerHost } from '#libs/redundancy';
 import type { Arbiter } from './arbiter.js';
+import type { Invariants } from './invariants.js';
 import type { Machine } from './machine.js';
 import type { Process } from './process.js';
 import type { Timeline } from './timeline.js';
@@ -8,6 +9,7 @@ import type { Timeline } from './timeline.js';
 interface VoterEnvironment {
   readonly time: Timeline;
   readonly arbiter: Arbiter;
+  readonly invariants: Invariants;
   readonly isCut: boolean;
   machine(name: string): Machine;
   powerOff(name: string): void;
@@ -15,6 +17,7 @@ interface VoterEnvironment {
 }
 
 const RESTART_MS = 2000;
+const WATCHDOG_MS = 60_000;
 
 /** Simulates a two-member etcd, which has no quorum while one member is down, and the members' fence devices. */
 export class TwoVoters {
@@ -22,6 +25,10 @@ export class TwoVoters {
   readonly fenced = new Set<string>();
   /** An injected defect, to prove that the random exploration finds it: fence devices report success but do nothing. */
   fencesLie = false;
+  /** Set if the admin has chosen the tie-breaker. */
+  routerAddress: string | undefined;
+  /** The nodes that cannot reach the router. */
+  readonly routerless = new Set<string>();
   private shared: Arbiter;
   private readonly lone = new Map<string, { readonly arbiter: Arbiter; readonly offset: number }>();
   /** The voters whose etcd is stopped, each with the agent process that stopped it. */
@@ -67,6 +74,27 @@ export class TwoVoters {
     };
   }
 
+  hostOf(name: string, process: Process): TieBreakerHost {
+    const { environment } = this;
+    const ping = (isAnswered: boolean): Promise<boolean> => process.sleep(isAnswered ? 1 : 1000).then(() => isAnswered);
+    let resetMs: number | null = null;
+    return {
+      pingRouter: () => ping(!this.routerless.has(name)),
+      pingPartner: () => ping(!environment.isCut && environment.machine(this.partnerOf(name)).isOn),
+      setReset: (isWanted) => {
+        if (isWanted === (resetMs !== null)) return;
+        if (isWanted) environment.invariants.resets(environment.machine(name));
+        resetMs = isWanted ? environment.time.nowMs + WATCHDOG_MS : null;
+        environment.writeLog(`${name} ${isWanted ? 'starts' : 'stops'} its watchdog`);
+        environment.time.after(WATCHDOG_MS, () => {
+          if (resetMs !== environment.time.nowMs) return;
+          environment.writeLog(`${name} is reset`);
+          environment.powerOff(name);
+        });
+      },
+    };
+  }
+
   /** Returns the fence device of the node's partner. */
   fenceFor(name: string, process: Process): Fence | null {
     const { environment } = this;
@@ -89,11 +117,16 @@ export class TwoVoters {
     };
   }
 
-  async goAlone(name: string, process: Process, ground: LoneGround, mayStill: () => boolean): Promise<void> {
+  async goAlone(
+    name: string,
+    process: Process,
+    ground: LoneGround,
+    mayStill: () => boolean | Promise<boolean>,
+  ): Promise<void> {
     if (this.parting.has(name)) return;
     this.parting.set(name, process);
     this.updateQuorum();
-    if (mayStill()) {
+    if (await mayStill()) {
       await process.sleep(RESTART_MS);
       const arbiter = this.arbiterOf(name).copy();
       const offset = await arbiter.beginEra(ground, [this.partnerOf(name)]);

@@ -180,6 +180,7 @@ export class World {
     agent?.process.after(0, () => void agent.elector.configure(machine.document).catch(() => undefined));
     const partner = {
       partnerId: this.voters?.partnerOf(machine.name),
+      routerAddress: this.voters?.routerAddress,
       canBeFenced: this.voters?.fenced.has(machine.name) === true,
     };
     if (agent?.partnership && machine.document) agent.partnership.configure({ ...machine.document, ...partner });
@@ -192,6 +193,7 @@ export class World {
       machineId: name,
       clock: process,
       voter: voters.voterOf(name, process),
+      host: voters.hostOf(name, process),
       leaseId: () => elector.leaseId(),
       fence: () => voters.fenceFor(name, process),
       onFault: (message) => this.writeLog(`${name}: ${message}`),

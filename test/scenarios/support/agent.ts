@@ -12,6 +12,9 @@ export const RESPONDER = 'responder';
  */
 export const responderStartLog = (agentDir: string): string => join(agentDir, 'responder-starts.log');
 
+/** Stands in for the watchdog device, because the real one would reset the host that runs the lab. */
+export const watchdogFile = (agentDir: string): string => join(agentDir, 'watchdog');
+
 /** The agent of a member, with one service: a responder that proves who answered. */
 export function describeAgent(
   { name, roles, ipv4, ipv6, settings, program: agentProgram }: ScenarioMember,
@@ -30,7 +33,11 @@ export function describeAgent(
     addresses: [ipv4, ipv6, ...moreAddresses],
     services: { [RESPONDER]: ['/bin/sh', '-c', record, 'start', responderStartLog(dir), ...responder] },
     directories: [join(dir, 'hosted')],
-    settings: { DIRECTORATE_AGENT_HOSTED_DATA: join(dir, 'hosted'), ...settings },
+    settings: {
+      DIRECTORATE_AGENT_HOSTED_DATA: join(dir, 'hosted'),
+      DIRECTORATE_AGENT_WATCHDOG: watchdogFile(dir),
+      ...settings,
+    },
     ...(agentProgram === undefined ? {} : { program: agentProgram }),
   };
 }

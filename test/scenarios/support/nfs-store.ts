@@ -92,11 +92,15 @@ const startDaemons: Readonly<Record<StoreKind, string>> = {
  * hosts have nfsd.
  */
 export class NfsStore {
+  private hasPortmapper: boolean;
+
   private constructor(
     private readonly machine: LabMachine,
-    private readonly kind: StoreKind,
+    kind: StoreKind,
     private exports: readonly StoreExport[],
-  ) {}
+  ) {
+    this.hasPortmapper = kind === 'version-3';
+  }
 
   static async start(machine: LabMachine, kind: StoreKind, exports: readonly StoreExport[]): Promise<NfsStore> {
     const store = new NfsStore(machine, kind, exports);
@@ -119,6 +123,13 @@ rpc.nfsd`);
     await this.run(writeExports(this.exports));
   }
 
+  /** Starts rpc.rquotad. It replaces an earlier one in the portmapper. */
+  async startQuotaService(option: '--setquota' | '--no-setquota'): Promise<void> {
+    if (!this.hasPortmapper) await this.run(PORTMAPPER);
+    this.hasPortmapper = true;
+    await this.run(`rpc.rquotad ${option} --port ${option === '--setquota' ? 875 : 876} </dev/null >/dev/null`);
+  }
+
   /** Stops the kernel's NFS server. Disks, exports and client state are kept. */
   async pause(): Promise<void> {
     await this.run('rpc.nfsd 0');
@@ -135,7 +146,7 @@ rpc.nfsd`);
     await this.machine.killAll();
     await this.run(`umount ${EXPORT_ROOT} /proc/fs/nfsd /var/lib/nfs/rpc_pipefs
 umount /var/lib/nfs /etc/nfs.conf /etc/exports /etc/exports.d /etc/nfs.conf.d
-${this.kind === 'version-3' ? 'umount /run' : ''}
+${this.hasPortmapper ? 'umount /run' : ''}
 umount ${PRIVATE}`);
   }
 

@@ -16,10 +16,14 @@ const SERVER_PACKAGES =
 const SLIM_RSPAMD = `mkdir -p /etc/rspamd/local.d && cd /etc/rspamd/local.d && echo example >suffixes &&
   echo 'disable_hyperscan = true; url_tld = "/etc/rspamd/local.d/suffixes";' >options.inc`;
 
-/** Installs the packages on three empty Debian machines. */
-export async function installCluster(grounds: Grounds, say: (line: string) => void): Promise<WholeCluster> {
+export async function removeLastRun(): Promise<void> {
   await rm(CLUSTER_DIRECTORY, { recursive: true, force: true });
   await mkdir(CLUSTER_DIRECTORY, { recursive: true });
+}
+
+/** Installs the packages on three empty Debian machines. */
+export async function installCluster(grounds: Grounds, say: (line: string) => void): Promise<WholeCluster> {
+  await removeLastRun();
   say('Install the packages on two servers and a witness');
   const [witness, first, second] = await Promise.all([
     installWitness(grounds),
@@ -28,9 +32,7 @@ export async function installCluster(grounds: Grounds, say: (line: string) => vo
   ]);
   await first.run(`directorate-setup --name main --topology one-nic --quorum-ip ${first.address} --yes`);
   await second.run('directorate-setup --standby');
-  const { token } = JSON.parse(await first.run('directorate-manager token whole-cluster')) as { token: string };
-  await writeFile(TOKEN_FILE, token, { mode: 0o600 });
-  await writeFile(CA_FILE, await first.run(`cat ${CA_ON_MANAGER}`));
+  await saveCredentials(first);
 
   say('Boot the servers with a kernel of their own');
   await Promise.all(
@@ -39,7 +41,14 @@ export async function installCluster(grounds: Grounds, say: (line: string) => vo
   return new WholeCluster(grounds, [first, second], witness);
 }
 
-async function installWitness(grounds: Grounds): Promise<Machine> {
+/** Saves what the test needs to use the API from outside. */
+export async function saveCredentials(manager: Machine): Promise<void> {
+  const { token } = JSON.parse(await manager.run('directorate-manager token whole-cluster')) as { token: string };
+  await writeFile(TOKEN_FILE, token, { mode: 0o600 });
+  await writeFile(CA_FILE, await manager.run(`cat ${CA_ON_MANAGER}`));
+}
+
+export async function installWitness(grounds: Grounds): Promise<Machine> {
   const machine = await Machine.make(WITNESS.name, WITNESS.address, baseOf(grounds));
   await machine.receive(grounds.packages.filter((file) => /^directorate-(runtime|agent)_/.test(basename(file))));
   await machine.run('apt install ./directorate-*.deb etcd-server && systemctl disable --now etcd');
@@ -51,6 +60,8 @@ async function installServer(grounds: Grounds, { name, address }: (typeof SERVER
   await machine.receive(grounds.packages);
   await machine.run(SLIM_RSPAMD);
   await machine.run(`apt install ./directorate-*.deb ${SERVER_PACKAGES}`);
-  await machine.run('systemctl disable --now etcd mariadb proftpd knot postfix dovecot rspamd php8.2-fpm');
+  await machine.run(
+    'systemctl disable --now etcd mariadb mariadb.socket proftpd knot postfix dovecot rspamd php8.2-fpm',
+  );
   return machine;
 }

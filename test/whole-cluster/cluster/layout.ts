@@ -4,6 +4,7 @@ export const SERVERS = [
   { name: 'server-2', address: '10.77.0.12' },
 ] as const;
 export const WITNESS = { name: 'witness', address: '10.77.0.13' } as const;
+export const REPLACEMENT = { name: 'server-3', address: '10.77.0.14' } as const;
 
 export const VIRTUAL_IP = '10.77.0.80';
 /** The addresses of the writer roles, by the roles' names. */

@@ -4,9 +4,10 @@ import type { Schemas } from '#libs/api-client';
 import { SFTP_PORT } from '#libs/contracts';
 import { SWITCH_ADDRESS } from '../../install/support/machine.js';
 import { eventually } from '../../scenarios/support/scenario.js';
+import { writeDuring } from '../clients/write-during.js';
 import { RECOVERY_MS, type WholeCluster } from './cluster.js';
 import { MAILBOX, SITE, SMS, VIRTUAL_IP } from './layout.js';
-import { addSecondServer } from './second-server.js';
+import { makeHighlyAvailable } from './second-server.js';
 import { obtainCertificate, publishSite } from './site.js';
 
 const ALL_ROLES = 'director,storage,sms,app-server,dns,mail';
@@ -15,10 +16,11 @@ const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
 const STEPS: Readonly<Record<string, (cluster: WholeCluster, say: (line: string) => void) => Promise<unknown>>> = {
   'Let the first server host sites': ({ servers: [first] }) =>
     first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
-  'Publish a site': publishSite,
+  'Add a site': (cluster) => cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --wait`),
+  'Publish the site': publishSite,
   "Slow the site's health checks down": slowHealthChecks,
   'Obtain a certificate': obtainCertificate,
-  [MAKE_HIGHLY_AVAILABLE]: addSecondServer,
+  [MAKE_HIGHLY_AVAILABLE]: (cluster, say) => writeDuring(() => makeHighlyAvailable(cluster), say),
   'Give both servers all roles': addRoles,
   'Balance the SMS gateways': balanceGateways,
   'Give the site a DNS zone': addZone,
@@ -66,7 +68,7 @@ async function addMailbox(cluster: WholeCluster): Promise<void> {
 }
 
 /** The default timeout of one second is too short for these servers, and each probe of SFTP starts a process. */
-async function slowHealthChecks({ api }: WholeCluster): Promise<void> {
+export async function slowHealthChecks({ api }: WholeCluster): Promise<void> {
   const { items } = await api.get<{ items: Schemas['VirtualServiceView'][] }>('/virtual-services');
   for (const { id, spec } of items) {
     const checks = spec.health.checks.map((check) => {

@@ -42,11 +42,10 @@ echo json_encode([
 ]);`,
 };
 
-/** Creates a PHP site with a database, an upload account and a cron job, and uploads its pages by SFTP. */
+/** Gives the site a database, an upload account and a cron job, and uploads its pages by SFTP. */
 export async function publishSite(cluster: WholeCluster): Promise<void> {
-  const { name, domain, databasePassword } = SITE;
+  const { name, databasePassword } = SITE;
   const sftp = await SftpClient.create(outside, UPLOAD_KEY_FILE);
-  await cluster.cli(`sites add ${domain} --user ${name} --quota 100M --wait`);
   await cluster.cli(`sites databases add ${name} ${name}`);
   await cluster.cli(`sites database-users add ${name} ${name} --databases ${name} --password`, `${databasePassword}\n`);
   await cluster.cli(`sites upload-accounts add ${name} ${UPLOAD_ACCOUNT} --key-file ${UPLOAD_KEY_FILE}.pub --wait`);

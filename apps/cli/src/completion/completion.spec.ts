@@ -84,6 +84,7 @@ describe('the options of commands', () => {
   const IMMEDIATE_PATHS = [
     'directors drill',
     'manager diagnose',
+    'nodes network undo',
     'redundancy-groups sync',
     'redundancy-groups accept-data',
     'sites databases dump',

@@ -14,6 +14,7 @@ import { VirtualServiceEntity } from '../load-balancing/services/virtual-service
 import { readEntities } from '../platform/database/prepared.js';
 import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
+import { tieBreakerTroubles } from '../redundancy/roles/status/partnership-views.js';
 import { RoleStatus } from '../redundancy/roles/status/role-status.js';
 import { roleViews } from '../redundancy/roles/status/role-views.js';
 import { voterViews } from '../redundancy/roles/status/voter-views.js';
@@ -39,12 +40,14 @@ export class FactsReader {
     const { reader } = this.transactor;
     const { quorumIp, managerPair, topology } = await readCluster(reader);
     const snapshot = await this.roles.snapshot();
+    const { tieBreaker } = snapshot.settings.spec;
     return {
       now: snapshot.now,
       quorumIp,
       managerPair,
       isTwoNic: topology === 'two-nic',
       outageToleranceSeconds: snapshot.settings.spec.outageToleranceSeconds,
+      tieBreaker: tieBreaker && { routerAddress: tieBreaker.routerAddress, troubles: tieBreakerTroubles(snapshot) },
       roles: roleViews(snapshot),
       voters: voterViews(snapshot),
       stores: await readEntities(reader, StoreEntity, 'ORDER BY id'),

@@ -73,6 +73,10 @@ export class HaActions {
         return this.nodes.change(actor, action.nodeId, { spec: { roles: action.roles } }, ANY, TERMS);
       case 'set-tolerance':
         return this.redundancy.patch(actor, { spec: { outageToleranceSeconds: action.seconds } }, ANY, false);
+      case 'set-tie-breaker': {
+        const tieBreaker = { routerAddress: action.address, acceptsSplitBrain: true };
+        return this.redundancy.patch(actor, { spec: { tieBreaker } }, ANY, false);
+      }
       case 'pair-managers':
         return this.managers.set(pairTerms, {
           primaryNodeId: firstId,

@@ -61,6 +61,7 @@ export class HaPlanner {
       outageToleranceSeconds,
       advertMilliseconds,
       skipDrill,
+      routerAddress: readRouterAddress(input),
     };
     const hosts = witness === null ? [second] : [second, witness];
     const obstacles = [...describeChecks(hosts, 'fail'), ...findObstacles(facts, layout)];
@@ -93,7 +94,7 @@ export class HaPlanner {
     if (member !== undefined && joinKey !== undefined && lost?.roles.join() === 'witness')
       return [member, await this.examine(facts, joinKey, name, ['witness'])];
     const roles = listSharedRoles(facts, first.id, first.id);
-    const second = joinKey === undefined ? member : this.examine(facts, joinKey, name, roles);
+    const second = joinKey === undefined ? member : this.examine(facts, joinKey, name, roles, lost?.id);
     if (second === undefined || (lost !== null && joinKey === undefined))
       throw invalidInput([
         { pointer: '/joinKey', message: 'is missing', hint: 'Run "directorate-setup --standby" on the new server.' },
@@ -109,6 +110,7 @@ export class HaPlanner {
     joinKey: string,
     name: string | undefined,
     roles: readonly MachineRole[],
+    replacedId?: string,
   ): Promise<ExaminedHost> {
     // The key of a member only names that node, so a request can be repeated after the key has expired.
     const member = findNode(facts, parseJoinKey(joinKey, new Date(0)).nodeId);
@@ -121,7 +123,7 @@ export class HaPlanner {
       name: name ?? nameFrom(key.hostname),
       addresses: addressesOf(key, node.facts, new Set()),
       messages: messagesVersionOf(node.facts.agentVersion),
-      checks: [...(await this.examiner.ownChecks(node)), ...(await this.examiner.nodeChecks(node, roles))],
+      checks: [...(await this.examiner.ownChecks(node)), ...(await this.examiner.nodeChecks(node, roles, replacedId))],
       joinKey,
     };
   }
@@ -140,6 +142,9 @@ export class HaPlanner {
     }
   }
 }
+
+const readRouterAddress = ({ tieBreaker }: StartHaRun): string | null =>
+  tieBreaker === undefined ? null : canonicalAddress(tieBreaker.routerAddress);
 
 function findLostNode(facts: Facts, { replacesNodeId, witnessKey }: StartHaRun): NodeFacts | null {
   if (replacesNodeId === undefined) return null;

@@ -75,9 +75,11 @@ export class HaWatch extends BackgroundLoop {
       return this.attempt(run, step, verdict.action);
     }
     const { waitsFor: detail, progress } = verdict;
+    // The time for retries counts only refusals that follow each other.
+    const waiting = step.refused === undefined ? { detail } : { detail, refused: undefined };
     return progress === undefined || progress === step.progress
-      ? { detail }
-      : { detail, progress, progressedAt: this.now() };
+      ? waiting
+      : { ...waiting, progress, progressedAt: this.now() };
   }
 
   private async attempt(run: HaRun, { refused }: Step, action: Action): Promise<Partial<Step>> {

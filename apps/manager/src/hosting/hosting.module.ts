@@ -67,6 +67,7 @@ import { StoreEntity } from './stores/store.entity.js';
 import { storeKind } from './stores/store.kind.js';
 import { StoreUsage } from './stores/store-usage.js';
 import { UsageHistory } from './stores/usage-history.js';
+import { StoreUsers } from './stores/store-users.js';
 import { StoreViews } from './stores/store-views.js';
 import { StoresController } from './stores/stores.controller.js';
 import { StoresService } from './stores/stores.service.js';
@@ -106,7 +107,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     SiteProofsController,
     SiteImportsController,
   ],
-  exports: [HostingMeasures, Reports, SiteServices, SiteSnapshots, SitesService, SiteViews, StoresService],
+  exports: [HostingMeasures, Reports, SiteServices, SiteSnapshots, SitesService, SiteViews, StoresService, StoreUsers],
   providers: [
     NfsExportChecks,
     HtaccessChecks,
@@ -132,6 +133,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     Reports,
     StoresService,
     StoreUsage,
+    StoreUsers,
     StoreViews,
     NewSiteNodes,
     SitesService,
@@ -152,9 +154,10 @@ export class HostingModule {
     stores: StoresService,
     sites: SitesService,
     snapshots: SiteSnapshots,
+    users: StoreUsers,
   ) {
     view.contributeSteps(HOSTING_STEPS);
-    view.contributeSections((tx, context) => readHosting(tx, context, snapshots));
+    view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users));
     snapshots.contribute({ table: 'site_object', read: readServedCronJobs });
     snapshots.contribute({ table: 'automatic_certificate', read: readServedCertificates });
     kinds.register(storeKind(stores));

@@ -4,6 +4,7 @@ import type { CpanelBackups } from '../databases/cpanel/cpanel-backups.js';
 import type { SiteDumps } from '../databases/transfers/site-dumps.js';
 import type { MailCommands } from '../mail/mail-commands.js';
 import type { Segment } from '../network/segment.js';
+import type { NetworkChanges } from '../network/settings/network-changes.js';
 import type { Director } from '../director/director.js';
 import type { FailoverWatch } from '../failover/failover-watch.js';
 import type { CertificateRenewal } from '../identity/certificate-renewal.js';
@@ -44,6 +45,7 @@ export interface HandlerParts extends BackupParts {
   readonly diagnosis: Diagnosis;
   readonly leaveCluster: LeaveCluster;
   readonly segment: Segment;
+  readonly networkChanges: NetworkChanges;
   readonly siteDumps: SiteDumps;
   readonly cpanel: CpanelBackups;
   readonly mail: MailCommands;
@@ -95,6 +97,9 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     },
     'addresses.ask': async ({ addresses }) => ({ answers: await parts.segment.probeAddresses(addresses) }),
     'director.hand-over': () => parts.failover.handOver(),
+    'network.change': (order, { commandId }) => parts.networkChanges.change(order, commandId),
+    'network.confirm': () => parts.networkChanges.confirm(),
+    'network.undo': () => parts.networkChanges.undo(),
     'manager-pair.examine': () => parts.managerPair.examine(),
     'identity-data.sync': ({ roleId }) => parts.redundancy.standbyData.sync(roleId),
     'identity-data.accept': ({ roleId }) => Promise.resolve(parts.redundancy.standbyData.acceptOwnData(roleId)),

@@ -13,11 +13,12 @@ export interface PackageParts {
 }
 
 /** The services that Debian starts with these packages. They would occupy the ports of the agent's own servers. */
-const UNWANTED_UNITS: Readonly<Record<string, string>> = {
+const UNWANTED_UNITS: Readonly<Record<string, string | readonly string[]>> = {
   'dovecot-imapd': 'dovecot.service',
   'etcd-server': 'etcd.service',
   knot: 'knot.service',
-  'mariadb-server': 'mariadb.service',
+  // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.
+  'mariadb-server': ['mariadb.service', 'mariadb.socket'],
   'proftpd-core': 'proftpd.service',
   postfix: 'postfix.service',
   rspamd: 'rspamd.service',

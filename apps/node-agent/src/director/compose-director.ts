@@ -6,7 +6,7 @@ import { familyOfKey } from '#libs/ipvs';
 import type { Membership } from '../identity/identity.js';
 import { NodeLoads } from '../load/node-loads.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
-import type { OwnAddress } from '../machine/machine-facts.js';
+import { type OwnAddress, trackPrivateDevice } from '../machine/machine-facts.js';
 import type { NewEvent } from '../shared/new-event.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
@@ -136,13 +136,14 @@ export function composeDirector(context: DirectorContext): Director {
     onEmpty: (service, server) => emitEvent(drainedEvent(service.name, server)),
     onFault,
   });
+  const syncDevice = trackPrivateDevice(() => context.documents.current()?.sections?.failover?.syncNetworkIp);
   const settings = new SettingsPart({
     ipvs: host.ipvs,
     modules: host.modules,
     folder,
     bootId,
     clock,
-    device: context.device,
+    device: () => syncDevice() ?? context.device(),
     kernelFor: desiredKernelSettings,
     onUnknown: (names) => emitEvent(unknownSettingsEvent(names)),
     onConflict: (message) => emitEvent(settingsConflictEvent(message)),

@@ -16,6 +16,7 @@ import { PeerChannel } from './connections/peer-channel.js';
 import { FailoverPart } from './failover.part.js';
 import { FailoverWatch } from './failover-watch.js';
 import { ReceiveCheck } from './receive-check.js';
+import { RouterCheck } from './router-check.js';
 import { LifeSigns } from './life-signs.js';
 import { addressesOf } from './shared-addresses.js';
 import { SwitchLog } from './switch-log.js';
@@ -82,6 +83,7 @@ export function composeFailover(context: FailoverContext): Failover {
     part,
     signs,
     receiveCheck,
+    routerCheck: new RouterCheck({ part, network: host.network, commands: host.commands, clock }),
     adverts,
     table,
     channel,
@@ -92,7 +94,7 @@ export function composeFailover(context: FailoverContext): Failover {
     onMove: context.onMove,
     catchUp: new CatchUp({ table, channel, clock, log }),
     switches: new SwitchLog({ signs, adverts, table, channel, clock, onChange }),
-    isElsewhere: async ({ address, device: at }) => (await host.network.probeNeighbour(address, at)) !== null,
+    isElsewhere: async (held) => (await host.network.probeNeighbour(held.address, part.portOf(held))) !== null,
     document: () => documents.current(),
   });
   return { part, watch };

@@ -41,6 +41,7 @@ describe(FailoverWatch.name, () => {
       monotonicMs: () => performance.now() + aheadMs,
     };
     watch = new FailoverWatch({
+      routerCheck: { runIfDue: () => Promise.resolve(), report: () => ({}) },
       part: { carried: () => carried, isRunning: () => Promise.resolve(true), isLinked: () => true },
       adverts: { report: () => [], close: () => undefined },
       switches: { report: () => [], poll: () => Promise.resolve() },

@@ -13,6 +13,7 @@ import type { ConnectionTable } from './connections/connection-table.js';
 import type { PeerChannel } from './connections/peer-channel.js';
 import type { FailoverPart } from './failover.part.js';
 import type { ReceiveCheck } from './receive-check.js';
+import type { RouterCheck } from './router-check.js';
 import { RETURNING, type LifeSigns } from './life-signs.js';
 import { hasPreferred, isDisabled, nameOf, sharedAddresses } from './shared-addresses.js';
 import type { SwitchLog } from './switch-log.js';
@@ -21,6 +22,7 @@ export interface FailoverWatchOptions {
   readonly part: Pick<FailoverPart, 'carried' | 'isRunning' | 'isLinked'>;
   readonly signs: LifeSigns;
   readonly receiveCheck: Pick<ReceiveCheck, 'isDeaf' | 'wasLeftAlone' | 'listen'>;
+  readonly routerCheck: Pick<RouterCheck, 'runIfDue' | 'report'>;
   readonly adverts: Pick<Adverts, 'report' | 'close'>;
   readonly switches: Pick<SwitchLog, 'poll' | 'report'>;
   readonly channel: Pick<PeerChannel, 'configure'>;
@@ -75,6 +77,7 @@ interface Place {
 export class FailoverWatch {
   private readonly pollLoop: WakeableLoop;
   private readonly listening: WakeableLoop;
+  private readonly routerLoop: WakeableLoop;
   private readonly places = new Map<number, Place>();
   private trouble: string | null = null;
   private isHandingOver = false;
@@ -99,15 +102,23 @@ export class FailoverWatch {
       log,
       work: () => this.listen(),
     });
+    this.routerLoop = new WakeableLoop({
+      name: 'check of the router',
+      intervalMs: LISTEN_MS,
+      clock,
+      log,
+      work: () => options.routerCheck.runIfDue(this.section()),
+    });
   }
 
   start(): void {
     this.pollLoop.start();
     this.listening.start();
+    this.routerLoop.start();
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.pollLoop.stop(), this.listening.stop()]);
+    await Promise.all([this.pollLoop.stop(), this.listening.stop(), this.routerLoop.stop()]);
     this.reset();
   }
 
@@ -127,6 +138,7 @@ export class FailoverWatch {
       isInSync: catchUp.isInSync(),
       adverts: adverts.report(),
       switches: switches.report(),
+      ...this.options.routerCheck.report(),
     };
   }
 

@@ -115,6 +115,15 @@ describe(FailoverPart.name, () => {
     expect(await readFile(join(base, 'failover/keepalived.conf'), 'utf8')).toContain('10.0.0.100/24 dev br0');
   });
 
+  it('restarts keepalived to move a held virtual IP to another device, which a reload does not do', async () => {
+    await carry();
+    await vi.waitFor(async () => expect(await runs()).toEqual(['started']));
+    addresses = [own('10.0.0.100'), { ...own('10.0.0.2'), device: 'br0' }];
+    await carry();
+    await vi.waitFor(async () => expect(await runs()).toEqual(['started', 'started']));
+    expect((await carry()).steps).toEqual([]);
+  });
+
   it("lets keepalived add a virtual IP again that is ahead of the node's own address", async () => {
     await carry();
     addresses = [own('10.0.0.100'), own('10.0.0.2')];

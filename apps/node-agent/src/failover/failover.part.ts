@@ -2,7 +2,7 @@ import { canonicalAddress, isInNetwork } from '#libs/domain';
 import type { FailoverSection, MachineState } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { BackgroundProcess, CommandRunner, NetworkPort } from '#libs/host';
-import { findAheadOfOwn, isTunnelDevice, NOTHING_MANAGED, placeOn } from '#libs/net';
+import { findAheadOfOwn, isTunnelDevice, isVirtualMacDevice, NOTHING_MANAGED, placeOn } from '#libs/net';
 import { RESTART_SECONDS } from '#libs/redundancy';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import { RecreatedDevices } from '../machine/recreated-devices.js';
@@ -15,7 +15,9 @@ import type { Clock } from '../shared/clock.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
 import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
+import { needsRestart } from './needs-restart.js';
 import { addressesOf, hasPreferred, isDisabled, sharedAddresses } from './shared-addresses.js';
+import { type VirtualMacPlaces, VirtualMacs } from './virtual-macs.js';
 
 export interface FailoverProcesses extends ProcessPort {
   signalLeader(target: BackgroundProcess, signal: 'SIGHUP'): Promise<void>;
@@ -64,6 +66,9 @@ export class FailoverPart implements MachinePart {
   private readonly records: ServiceRecords;
   private readonly supervisor: ServiceSupervisor;
   private readonly recreated: RecreatedDevices;
+  private readonly virtualMacs: VirtualMacs;
+  /** The virtual MACs in the configuration; null if unknown after a start of the agent. */
+  private macPlaces: VirtualMacPlaces | null = null;
   private text: string | null = null;
   /** The configuration that the running keepalived last loaded; null if unknown after a start of the agent. */
   private loadedText: string | null = null;
@@ -74,6 +79,7 @@ export class FailoverPart implements MachinePart {
     const { folder, bootId, processes, clock, random, onChange } = options;
     this.records = new ServiceRecords(folder, bootId);
     this.recreated = new RecreatedDevices(options.deviceIndexOf);
+    this.virtualMacs = new VirtualMacs(options.commands, options.network);
     this.supervisor = new ServiceSupervisor({
       records: this.records,
       processes,
@@ -141,7 +147,7 @@ export class FailoverPart implements MachinePart {
     const { folder, signs, processes, clock } = this.options;
     await signs.prepare();
     await signs.live();
-    await this.configure(section, steps);
+    const macFailures = await this.configure(section, steps);
     await this.endFrozen(steps);
     await this.stopOnRecreatedDevice(section, steps);
     await this.stopIfRestartWanted(section);
@@ -161,23 +167,40 @@ export class FailoverPart implements MachinePart {
       await processes.signalLeader(process, 'SIGHUP');
       this.loadedText = this.text;
     } else if (!isRunning && process !== null) steps.push('start keepalived for the shared virtual IPs');
-    else if (isRunning) await this.removeAheadOfOwn(section, steps);
-    return failures;
+    else if (isRunning) {
+      await this.removeAheadOfOwn(section, steps);
+      if (this.macPlaces !== null && macFailures.length === 0)
+        await this.virtualMacs.removeLeftovers(this.macPlaces, steps);
+    }
+    return [...failures, ...macFailures];
   }
 
-  /** Installs a new configuration, but only after keepalived has validated it. */
-  private async configure(section: FailoverSection, steps: string[]): Promise<void> {
-    const { folder, signs, commands, program } = this.options;
+  /** Returns the failure of a virtual MAC. Its addresses then go on the port, which is better than not serving them. */
+  private async configure(section: FailoverSection, steps: string[]): Promise<Failure[]> {
     const own = new Set(this.options.ownAddresses().map(({ address }) => canonicalAddress(address)));
     const missing = section.groups.find(({ ownAddress }) => !own.has(canonicalAddress(ownAddress)));
     if (missing !== undefined) {
       // The addresses of a device without a link are not listed, so the address may only seem to be missing. Keep the
       // existing configuration, which will be correct when the link returns.
-      if (this.text !== null) return;
+      if (this.text !== null) return [];
       throw new Error(
         `no interface has ${missing.ownAddress}, the address that this director uses to reach the other directors`,
       );
     }
+    const portOf = this.places(section);
+    const failures: Failure[] = [];
+    const macPlaces = await this.virtualMacs.provide(section, portOf, steps).catch((error: unknown) => {
+      failures.push({ subject: 'virtual MAC', message: messageOf(error) });
+      return new Map<string, string>();
+    });
+    await this.install(section, (address) => macPlaces.get(address) ?? portOf(address), steps);
+    this.macPlaces = macPlaces;
+    return failures;
+  }
+
+  /** Installs a new configuration, but only after keepalived has validated it. */
+  private async install(section: FailoverSection, deviceOf: DeviceOf, steps: string[]): Promise<void> {
+    const { folder, signs, commands, program } = this.options;
     const files = {
       hold: signs.pathOf('hold'),
       lower: signs.pathOf('lower'),
@@ -185,8 +208,9 @@ export class FailoverPart implements MachinePart {
       takenProgram: folder.pathOf(TAKEN),
       signs: signs.path,
     };
-    const text = keepalivedText(section, files, this.places(section));
+    const text = keepalivedText(section, files, deviceOf);
     if (text === this.text) return;
+    const formerText = (await folder.read(FILE)) ?? '';
     await folder.prepare();
     await folder.write(LIFE, LIFE_PROGRAM);
     await folder.write(TAKEN, TAKEN_PROGRAM);
@@ -195,13 +219,22 @@ export class FailoverPart implements MachinePart {
     await folder.replace(FILE, TRIAL);
     this.text = text;
     steps.push('write the configuration of keepalived');
+    if (needsRestart(formerText, text, this.options.ownAddresses()) && (await this.isRunning())) {
+      steps.push('restart keepalived to move virtual IPs to another interface');
+      await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    }
+  }
+
+  /** Returns the port of a held address. A probe from a virtual MAC would draw the address's traffic to this director. */
+  portOf({ device, address }: Pick<OwnAddress, 'device' | 'address'>): string {
+    return isVirtualMacDevice(device) && this.section !== undefined ? this.places(this.section)(address) : device;
   }
 
   private places(section: FailoverSection): DeviceOf {
     const shared = sharedAddresses(section);
     const all = this.options
       .ownAddresses()
-      .filter(({ device }) => !isTunnelDevice(device))
+      .filter(({ device }) => !isTunnelDevice(device) && !isVirtualMacDevice(device))
       .map(({ device, address, prefixLength }) => ({
         device,
         prefixLength,
@@ -235,7 +268,7 @@ export class FailoverPart implements MachinePart {
     const { network } = this.options;
     await Promise.all(
       this.carried(section).map(async ({ device, address, prefixLength }) => {
-        if ((await network.probeNeighbour(address, device)) === null) return;
+        if ((await network.probeNeighbour(address, this.portOf({ device, address }))) === null) return;
         const step = { kind: 'remove-address', address: { device, address, prefixLength } } as const;
         steps.push(`ip addr del ${address}/${prefixLength} dev ${device}`);
         await network.apply({ ...step, reason: 'another director holds the address' });
@@ -255,7 +288,10 @@ export class FailoverPart implements MachinePart {
     const placed = this.places(section);
     return this.options
       .ownAddresses()
-      .filter(({ address, device }) => shared.has(canonicalAddress(address)) && placed(address) === device);
+      .filter(
+        ({ address, device }) =>
+          shared.has(canonicalAddress(address)) && (isVirtualMacDevice(device) || placed(address) === device),
+      );
   }
 
   private async stopIfRestartWanted(section: FailoverSection): Promise<void> {
@@ -267,7 +303,8 @@ export class FailoverPart implements MachinePart {
   /** keepalived 2.2.7 stays a backup for ever on a device that was created again, even if no other director is left. */
   private async stopOnRecreatedDevice(section: FailoverSection, steps: string[]): Promise<void> {
     const addresses = [...section.groups.map(({ ownAddress }) => ownAddress), ...sharedAddresses(section)];
-    const [device] = this.recreated.check(new Set(addresses.map(this.places(section))));
+    const devices = [...addresses.map(this.places(section)), ...(this.macPlaces?.values() ?? [])];
+    const [device] = this.recreated.check(new Set(devices));
     if (device === undefined || !(await this.isRunning())) return;
     steps.push(`restart keepalived because ${device} was created again`);
     await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
@@ -303,6 +340,7 @@ export class FailoverPart implements MachinePart {
     const failures = await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
     const steps = ['stop keepalived because no virtual IPs are shared any more'];
     if (failures.length > 0) return { aim: '', steps, failures };
+    await this.virtualMacs.removeLeftovers(new Map(), steps);
     for (const name of [FILE, LIFE, TAKEN, PID, VRRP_PID]) await folder.remove(name);
     [this.text, this.loadedText] = [null, null];
     return { aim: '', steps, failures };

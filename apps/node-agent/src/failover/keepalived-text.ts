@@ -1,5 +1,6 @@
 import type { FailoverGroup, FailoverSection } from '#libs/contracts';
 import { type Directive, renderKeepalived } from '#libs/keepalived';
+import { isVirtualMacDevice } from '#libs/net';
 
 /** The files through which the agent controls and monitors a running keepalived. */
 export interface KeepalivedFiles {
@@ -72,14 +73,15 @@ export function keepalivedText(section: FailoverSection, files: KeepalivedFiles,
 }
 
 function instance(
-  { routerId, addresses, isPreferred, ownAddress, others }: FailoverGroup,
+  { routerId, addresses, isPreferred, ownAddress, others, usesVirtualMac }: FailoverGroup,
   { advertMilliseconds, transport }: FailoverSection,
   { takenProgram, signs }: KeepalivedFiles,
   deviceOf: DeviceOf,
 ): Directive {
   const [first, ...rest] = addresses.map(({ address, prefixLength }) =>
     line(
-      `${address}/${prefixLength}`,
+      // A second route to the subnet could draw the node's own traffic to the virtual MAC.
+      `${address}/${isVirtualMacDevice(deviceOf(address)) ? 32 : prefixLength}`,
       'dev',
       deviceOf(address),
       // Prevents the address from being the source of the node's own connections (ip-address(8)).
@@ -103,6 +105,8 @@ function instance(
             ),
           ]
         : []),
+      // Adverts and replies have the port's MAC, so switches would forget where the virtual MAC is.
+      ...(usesVirtualMac === true ? [line('garp_master_refresh', '10')] : []),
       block(['track_file'], [line('hold'), line('lower'), line(`disabled-${routerId}`)]),
       block(['track_script'], [line('life')]),
       line('notify_master', `/bin/sh ${takenProgram} ${signs}/taken-${routerId}`),

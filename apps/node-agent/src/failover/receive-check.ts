@@ -11,7 +11,7 @@ export interface ReceiveCheckOptions {
 /** How many real servers are probed when no other director answers. */
 const SERVERS = 8;
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. */
-const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
+export const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 const DEAF_AFTER = 2;
 /**
  * For how many rounds this director remembers that the other directors were down. That is long enough for a returning

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '#libs/errors';
 import type { NetworkPort } from '#libs/host';
+import { isVirtualMacDevice } from '#libs/net';
 import type { Failure } from '../machine-state/part.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import type { Clock } from '../shared/clock.js';
@@ -104,6 +105,7 @@ export class CopyCheck {
   private own(): (OwnAddress & Place)[] {
     return this.options
       .ownAddresses()
+      .filter(({ device }) => !isVirtualMacDevice(device))
       .flatMap((one) =>
         one.mac === null || /^(169\.254\.|fe80:)/i.test(one.address) ? [] : [{ ...one, mac: one.mac }],
       )

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { hostname, release, uptime } from 'node:os';
+import { isInNetwork } from '#libs/domain';
 import { deviceIndexOf, type OwnAddress, ownAddresses } from '#libs/host';
 import { oneLine } from '../shared/one-line.js';
 
@@ -55,4 +56,18 @@ export function trackSegmentDevice(configured: string | null, addresses: readonl
 function findSegmentAddress(own: readonly OwnAddress[], addresses: readonly string[]): OwnAddress | undefined {
   const named = own.find(({ address }) => addresses.includes(address));
   return named ?? own.find(({ device, address }) => device !== 'lo' && !/^(169\.254\.|fe80:)/i.test(address));
+}
+
+/** Returns a function that finds the device on the private network. It keeps a device while its link is down. */
+export function trackPrivateDevice(privateIp: () => string | undefined): () => string | undefined {
+  let last: string | undefined;
+  return () => {
+    const wanted = privateIp();
+    if (wanted === undefined) return undefined;
+    const near = ownAddresses().find(
+      ({ device, address, prefixLength }) => device !== 'lo' && isInNetwork(wanted, address, prefixLength),
+    );
+    last = near?.device ?? (last !== undefined && deviceIndexOf(last) !== 0 ? last : undefined);
+    return last;
+  };
 }

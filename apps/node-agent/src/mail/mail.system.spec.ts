@@ -531,7 +531,8 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
   });
 
   it('reports a frozen server, so that the role moves', async () => {
-    const { Postfix: pid = 0 } = await listPids();
+    const { Postfix: pid } = await listPids();
+    if (pid === undefined) throw new Error('Postfix is not running.');
     process.kill(-pid, 'SIGSTOP');
     await expect.poll(() => ((rig.passedMs += 5000), rig.serve()), SOON).toBe('Postfix does not answer.');
     process.kill(-pid, 'SIGCONT');

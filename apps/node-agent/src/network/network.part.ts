@@ -47,6 +47,7 @@ export interface NetworkPartOptions {
   readonly folder: StateDirectory;
   /** Returns the network device on the cluster's segment. */
   readonly device: () => string;
+  readonly privateDevice?: () => string | undefined;
   /** Returns the endpoints for communicating with the manager, or undefined if they are not known yet. */
   readonly manager?: () => DesiredNetwork['manager'];
   readonly clock: Clock;
@@ -164,14 +165,17 @@ export class NetworkPart implements MachinePart {
     const nowMs = this.options.clock.monotonicMs();
     if (services.some(isMasquerading)) this.masqueradedAtMs = nowMs;
     const hasMasquerading = nowMs - this.masqueradedAtMs < FORWARDING_AFTER_MS;
+    const usesVirtualMac = document?.sections?.failover?.groups.some((group) => group.usesVirtualMac === true) ?? false;
     const probesPaths = services.some(isProbedByIpv4Path);
     const manager = this.options.manager?.();
+    const privateDevice = this.options.privateDevice?.();
     return {
+      ...(privateDevice === undefined ? {} : { privateDevice }),
       ...(manager === undefined ? {} : { manager }),
       device: this.options.device(),
       addresses: document?.addresses ?? [],
       realServer: document?.realServer ?? [],
-      director: (document?.director ?? null) === null ? null : { hasMasquerading, probesPaths },
+      director: (document?.director ?? null) === null ? null : { hasMasquerading, probesPaths, usesVirtualMac },
     };
   }
 

@@ -14,6 +14,7 @@ import type { ServiceStatus, ServiceSupervisor } from '../services/service-super
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
+import type { StoreStates } from '../storage/store-states.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
 import { describeLostMajority } from './arbiter/lost-majority.js';
 import { InstalledEtcd } from './arbiter/installed-etcd.js';
@@ -25,6 +26,7 @@ import { IdentityDriver } from './identity/identity-driver.js';
 import type { ManagerPair } from './manager-pair/compose-manager-pair.js';
 import { FenceWatch } from './partnership/fence-watch.js';
 import { PartnershipPart } from './partnership/partnership.part.js';
+import { Watchdog } from './partnership/watchdog.js';
 import { askCandidate } from './roles/ask-candidate.js';
 import { GapMeter } from './roles/gap-meter.js';
 import type { RoleFilter } from './roles/hand-over-roles.js';
@@ -39,9 +41,11 @@ export interface RedundancyContext {
   readonly probe: CheckEngineOptions['probe'];
   readonly folder: StateDirectory;
   readonly bootId: string;
+  readonly watchdogPath: string;
   readonly member: () => Membership | null;
   readonly managerPair: ManagerPair;
   readonly storeDriver: RoleDriver;
+  readonly storeStates: StoreStates;
   readonly databaseDriver: RoleDriver;
   readonly mailDriver: RoleDriver;
   readonly services: ServiceSupervisor;
@@ -80,11 +84,13 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   report(): Partial<MachineReport>;
 }
 
+const ping = async (dialer: Dialer, address: string): Promise<boolean> =>
+  (await dialer.ping({ address, port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 })) >= 0;
+
 function heartbeatWays({ dialer, member }: RedundancyContext): [ping: HeartbeatWay, ...HeartbeatWay[]] {
   const agents = new LoadClient(member, 3000);
-  const ping = { port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 };
   return [
-    { kind: 'icmp', everyMs: 1000, probe: async ({ address }) => (await dialer.ping({ ...ping, address })) >= 0 },
+    { kind: 'icmp', everyMs: 1000, probe: ({ address }) => ping(dialer, address) },
     SMPP_KEEPALIVE,
     // HTTP heartbeats are infrequent because each needs a TLS handshake.
     {
@@ -103,7 +109,16 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const readEtcdVersion = (): Promise<string | undefined> => etcd.readVersion();
   const arbiter = composeArbiter({ ...context, readEtcdVersion });
   const fences = new FenceWatch(host.commands, () => arbiter.voter.hearsOthers(), clock);
-  const partnership = new PartnershipPart({ voter: arbiter.voter, fences, leaseId: () => roles.leaseId(), clock, log });
+  const partnership = new PartnershipPart({
+    voter: arbiter.voter,
+    fences,
+    watchdog: new Watchdog(context.watchdogPath, log),
+    ping: (address) => ping(context.dialer, address).catch(() => false),
+    ownAddresses: context.ownAddresses,
+    leaseId: () => roles.leaseId(),
+    clock,
+    log,
+  });
   const gate = new KernelGate(host.network, context.device);
   const baseAddresses = (): OwnAddress[] =>
     context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));
@@ -129,6 +144,10 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   });
   const identities: IdentityDriver = new IdentityDriver({
     copies: standbyData,
+    stores: {
+      states: context.storeStates,
+      nameFor: (id) => context.document()?.sections?.identityStores?.find(({ roleId }) => roleId === id)?.store,
+    },
     services,
     checks: new IdentityChecks(context),
     clock,

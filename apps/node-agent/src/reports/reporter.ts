@@ -20,6 +20,7 @@ import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { PresentModules } from '../machine/present-modules.js';
 import { ownAddresses, uptimeSeconds, type MachineFacts } from '../machine/machine-facts.js';
+import type { NetworkChanges } from '../network/settings/network-changes.js';
 import type { NetworkPart } from '../network/network.part.js';
 import type { ProgramUpdates } from '../programs/program-updates.js';
 import { hasEtcd } from '../redundancy/arbiter/installed-etcd.js';
@@ -45,6 +46,7 @@ export interface ReporterOptions {
   readonly machine: MachineFacts;
   readonly identity: IdentityStore;
   readonly copyCheck: Pick<CopyCheck, 'reason' | 'failures'>;
+  readonly networkChanges: Pick<NetworkChanges, 'report' | 'failures'>;
   readonly addressWatch: Pick<AddressWatch, 'failures'>;
   readonly certificate: () => Promise<NonNullable<MachineReport['certificate']> | null>;
   readonly documents: DocumentStore;
@@ -174,7 +176,12 @@ export class Reporter {
       appliedRevision: state.appliedRevision,
       ...reportedProgress(
         state,
-        [...copyCheck.failures(), ...this.options.addressWatch.failures(), ...faults],
+        [
+          ...copyCheck.failures(),
+          ...this.options.addressWatch.failures(),
+          ...this.options.networkChanges.failures(),
+          ...faults,
+        ],
         document?.messages ?? 1,
       ),
       addresses: ownAddresses()
@@ -201,6 +208,7 @@ export class Reporter {
       ...(missingPackages.length === 0 ? {} : { missingPackages }),
       ...(restartsNeeded.length === 0 ? {} : { restartsNeeded }),
       ...(isKnown ? { abilities: [...this.options.abilities] } : {}),
+      ...(isKnown ? { networkSettings: this.options.networkChanges.report() } : {}),
       ...(resources === null ? {} : { resources }),
       ...(tunnelModules === null ? {} : { tunnelModules: [...tunnelModules] }),
       ...(ipvsModule === null ? {} : { hasIpvs: ipvsModule.length > 0 }),

@@ -16,8 +16,18 @@ const serviceDefinition = z.strictObject({
 });
 export type ServiceDefinition = z.infer<typeof serviceDefinition>;
 
+const unitDefinition = z.strictObject({
+  name,
+  unit: line(255)
+    .regex(/^\w[\w:.-]*(@[\w:.\\-]+)?\.(service|socket|timer)$/, 'must be a unit such as asterisk.service')
+    .refine((unit) => !unit.startsWith('directorate-'), "must not be one of Directorate's own units"),
+});
+type UnitDefinition = z.infer<typeof unitDefinition>;
+
 export interface Catalogue {
   readonly services: ReadonlyMap<string, ServiceDefinition>;
+  /** The systemd unit of each service that names one. These services are not in `services`. */
+  readonly units?: ReadonlyMap<string, string>;
   readonly faults: readonly { readonly subject: string; readonly message: string }[];
 }
 
@@ -35,7 +45,7 @@ export class ServiceCatalogue {
   ) {}
 
   read(): Promise<Catalogue> {
-    return this.readAll().then(({ services, faults }) => ({ services, faults }));
+    return this.readAll().then(({ directories: _directories, ...catalogue }) => catalogue);
   }
 
   readDirectories(): Promise<Directories> {
@@ -44,6 +54,7 @@ export class ServiceCatalogue {
 
   private async readAll(): Promise<Catalogue & { readonly directories: Directories }> {
     const services = new Map<string, ServiceDefinition>();
+    const units = new Map<string, string>();
     const directories = new Map<string, DirectoryDefinition>();
     const faults: { subject: string; message: string }[] = [];
     if (this.directory === null) return { services, directories, faults };
@@ -54,12 +65,17 @@ export class ServiceCatalogue {
         if ('directory' in definition) {
           await this.assertSeparate(definition, directories);
           directories.set(definition.name, definition);
+        } else if (units.has(definition.name) || ('unit' in definition && services.has(definition.name))) {
+          throw new Error(`/name: another file already defines the service ${definition.name}`);
+        } else if ('unit' in definition) {
+          if ([...units.values()].includes(definition.unit)) throw new Error('/unit: another file already names it');
+          units.set(definition.name, definition.unit);
         } else services.set(definition.name, definition);
       } catch (error) {
         faults.push({ subject: `service file ${path}`, message: messageOf(error) });
       }
     }
-    return { services, directories, faults };
+    return { services, units, directories, faults };
   }
 
   private async assertSeparate(entry: DirectoryDefinition, others: Directories): Promise<void> {
@@ -81,13 +97,15 @@ export class ServiceCatalogue {
   }
 }
 
-async function readDefinition(path: string): Promise<ServiceDefinition | DirectoryDefinition> {
+async function readDefinition(path: string): Promise<ServiceDefinition | UnitDefinition | DirectoryDefinition> {
   // The command in this file runs as root, so only the file's owner may have write access.
   const { mode } = await stat(path);
   if ((mode & 0o022) !== 0) throw new Error('this file is writable by group or others (chmod go-w)');
   const written: unknown = JSON.parse(await readFile(path, 'utf8'));
-  const isDirectory = typeof written === 'object' && written !== null && 'directory' in written;
-  const parsed = (isDirectory ? directoryDefinition : serviceDefinition).safeParse(written);
+  const has = (field: string): boolean => typeof written === 'object' && written !== null && field in written;
+  const parsed = (has('directory') ? directoryDefinition : has('unit') ? unitDefinition : serviceDefinition).safeParse(
+    written,
+  );
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new Error(`/${issue?.path.map(String).join('/') ?? ''}: ${issue?.message ?? 'not valid'}`);

@@ -9,6 +9,8 @@ const records = z.strictObject({
   processes: z.record(name, z.strictObject({ pid: z.int(), startTime: z.string() })),
   /** The state that a start or stop command requested. It applies until the document changes for that service. */
   overrides: z.record(name, z.strictObject({ isWanted: z.boolean(), documentSaid: z.boolean().nullable() })),
+  /** The systemd units that run for the cluster, by service. They can be stopped even if their catalogue entry is lost. */
+  units: z.record(name, z.string()).optional(),
 });
 type Records = z.infer<typeof records>;
 export type ProcessRecord = Records['processes'][string];
@@ -31,7 +33,8 @@ export class ServiceRecords {
     if (text === null) return;
     try {
       const found = records.parse(JSON.parse(text));
-      this.current = found.bootId === this.bootId ? found : { ...found, bootId: this.bootId, processes: {} };
+      this.current =
+        found.bootId === this.bootId ? found : { ...found, bootId: this.bootId, processes: {}, units: undefined };
     } catch {
       // Ignore a corrupt file. Only the overrides are lost, because running processes are found by the marker in their
       // environment.
@@ -42,16 +45,26 @@ export class ServiceRecords {
     return this.current.processes[service] ?? null;
   }
 
+  unit(service: string): string | null {
+    return this.current.units?.[service] ?? null;
+  }
+
   override(service: string): Override | null {
     return this.current.overrides[service] ?? null;
   }
 
   names(): string[] {
-    return [...new Set([...Object.keys(this.current.processes), ...Object.keys(this.current.overrides)])];
+    const { processes, overrides, units } = this.current;
+    return Object.keys({ ...processes, ...overrides, ...units });
   }
 
   async setProcess(service: string, process: ProcessRecord | null): Promise<void> {
     await this.save({ ...this.current, processes: replaced(this.current.processes, service, process) });
+  }
+
+  async setUnit(service: string, unit: string | null): Promise<void> {
+    if (this.unit(service) === unit) return;
+    await this.save({ ...this.current, units: replaced(this.current.units ?? {}, service, unit) });
   }
 
   async setOverride(service: string, override: Override | null): Promise<void> {

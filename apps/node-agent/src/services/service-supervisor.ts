@@ -6,8 +6,9 @@ import { Backoff } from '../shared/backoff.js';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { Mutex } from '../shared/mutex.js';
-import type { ServiceCatalogue, ServiceDefinition } from './service-catalogue.js';
+import type { Catalogue, ServiceCatalogue, ServiceDefinition } from './service-catalogue.js';
 import type { ServiceRecords } from './service-records.js';
+import type { UnitServices } from './unit-services.js';
 
 export interface ProcessPort {
   start(wanted: BackgroundStart): Promise<BackgroundProcess>;
@@ -28,6 +29,8 @@ export interface ServiceSupervisorOptions {
   readonly catalogue: Pick<ServiceCatalogue, 'read'>;
   readonly records: ServiceRecords;
   readonly processes: ProcessPort;
+  /** Needed if the catalogue may name systemd units. */
+  readonly units?: UnitServices;
   /** If set, a service's children end with it, also after a crash, and a frozen service is killed early. */
   readonly findTree?: (process: BackgroundProcess) => Promise<ProcessTree>;
   readonly clock: Clock;
@@ -87,12 +90,12 @@ export class ServiceSupervisor {
       const faults = [...catalogue.faults];
       for (const name of new Set([
         ...catalogue.services.keys(),
+        ...(catalogue.units?.keys() ?? []),
         ...this.desired.keys(),
         ...this.options.records.names(),
       ])) {
-        const definition = catalogue.services.get(name);
         try {
-          const fault = await this.reconcileService(name, definition);
+          const fault = await this.reconcileEntry(name, catalogue);
           if (fault !== null) faults.push({ subject: `service ${name}`, message: fault });
         } catch (error) {
           faults.push({ subject: `service ${name}`, message: messageOf(error) });
@@ -105,11 +108,12 @@ export class ServiceSupervisor {
   /** Reconciles these services now, in the given order. Returns the first problem, or null if there is none. */
   settle(names: readonly string[]): Promise<string | null> {
     return this.mutex.run(async () => {
-      const { services } = await this.options.catalogue.read();
+      const catalogue = await this.options.catalogue.read();
       let trouble: string | null = null;
       for (const name of names) {
-        const fault = await this.reconcileService(name, services.get(name));
-        if (!services.has(name)) trouble ??= `There is no service ${name} in this node's catalogue`;
+        const fault = await this.reconcileEntry(name, catalogue);
+        if (!catalogue.services.has(name) && catalogue.units?.has(name) !== true)
+          trouble ??= `There is no service ${name} in this node's catalogue`;
         if (fault !== null) trouble ??= `Service ${name}: ${fault}`;
       }
       return trouble;
@@ -122,23 +126,29 @@ export class ServiceSupervisor {
    */
   control(name: string, action: 'start' | 'stop' | 'restart', commandId?: string): Promise<ServiceStatus> {
     return this.mutex.run(async () => {
-      const { catalogue, records } = this.options;
-      const definition = (await catalogue.read()).services.get(name);
-      if (definition === undefined) {
+      const { records, units } = this.options;
+      const catalogue = await this.options.catalogue.read();
+      const [definition, unit] = [catalogue.services.get(name), catalogue.units?.get(name)];
+      if (definition === undefined && unit === undefined) {
         throw new CommandRefused('not-found', `There is no service ${name} in this node's catalogue`);
       }
       const documentSaid = this.desired.get(name) ?? null;
       const isWanted = action !== 'stop';
       const byRole = this.options.byRole?.(name) ?? null;
-      if (byRole === null) await records.setOverride(name, { isWanted, documentSaid });
-      else if (byRole !== isWanted) {
+      if (byRole !== null && byRole !== isWanted) {
         throw new CommandRefused(
           'conflict',
           `Service ${name} is controlled by an identity of a redundancy group; hand over that identity instead`,
         );
       }
-      if (action !== 'start') await this.stop(name, definition);
-      if (action !== 'stop') {
+      if (unit !== undefined && units !== undefined) {
+        const { state, detail } = await units.control(name, unit, action);
+        this.setStatus(name, state, detail);
+      } else {
+        if (byRole === null) await records.setOverride(name, { isWanted, documentSaid });
+        if (action !== 'start') await this.stop(name, definition);
+      }
+      if (definition !== undefined && action !== 'stop') {
         this.runners.delete(name);
         await this.start(name, definition, commandId === undefined ? {} : { DIRECTORATE_COMMAND_ID: commandId });
       }
@@ -169,6 +179,7 @@ export class ServiceSupervisor {
     const { records, processes, findTree } = this.options;
     await Promise.all(
       names.map(async (name) => {
+        await this.options.units?.kill(name);
         const record = records.process(name);
         if (record === null || !(await processes.isAlive(record))) return;
         await ((await findTree?.(record))?.kill() ?? processes.signal(record, 'SIGKILL'));
@@ -191,10 +202,43 @@ export class ServiceSupervisor {
   stopAll(): Promise<void> {
     return this.mutex.run(async () => {
       const { services } = await this.options.catalogue.read();
-      for (const name of this.options.records.names()) await this.stop(name, services.get(name));
+      for (const name of this.options.records.names()) {
+        await this.options.units?.release(name);
+        await this.stop(name, services.get(name));
+      }
       this.desired = new Map();
       await this.options.records.clear();
     });
+  }
+
+  private async reconcileEntry(name: string, catalogue: Catalogue): Promise<string | null> {
+    const { units, records, byRole, clock } = this.options;
+    const [definition, unit] = [catalogue.services.get(name), catalogue.units?.get(name)];
+    if (units === undefined) return this.reconcileService(name, definition);
+    const isWanted = byRole?.(name) ?? null;
+    if (unit === undefined) {
+      // A mistake in a catalogue file must not stop a unit that is in service.
+      if (definition !== undefined || isWanted !== true) await units.release(name);
+      return this.reconcileService(name, definition);
+    }
+    // The entry may have named a program before.
+    if (records.process(name) !== null) await this.stop(name, undefined);
+    if (isWanted !== true) this.runners.delete(name);
+    const { state, detail } = await units.reconcile(name, unit, isWanted, {
+      add: () => this.recordCrash(this.runnerOf(name)),
+      mayStart: () => clock.monotonicMs() >= this.runnerOf(name).notBeforeMs,
+    });
+    if (isWanted === true && state !== 'running') this.runnerOf(name).startedMs = clock.monotonicMs();
+    this.setStatus(name, state, detail);
+    return isWanted === null || state === (isWanted ? 'running' : 'stopped') ? null : detail;
+  }
+
+  /** Delays the next start, longer after each crash. */
+  private recordCrash(runner: Runner): void {
+    const nowMs = this.options.clock.monotonicMs();
+    if (nowMs - runner.startedMs > CALM_MS) runner.backoff.reset();
+    runner.notBeforeMs = nowMs + runner.backoff.next();
+    runner.crashesMs = [nowMs, ...runner.crashesMs].slice(0, CRASH_LOOP.crashes);
   }
 
   private async reconcileService(name: string, definition: ServiceDefinition | undefined): Promise<string | null> {
@@ -241,11 +285,8 @@ export class ServiceSupervisor {
     const runner = this.runnerOf(name);
     const record = this.options.records.process(name);
     if (record !== null) {
-      // The process exited unexpectedly. Wait before restarting it, longer after each crash.
       const how = this.options.processes.exitOf(record) ?? 'exit status unknown';
-      if (nowMs - runner.startedMs > CALM_MS) runner.backoff.reset();
-      runner.notBeforeMs = nowMs + runner.backoff.next();
-      runner.crashesMs = [nowMs, ...runner.crashesMs].slice(0, CRASH_LOOP.crashes);
+      this.recordCrash(runner);
       await this.killLeftovers(name);
       await this.options.records.setProcess(name, null);
       this.setStatus(name, 'failed', `exited unexpectedly: ${how}`);

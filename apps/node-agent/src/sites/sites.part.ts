@@ -268,6 +268,7 @@ export class SitesPart implements MachinePart {
         usesApache === true && apache !== undefined ? { program: apache, key: this.apacheSecrets.deriveKey(id) } : null,
       faults,
       usesMailRelay: mailRelay !== undefined,
+      hasPostfix: programs.hasPostfix,
       mailHostName: mailRelay?.ownHostName,
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),

@@ -12,6 +12,7 @@ export interface SiteCircumstances {
   /** Returns null if the site does not use Apache, or if Apache is not installed. */
   readonly apacheOf: (site: ServedSite) => Pick<SiteApache, 'program' | 'key'> | null;
   readonly usesMailRelay: boolean;
+  readonly hasPostfix?: boolean | undefined;
   /** The name of the cluster's own mail service, if it has one. */
   readonly mailHostName?: string | undefined;
   readonly accessRulesOf: (siteId: string) => AccessRules | undefined;
@@ -82,6 +83,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       workers: limitsOf(site).phpWorkers,
       settings,
       usesMailRelay: circumstances.usesMailRelay,
+      hasPostfix: circumstances.hasPostfix,
       ...database,
     });
     if (site.state === 'paused') waiting.push(site.user);

@@ -13,6 +13,7 @@ import { StoreBackups } from './backup/store-backups.js';
 import { Arrivals } from './copies/arrivals.js';
 import { CopiesPart } from './copies/copies.part.js';
 import { connectToReceiver } from './copies/copy-connection.js';
+import { ExternalQuotaLoop } from './external-quota-loop.js';
 import { MountWatch } from './mount-watch.js';
 import { MountsPart } from './mounts.part.js';
 import { unmountOwnExport } from './own-export.js';
@@ -102,6 +103,7 @@ export function composeStorage(context: StorageContext): Storage {
     onChange: wakeReporter,
     connect: (copyId, to) => connectToReceiver(copyId, to, context.member()),
   });
+  const quotas = new ExternalQuotaLoop(context);
   const mounts = new MountsPart({ mounts: host.mounts, folder, seen, watch, clock });
   return {
     parts: [
@@ -118,10 +120,11 @@ export function composeStorage(context: StorageContext): Storage {
     },
     start: () => {
       watch.start();
+      quotas.start();
       backups?.start();
     },
     stop: async () => {
-      await Promise.all([watch.stop(), copies.stop(), backups?.stop()]);
+      await Promise.all([watch.stop(), quotas.stop(), copies.stop(), backups?.stop()]);
     },
     disconnectReplica: () => driver.disconnect(),
     waitForFailovers: () => watch.waitForFailovers(),
@@ -140,6 +143,7 @@ export function composeStorage(context: StorageContext): Storage {
       const kept = stores
         .report()
         .map((store) => (backups === null ? store : { ...store, backup: backups.statusOf(store.id) }));
+      kept.push(...quotas.report());
       const [copied, used, storeReplica] = [copies.report(), seen.report(), driver.report()];
       return {
         ...(kept.length === 0 ? {} : { stores: kept }),

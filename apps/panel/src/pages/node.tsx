@@ -16,6 +16,7 @@ import { shownNodeState } from '../ui/shown-state.js';
 import { StateLabel } from '../ui/state-label.js';
 import { useToasts } from '../ui/toasts/toasts.js';
 import { NodeActivity } from './node/activity.js';
+import { NodeNetwork } from './node/network.js';
 import { NodeOverview } from './node/overview.js';
 import { NodeServices } from './node/services.js';
 import { NodeSettings } from './node/settings.js';
@@ -96,6 +97,9 @@ function Content({ node }: { node: Node }): ReactElement {
         </Tab>
         <Tab eventKey="services" title={<TabTitleText>{texts.node.services}</TabTitleText>}>
           <NodeServices node={node} />
+        </Tab>
+        <Tab eventKey="network" title={<TabTitleText>{texts.nodeNetwork.title}</TabTitleText>}>
+          <NodeNetwork node={node} />
         </Tab>
         {node.spec.roles.includes('director') && (
           <Tab eventKey="settings" title={<TabTitleText>{texts.node.settings}</TabTitleText>}>

@@ -14,6 +14,7 @@ import { shownReason, shownState } from '../ui/shown-state.js';
 import { ColumnTable } from '../ui/table/column-table.js';
 import type { Column } from '../ui/table/columns.js';
 import { healthColumn } from '../ui/table/common-columns.js';
+import { BalancingNotice, BalancingSwitch } from './settings/balancing-switch.js';
 
 const t = texts.services;
 
@@ -103,9 +104,11 @@ export function ServicesPage(): ReactElement {
         <>
           {add}
           <CollectButton />
+          <BalancingSwitch />
         </>
       }
     >
+      <BalancingNotice />
       <RunningDrains />
       <Loaded query={services}>
         {({ items }) =>

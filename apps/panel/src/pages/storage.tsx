@@ -31,11 +31,13 @@ const SHOWN: Readonly<Record<Schemas['StoreState'], ShownState>> = {
 };
 
 /** Returns the state to show for a store. It is degraded if some nodes cannot mount it, and down if none can. */
-function shownStore({ state, mounts, replica }: Schemas['StoreStatusView']): ShownState {
+function shownStore({ state, mounts, replica, quotas }: Schemas['StoreStatusView']): ShownState {
   const missing = mounts.filter((mount) => ['hung', 'stale', 'failed'].includes(mount.state));
   const isMissed = missing.length > 0;
   if (isMissed && state !== 'preparing' && missing.length === mounts.length) return 'down';
-  return state === 'ready' && (isMissed || replica?.state === 'degraded') ? 'degraded' : SHOWN[state];
+  return state === 'ready' && (isMissed || replica?.state === 'degraded' || quotas?.state === 'failed')
+    ? 'degraded'
+    : SHOWN[state];
 }
 
 const rank = ({ status }: Store): number => WORST_FIRST.indexOf(shownStore(status));
@@ -112,6 +114,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
   });
   const items = [
     ...(spec.sizeBytes === null ? [] : [item(t.grow, 'grow')]),
+    ...(spec.kind === 'external' ? [item(t.quotas.edit, 'quotas')] : []),
     ...(spec.isDefault ? [] : [item(t.makeDefault, 'default')]),
     ...(spec.kind === 'machine' && status.replica === null ? [item(t.replica.add, 'replicate')] : []),
     ...(spec.replica === null ? [] : [item(t.replica.remove, 'unreplicate')]),
@@ -156,6 +159,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
               <Replica name={name} replica={status.replica} />
             </Fact>
           )}
+          {spec.kind === 'external' && <Fact term={t.quotas.title}>{status.quotas?.reason ?? t.quotas.off}</Fact>}
           {forecast !== null && <Fact term={t.forecast}>{forecast.text}</Fact>}
           <Fact term={t.sites}>
             <Link to="/sites" search={status.sites === 0 ? {} : { find: name }}>

@@ -17,6 +17,7 @@ import { machines } from './en/machines.js';
 import { manager } from './en/manager.js';
 import { metrics } from './en/metrics.js';
 import { moves } from './en/moves.js';
+import { nodeNetwork } from './en/node-network.js';
 import { people } from './en/people.js';
 import { redundancy } from './en/redundancy.js';
 import { rolling } from './en/rolling.js';
@@ -64,6 +65,7 @@ export const en = {
   ...manager,
   ...metrics,
   ...moves,
+  nodeNetwork,
   ...people,
   ...redundancy,
   ...rolling,

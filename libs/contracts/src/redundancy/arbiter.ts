@@ -9,7 +9,7 @@ export const VOTERS_NEEDED = 3;
 /** Larger clusters have five voters, of which any two may fail. */
 export const MOST_VOTERS = 5;
 /** The reasons for which a voter may continue without the others. */
-export const LONE_GROUNDS = ['casting-vote', 'fence', 'confirmation'] as const;
+export const LONE_GROUNDS = ['casting-vote', 'fence', 'confirmation', 'tie-breaker'] as const;
 export type LoneGround = (typeof LONE_GROUNDS)[number];
 /**
  * The ports of the arbiter. They differ from etcd's default ports, because the distribution's etcd may run on the same

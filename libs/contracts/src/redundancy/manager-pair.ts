@@ -18,6 +18,13 @@ export const managerPairSection = z.object({
 export const observedManagerPair = z.object({
   /** Paths of the copies of its data that this node kept when it lost the role, newest first. */
   keptCopies: z.array(line(4096)).max(16),
+  /** The release of the manager that runs on this node. Absent if it does not answer. */
+  version: line(64).optional(),
+  /** A digest of each setting in manager.env that both nodes should share. Absent if the file cannot be read. */
+  settings: z
+    .array(z.object({ name: line(64), digest: line(64) }))
+    .max(64)
+    .optional(),
 });
 
 /** Result of `manager-pair.examine`. */
@@ -34,4 +41,5 @@ export const pairExamination = z.object({
 });
 
 export type ManagerPairSection = z.infer<typeof managerPairSection>;
+export type ObservedManagerPair = z.infer<typeof observedManagerPair>;
 export type PairExamination = z.infer<typeof pairExamination>;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { line, port } from '../values.js';
+import { ip, line, port } from '../values.js';
 
 /** Agents know `ipmi` and `apc` from message version 3 on. */
 export const FENCE_KINDS = ['redfish', 'pve', 'vmware_rest', 'ipmi', 'apc'] as const;
@@ -29,6 +29,8 @@ export const partnershipSection = z.object({
   fence: fenceDevice.nullable(),
   /** Whether the other voter has a fence device for this node. */
   canBeFenced: z.boolean(),
+  /** The router that breaks a tie, if the admin has chosen that. Agents of release 0.2 ignore it. */
+  routerAddress: ip.optional(),
 });
 
 export const observedPartnership = z.object({
@@ -38,6 +40,8 @@ export const observedPartnership = z.object({
   fenceTrouble: line(500).nullable(),
   /** How long the last test of the fence device took. Present only if that was too slow for a reliable fence. */
   slowFenceSeconds: z.number().int().nonnegative().optional(),
+  /** Present while a tie-breaker is configured. `trouble` says why this voter would not take over by it. */
+  tieBreaker: z.object({ trouble: line(500).nullable(), hasWatchdog: z.boolean() }).optional(),
 });
 
 export type FenceDevice = z.infer<typeof fenceDevice>;

@@ -56,6 +56,8 @@ export const writerRole = z.object({
   fallback: z.enum(FALLBACKS),
   /** How long the regular must be ready before an automatic failback. */
   stableSeconds: z.int().min(0).max(86_400),
+  /** The role whose holder should also hold this one. It replaces the fallback. Agents of release 0.2 ignore it. */
+  staysWith: z.object({ roleId: id, name }).optional(),
   /** Until the lock expires, no other node may hold the role. */
   lock: z.object({ machineId: id, until: instant }).nullable(),
   /** A switchover that an admin requested. It applies only while the role is at `fromEpoch`, so it happens once. */

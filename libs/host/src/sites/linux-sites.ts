@@ -124,6 +124,7 @@ export class LinuxSites implements SitePort {
       phpFpm: new Map(phpFpm),
       apache: existsSync(APACHE) && existsSync('/etc/mime.types') ? APACHE : undefined,
       hasMsmtp: existsSync('/usr/bin/msmtp'),
+      hasPostfix: existsSync('/usr/sbin/postdrop'),
     };
   }
 

@@ -34,6 +34,7 @@ export interface WebPrograms {
   readonly phpFpm: ReadonlyMap<string, string>;
   readonly apache?: string | undefined;
   readonly hasMsmtp?: boolean;
+  readonly hasPostfix?: boolean;
 }
 
 /**

@@ -44,3 +44,9 @@ export function failoverSeconds(leaseSeconds: number, lacksWitness = false): { u
   if (lacksWitness) return { usual: leaseSeconds + 15, worst: leaseSeconds + NO_WITNESS_EXTRA_SECONDS + 1 };
   return { usual: leaseSeconds + 1, worst: leaseSeconds + KILL_AFTER_MS / 1000 + 6 };
 }
+
+/** The tie-breaker waits for the whole lease of two voters, and then restarts etcd. */
+export function tieBreakerSeconds(leaseSeconds: number): { usual: number; worst: number } {
+  const waitSeconds = leaseSeconds + NO_WITNESS_EXTRA_SECONDS;
+  return { usual: waitSeconds + 20, worst: waitSeconds + 60 };
+}

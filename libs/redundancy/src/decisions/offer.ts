@@ -21,6 +21,8 @@ export interface Holding {
 
 /** A failing holder keeps the role at least this long, so that a crashed service can restart in place. */
 const LEAST_TROUBLE_MS = 5000;
+/** A tied role that has left its anchor stays away at least this long, so that a broken service does not flap. */
+const LEAST_APART_SECONDS = 60;
 
 /** Returns the move that the holder should offer, or null if it keeps the role. */
 export function offerOf(snapshot: RoleSnapshot, all: readonly RoleSnapshot[], holding: Holding): Move | null {
@@ -31,7 +33,12 @@ export function offerOf(snapshot: RoleSnapshot, all: readonly RoleSnapshot[], ho
     const leaseMs = leaseSeconds * 1000;
     const hasFailed = holding.cutOffMs >= leaseMs || holding.troubledMs >= Math.max(LEAST_TROUBLE_MS, leaseMs);
     moves.push(...(hasFailed ? failoverSuccessors(snapshot, all) : maintenanceMoves(snapshot, all)));
-    if (candidates[0] !== undefined && candidates[0].isInMaintenance !== true && isFallbackDue(snapshot, holding)) {
+    if (snapshot.anchor !== undefined) moves.push(...tieMoves(snapshot, holding));
+    else if (
+      candidates[0] !== undefined &&
+      candidates[0].isInMaintenance !== true &&
+      isFallbackDue(snapshot, holding)
+    ) {
       moves.push({ machineId: candidates[0].machineId, cause: 'fallback' });
     }
   }
@@ -44,6 +51,14 @@ function maintenanceMoves(snapshot: RoleSnapshot, all: readonly RoleSnapshot[]):
   return failoverSuccessors(snapshot, all)
     .filter(({ machineId }) => !isInMaintenance(snapshot.role, machineId))
     .map(({ machineId }) => ({ machineId, cause: 'handover' }));
+}
+
+/** A tied role follows its anchor at once. If it was the tied role that left, it returns only after a while. */
+function tieMoves({ role, epoch, anchor }: RoleSnapshot, { cause, heldMs, isDamped }: Holding): Move[] {
+  if (anchor === undefined || anchor.holderId === null || isInMaintenance(role, anchor.holderId)) return [];
+  const hasLeft = epoch > anchor.epoch && cause !== 'start';
+  const mustWait = hasLeft && (isDamped || heldMs < LEAST_APART_SECONDS * 1000);
+  return mustWait ? [] : [{ machineId: anchor.holderId, cause: 'handover' }];
 }
 
 function isFallbackDue({ role }: RoleSnapshot, { cause, heldMs, regularReadyMs, isDamped }: Holding): boolean {

@@ -10,11 +10,26 @@ export function placeReason(snapshot: RoleSnapshot, next: Successor | undefined,
   if (lockedToId === holderId) return `The role is locked to ${holder}.`;
   if (lockedToId !== null)
     return `${holder} keeps the role until ${nameOf(role, lockedToId)}, to which it is locked, is ready.`;
+  if (role.staysWith !== undefined) return tieReason(snapshot, role.staysWith.name, isDamped);
   if (rankOf(role, holderId) === 'regular') return `${holder} is the role's regular node.`;
   if (isDisabled) return `${holder} keeps the role while failover is disabled.`;
   if (role.fallback === 'manual') return `${holder} keeps the role until an admin hands it back.`;
   if (isDamped) return `${holder} keeps the role for now, because the role has moved too often.`;
   return `${holder} keeps the role until the regular node has been ready for ${role.stableSeconds} s.`;
+}
+
+function tieReason(
+  { role, holderId, anchor, isDisabled }: RoleSnapshot,
+  anchorName: string,
+  isDamped: boolean,
+): string {
+  const [holder, anchorId] = [nameOf(role, holderId), anchor?.holderId ?? null];
+  if (anchorId === holderId) return `The role stays with ${anchorName} on ${holder}.`;
+  if (anchorId === null) return `${holder} keeps the role while no node holds ${anchorName}.`;
+  const apart = `The role runs apart from ${anchorName}`;
+  if (isDisabled) return `${apart} while failover is disabled.`;
+  if (isDamped) return `${apart} for now, because it has moved too often.`;
+  return `${apart}, and follows when ${nameOf(role, anchorId)} can take it.`;
 }
 
 function vacancyReason(

@@ -24,6 +24,8 @@ export interface RoleSnapshot {
   /** Null if the role has no lock or the lock has expired. */
   readonly lockedToId: string | null;
   readonly isDisabled: boolean;
+  /** The state of the role that this one is tied to. */
+  readonly anchor?: { readonly holderId: string | null; readonly epoch: number } | undefined;
 }
 
 export function rankOf(role: WriterRole, machineId: string | null): RoleCandidate['rank'] | undefined {

@@ -32,15 +32,16 @@ export function successions(snapshots: readonly RoleSnapshot[]): Map<string, Suc
 
 /**
  * Orders the candidates for a failover: the regular, the standbys, the least busy survivors, then nodes in maintenance.
- * Candidates that would have to preempt another role come last.
+ * A tied role prefers the node of its anchor. Candidates that would have to preempt another role come last.
  */
 export function failoverSuccessors(snapshot: RoleSnapshot, all: readonly RoleSnapshot[]): Successor[] {
   const burdenOf = (machineId: string): number =>
     rankOf(snapshot.role, machineId) === 'survivor' ? 1 + all.filter((one) => one.holderId === machineId).length : 0;
   const restOf = ({ machineId }: Move): number => Number(isInMaintenance(snapshot.role, machineId));
+  const apartOf = ({ machineId }: Move): number => Number(machineId !== snapshot.anchor?.holderId);
   const moves = snapshot.role.candidates
     .map(({ machineId }): Move => ({ machineId, cause: 'failure' }))
-    .sort((a, b) => restOf(a) - restOf(b) || burdenOf(a.machineId) - burdenOf(b.machineId));
+    .sort((a, b) => restOf(a) - restOf(b) || apartOf(a) - apartOf(b) || burdenOf(a.machineId) - burdenOf(b.machineId));
   return feasibleMoves(moves, snapshot, all).sort(
     (a, b) => Number(a.displacedId !== null) - Number(b.displacedId !== null),
   );
@@ -96,5 +97,8 @@ function isAcceptable({ machineId, cause }: Move, snapshot: RoleSnapshot): boole
   if (lockedToId !== null) return lockedToId === machineId;
   if (cause === 'fallback')
     return !isDisabled && role.fallback === 'automatic' && rankOf(role, machineId) === 'regular';
+  // A node that shuts down hands its roles over in stages, and only that node knows that it is leaving.
+  if (cause === 'handover' && role.staysWith !== undefined && isInMaintenance(role, machineId))
+    return orderedMove(snapshot)?.machineId === machineId;
   return cause !== 'failure' || !isDisabled;
 }

@@ -1,7 +1,7 @@
 import type { RoleCandidate, WriterRolesSection } from '#libs/contracts';
 import { failsafeReason, placeReason } from './reasons.js';
-import { nameOf, type RoleSnapshot } from './role-snapshot.js';
-import { successions } from './succession.js';
+import { isInMaintenance, movesAutomatically, nameOf, type RoleSnapshot } from './role-snapshot.js';
+import { feasibleMoves, successions } from './succession.js';
 
 export interface Situation {
   /** The id of the holder, by role id. */
@@ -31,7 +31,7 @@ export interface Fate {
 export function whatIf(section: WriterRolesSection, situation: Situation, deadMachineId: string): Fate[] {
   const { holders, voters } = situation;
   const living = voters.filter(({ machineId, isAlive }) => isAlive && machineId !== deadMachineId).length;
-  const snapshots = settled(snapshotsWithout(section, situation, deadMachineId));
+  const snapshots = settleWithTies(snapshotsWithout(section, situation, deadMachineId), holders);
   return snapshots.map(({ role, holderId, reason }): Fate => {
     const from = { roleId: role.id, fromMachineId: holders.get(role.id) ?? null };
     if (living * 2 <= voters.length && situation.needsNoMajority !== true) {
@@ -72,6 +72,30 @@ function snapshotsWithout(section: WriterRolesSection, situation: Situation, dea
       isDisabled: isAhead(section.disabledUntil),
       reason: `${nameOf(role, holderId)} keeps the role.`,
     };
+  });
+}
+
+/** Finds out first where the anchors go, because the roles that are tied to them go there, too. */
+function settleWithTies(snapshots: readonly Explained[], holders: Situation['holders']): Explained[] {
+  const untied = settled(snapshots);
+  if (snapshots.every(({ role }) => role.staysWith === undefined)) return untied;
+  const tied = settled(
+    snapshots.map((one) => ({ ...one, anchor: untied.find(({ role }) => role.id === one.role.staysWith?.roleId) })),
+  );
+  return tied.map((one) => {
+    const { staysWith } = one.role;
+    const machineId = one.anchor?.holderId ?? null;
+    if (staysWith === undefined || machineId === null || one.holderId === null) return one;
+    if (holders.get(staysWith.roleId) === machineId) return one;
+    const mayFollow = movesAutomatically(one) && !isInMaintenance(one.role, machineId);
+    const follows = mayFollow && feasibleMoves([{ machineId, cause: 'handover' }], one, tied).length > 0;
+    return follows || one.holderId === machineId
+      ? {
+          ...one,
+          holderId: machineId,
+          reason: `The role stays with ${staysWith.name}, which moves to ${nameOf(one.role, machineId)}.`,
+        }
+      : { ...one, reason: `${one.reason} It then runs apart from ${staysWith.name}.` };
   });
 }
 

@@ -51,6 +51,10 @@ const ABANDONED =
 
 const asLine = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 500);
 
+/** A tied role that has a choice of nodes lets its anchor choose first, so that it does not have to move twice. */
+const awaitsAnchor = ({ anchor, offer }: RoleSnapshot, successors: readonly Successor[]): boolean =>
+  anchor?.holderId === null && offer === null && successors.length > 1;
+
 /** Runs the election of one role on this node: applies the decision rules and keeps the timers that they need. */
 export class RoleElection {
   private readonly epochAge: Stopwatch;
@@ -168,10 +172,13 @@ export class RoleElection {
     if (own === undefined || this.contested !== null || this.confirmer.mustWaitFor(role, poll.hasFailsafe)) return {};
     const displaced = own.displacedId === null ? undefined : poll.runnerOf(own.displacedId);
     if (displaced !== undefined && displaced.heldMs() < displaced.role.minimumHoldSeconds * 1000) return {};
-    if (holderId !== null) return { isAccepting: true };
+    // A former holder seems ready until it has checked the new holder's record.
+    if (holderId !== null) return { isAccepting: this.runner.mayCampaign() };
     const isEarly = own.cause === 'failure' && lastHolderId !== machineId && poll.reachableMs < GRACE_MS;
     const isBehindOfferedSuccessor = place > 0 && successors[0]?.machineId === snapshot.offer?.machineId;
-    const patienceMs = place * PATIENCE_MS + (isBehindOfferedSuccessor ? OFFERED_SUCCESSOR_WAIT_MS : 0);
+    const patienceMs =
+      (place + Number(awaitsAnchor(snapshot, successors))) * PATIENCE_MS +
+      (isBehindOfferedSuccessor ? OFFERED_SUCCESSOR_WAIT_MS : 0);
     if (isEarly || waitedMs < patienceMs || !this.runner.mayCampaign()) return {};
     if (own.displacedId === null) {
       return { win: this.win(snapshot, poll.clusterState, this.preemptedAtEpoch === epoch ? 'preemption' : own.cause) };
@@ -181,14 +188,14 @@ export class RoleElection {
     return {};
   }
 
-  private win({ role, epoch, lastHolderId }: RoleSnapshot, clusterState: ClusterState, cause: Cause): Win {
+  private win({ role, epoch, lastHolderId, anchor }: RoleSnapshot, clusterState: ClusterState, cause: Cause): Win {
     const { machineId, clock } = this.options;
     const last = clusterState.winOf(role.id);
-    const hasRegularFailed =
+    const hasPreferredFailed =
       (cause === 'failure' || cause === 'preemption') &&
       lastHolderId !== machineId &&
-      rankOf(role, lastHolderId) === 'regular';
-    const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasRegularFailed);
+      (anchor === undefined ? rankOf(role, lastHolderId) === 'regular' : anchor.holderId === lastHolderId);
+    const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasPreferredFailed);
     return {
       machineId,
       fromMachineId: lastHolderId,

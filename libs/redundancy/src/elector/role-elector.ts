@@ -318,6 +318,7 @@ export class RoleElector {
       offer: clusterState.offerOf(role.id),
       lockedToId: role.lock !== null && deadlines.isAhead(role.lock.until) ? role.lock.machineId : null,
       isDisabled: deadlines.isAhead(this.section.disabledUntil),
+      anchor: role.staysWith && clusterState.viewOf(role.staysWith.roleId),
     };
   }
 

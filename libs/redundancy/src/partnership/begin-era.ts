@@ -16,7 +16,12 @@ interface EraStart {
  * How far the epochs jump when a voter continues alone. After an admin's confirmation the jump is larger, because the
  * voter may have missed a whole period in which another voter ran alone.
  */
-const LEAPS: Readonly<Record<LoneGround, number>> = { 'casting-vote': 1000, fence: 1000, confirmation: 100_000 };
+const LEAPS: Readonly<Record<LoneGround, number>> = {
+  'casting-vote': 1000,
+  fence: 1000,
+  'tie-breaker': 1000,
+  confirmation: 100_000,
+};
 
 /**
  * Makes the first writes of a voter that continues alone, and returns the new epoch offset. The offset is raised past

@@ -2,9 +2,10 @@ import type { LoneGround, WriterRole, WriterRolesSection } from '#libs/contracts
 import { messageOf } from '#libs/errors';
 import { ClusterState } from '../state/cluster-state.js';
 import { PREFIX } from '../state/versioned-value.js';
-import { FENCE_MS } from '../decisions/lease-times.js';
-import type { Clock, Fence, OwnVoter } from '../ports.js';
+import { FENCE_MS, NO_WITNESS_EXTRA_SECONDS } from '../decisions/lease-times.js';
+import type { Clock, Fence, OwnVoter, TieBreakerHost } from '../ports.js';
 import { CastingVote } from './casting-vote.js';
+import { TieBreaker } from './tie-breaker.js';
 
 export interface PartnershipOptions {
   readonly machineId: string;
@@ -14,6 +15,7 @@ export interface PartnershipOptions {
   readonly leaseId: () => string | null;
   /** Returns null if no fence device is known to work. */
   readonly fence: () => Fence | null;
+  readonly host: TieBreakerHost;
   readonly onFault: (message: string) => void;
 }
 
@@ -21,6 +23,8 @@ interface PartnershipConfig extends WriterRolesSection {
   /** Undefined if the partner has left the cluster. */
   readonly partnerId: string | undefined;
   readonly canBeFenced: boolean;
+  /** Undefined if there is no tie-breaker. */
+  readonly routerAddress?: string | undefined;
 }
 
 const ROUND_MS = 400;
@@ -32,24 +36,30 @@ const byWeight = (a: WriterRole, b: WriterRole): number =>
 /**
  * Decides what one of two voters does when the other stops responding (ADR 0021). The voter with the casting vote
  * continues alone and never fences. The other voter continues only after it has fenced its partner. An agent that has
- * never seen both voters together does neither.
+ * never seen both voters together does neither. A tie-breaker (ADR 0046) can stand in for the fence.
  */
 export class Partnership {
   private config: PartnershipConfig | null = null;
   private isRunning = false;
   private readonly vote: CastingVote;
+  private readonly tieBreaker: TieBreaker;
   private clusterState = new ClusterState([]);
   private answeredMs = -Infinity;
   private failedMs: number | null = null;
 
   constructor(private readonly options: PartnershipOptions) {
     this.vote = new CastingVote(options.machineId, options.leaseId);
+    this.tieBreaker = new TieBreaker(options.machineId, options.host, options.clock);
   }
 
   /** Sets the configuration. Pass null if the cluster has a witness, or has no writer roles. */
   configure(config: PartnershipConfig | null): void {
     this.config = config;
     if (config !== null && !this.isRunning) void this.run();
+  }
+
+  findTieBreakerTrouble(): string | null {
+    return this.tieBreaker.findTrouble();
   }
 
   hasCastingVote(): boolean {
@@ -77,6 +87,7 @@ export class Partnership {
       await this.options.clock.sleep(ROUND_MS);
     }
     this.vote.observe([]);
+    this.tieBreaker.stop();
     this.isRunning = false;
   }
 
@@ -88,8 +99,12 @@ export class Partnership {
     if (!this.clusterState.isMadeOf(entries)) this.clusterState = new ClusterState(entries);
     [this.answeredMs, this.failedMs] = [askedMs, null];
     this.vote.observe(entries);
+    // Admins disable failover to work on the network, and no node may reset itself then.
+    const routerAddress = this.isAhead(config.disabledUntil) ? undefined : config.routerAddress;
+    this.tieBreaker.observe(entries, askedMs, config.partnerId, routerAddress);
     const leading = this.leadingRole(config);
     await this.vote.acquireOrRelease(voter.store, leading === undefined || this.holderOf(leading) === machineId);
+    await this.tieBreaker.updatePledge(voter.store, this.options.leaseId());
   }
 
   private async handleSilence(config: PartnershipConfig): Promise<void> {
@@ -97,12 +112,37 @@ export class Partnership {
     const patienceMs = Math.min(...config.roles.map(({ leaseSeconds }) => leaseSeconds * 1000));
     this.failedMs ??= clock.monotonicMs();
     if (clock.monotonicMs() < this.answeredMs + patienceMs) return;
+    if (await this.breakTie(config, patienceMs)) return;
     // The owner of the casting vote counts from the first failed poll, and the other voter from the last successful
     // poll. Both choices err on the safe side, so no fencing is still in progress when the owner continues alone.
     const ground = this.vote.isOwn()
       ? await this.awaitSafeToContinue(config, this.failedMs + patienceMs + FENCE_MS.begin + FENCE_MS.limit)
       : await this.fence(config, this.answeredMs + patienceMs + FENCE_MS.begin);
-    if (ground !== null) await voter.goAlone(ground, () => ground === 'fence' || this.vote.isOwn());
+    if (ground === 'casting-vote' && !this.tieBreaker.allowsCastingVote(this.failedMs)) return;
+    if (ground !== null)
+      await voter.goAlone(
+        ground,
+        async () => ground === 'fence' || ((await this.tieBreaker.stillAllowsCastingVote()) && this.vote.isOwn()),
+      );
+  }
+
+  /**
+   * Acts once the leases of both voters have run out. The partner's kernel has then closed its gates, even if its agent
+   * hangs or its watchdog fails. Returns whether this voter has tried to continue alone.
+   */
+  private async breakTie(config: PartnershipConfig, patienceMs: number): Promise<boolean> {
+    const { voter, machineId } = this.options;
+    const { clusterState, tieBreaker, answeredMs } = this;
+    const leaseMs = Math.max(
+      patienceMs + NO_WITNESS_EXTRA_SECONDS * 1000,
+      clusterState.leaseSecondsOf(config.partnerId) * 1000,
+    );
+    if (!tieBreaker.hasOutlasted(leaseMs, answeredMs)) return false;
+    if (clusterState.leaseSecondsOf(machineId) > 0) tieBreaker.resetIfIsolated();
+    if (!tieBreaker.isWon(answeredMs) || !this.wouldServe(config)) return false;
+    if (!(await voter.isOneOfTwo()) || (await voter.hearsOthers())) return false;
+    await voter.goAlone('tie-breaker', () => tieBreaker.isStillWon(answeredMs));
+    return true;
   }
 
   /**
@@ -139,11 +179,10 @@ export class Partnership {
 
   /** A holder that may be healthy is fenced only by a node that is ready and allowed to replace it. */
   private wouldServe(config: PartnershipConfig): boolean {
-    const { machineId, clock } = this.options;
-    const isAhead = (until: string | null): boolean => until !== null && Date.parse(until) > clock.now().getTime();
+    const { machineId } = this.options;
     const role = this.leadingRole(config);
-    if (role === undefined || isAhead(config.disabledUntil)) return false;
-    if (config.roles.some(({ lock }) => lock !== null && lock.machineId !== machineId && isAhead(lock.until)))
+    if (role === undefined || this.isAhead(config.disabledUntil)) return false;
+    if (config.roles.some(({ lock }) => lock !== null && lock.machineId !== machineId && this.isAhead(lock.until)))
       return false;
     return (
       this.holderOf(role) === machineId || this.clusterState.claimOf(machineId)?.readyFor.includes(role.id) === true
@@ -154,6 +193,10 @@ export class Partnership {
   private leadingRole({ roles, partnerId }: PartnershipConfig): WriterRole | undefined {
     const both = [this.options.machineId, partnerId];
     return roles.toSorted(byWeight).find((role) => both.includes(this.holderOf(role) ?? ''));
+  }
+
+  private isAhead(until: string | null): boolean {
+    return until !== null && Date.parse(until) > this.options.clock.now().getTime();
   }
 
   private holderOf({ id }: WriterRole): string | null {

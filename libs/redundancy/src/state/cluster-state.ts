@@ -144,6 +144,11 @@ export class ClusterState {
     return [...this.reservations.flatMap((one) => (one.machineId === machineId ? one.longLeaseId : [])), ...short];
   }
 
+  /** The length of the lease on which the node holds its roles; 0 if it holds none. */
+  leaseSecondsOf(machineId: string | undefined): number {
+    return Math.max(0, ...this.reservations.flatMap((one) => (one.machineId === machineId ? one.leaseSeconds : [])));
+  }
+
   winOf(roleId: string): (Win & { readonly epoch: number }) | undefined {
     return this.wins.get(roleId);
   }

@@ -39,6 +39,7 @@ interface AddOptions extends ControlledOptions {
   readonly device?: string;
   readonly server?: string[];
   readonly path?: string;
+  readonly quotaPath?: string;
   readonly fsid?: number | 'none';
   readonly nfsVersion?: Schemas['NfsVersion'];
   readonly description?: string;
@@ -78,6 +79,7 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
     .option('--device <path>', 'an empty disk or volume on the node, instead of an image file')
     .option('--server <addresses>', 'external store: comma-separated addresses of the NFS server', commaList)
     .option('--path <path>', 'external store: the exported path')
+    .option('--quota-path <path>', 'external store: set quotas through rpc.rquotad in this directory of the server')
     .option('--fsid <number>', 'external store: the fixed fsid of the export', wholeNumber)
     .option('--nfs-version <version>', 'external store: 4.2, 4.1, 4.0 or 3')
     .option('--description <text>', 'a free-text description')
@@ -121,6 +123,10 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
     .option('--device <path>', 'with --node, for a store on a device: an empty device on that node')
     .option('--fsid <number>', 'external store: the fixed fsid of the export, or "none"', (text) =>
       text === 'none' ? text : wholeNumber(text),
+    )
+    .option(
+      '--quota-path <path>',
+      'external store: set quotas through rpc.rquotad in this directory of the server, or "none"',
     )
     .option('--server <addresses>', 'external store: comma-separated addresses of the NFS server', commaList)
     .option('--nfs-version <version>', 'external store: 4.2, 4.1, 4.0 or 3')
@@ -194,6 +200,7 @@ const specOf = ({
   size,
   server,
   nfsVersion,
+  quotaPath,
   fsid,
   description,
   default: isDefault,
@@ -201,6 +208,7 @@ const specOf = ({
   ...(size === undefined ? {} : { sizeBytes: size }),
   ...(server === undefined ? {} : { servers: server }),
   ...(nfsVersion === undefined ? {} : { nfsVersion }),
+  ...(quotaPath === undefined ? {} : { quotaPath: quotaPath === 'none' ? null : quotaPath }),
   ...(fsid === undefined ? {} : { fsid: fsid === 'none' ? null : fsid }),
   ...(description === undefined ? {} : { description }),
   ...(isDefault === undefined ? {} : { isDefault }),

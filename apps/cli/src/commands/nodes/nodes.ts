@@ -18,6 +18,7 @@ import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
 import { sizeText } from '../../output/sizes.js';
 import { addJoinRequests } from './join-requests.js';
+import { addNodeNetwork } from './network.js';
 import { readText } from '../../text-file.js';
 
 const COLUMNS: readonly Column<Schemas['NodeView']>[] = [
@@ -182,6 +183,7 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
 
   addJoinRequests(noun, sessionOf);
   addReadmit(noun, sessionOf);
+  addNodeNetwork(noun, sessionOf, nodeIdOf);
 }
 
 function addReadmit(noun: Command, sessionOf: SessionOf): void {

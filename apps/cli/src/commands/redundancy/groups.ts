@@ -38,10 +38,18 @@ interface IdentityOptions extends ControlledOptions, IdentityCheckOptions {
   readonly name?: string;
   readonly node?: string;
   readonly addresses?: string[];
+  readonly newNodeAddress?: string;
   readonly services?: string[];
   readonly directories?: string[];
   readonly syncMinutes?: number;
+  readonly store?: string;
   readonly priority?: number;
+}
+
+interface SwapQuery {
+  readonly newNodeAddress: string;
+  readonly dryRun: boolean;
+  readonly insistOnAddresses: boolean;
 }
 
 const listFailedChecks = ({ status }: Group): Schemas['GroupCheckView'][] =>
@@ -83,10 +91,12 @@ export function addRedundancyGroups(program: Command, sessionOf: SessionOf): voi
     .action(async (name: string, options: GroupOptions & IdentityOptions & { identity?: string }, command: Command) => {
       const session = sessionOf(command);
       const identities = [await identityOf(session, { name: options.identity ?? name }, options)];
-      const answer = await session.api.POST('/api/v1/redundancy-groups', {
-        params: { header: idempotent(), query: controlledQuery(options) },
-        body: { name, spec: { ...(await specOf(session, options)), identities } },
-      });
+      const body = { name, spec: { ...(await specOf(session, options)), identities } };
+      const params = { header: idempotent(), query: controlledQuery(options) };
+      const query = buildSwapQuery(options);
+      const answer = await (query === null
+        ? session.api.POST('/api/v1/redundancy-groups', { params, body })
+        : session.api.POST('/api/v1/redundancy-groups/with-address-swap', { params: { ...params, query }, body }));
       await reportWithPreflight(session, unwrap(answer).body, options);
     });
 
@@ -214,12 +224,14 @@ const withIdentityOptions = (command: Command): Command =>
   withCheckOptions(command)
     .option('--node <name>', 'the regular node of the identity')
     .option('--addresses <addresses>', 'comma-separated alias addresses of the identity', commaList)
+    .option('--new-node-address <address>', 'a new address for the node, so that its current one can be an alias')
     .option('--services <names>', 'comma-separated services that move with the identity, or "none"', listOrNone)
     .option(
       '--directories <names>',
       'comma-separated catalogue directories to copy to the standbys, or "none"',
       listOrNone,
     )
+    .option('--store <name>', 'a store that the nodes mount for the data of the services, or "none"')
     .option('--sync-minutes <minutes>', 'the time between two scheduled copies (default: 15)', wholeNumber)
     .option(
       '--priority <number>',
@@ -242,7 +254,7 @@ async function specOf(session: Session, options: GroupOptions): Promise<Spec> {
 
 async function identityOf(
   session: Session,
-  present: Partial<Identity> & { name: string },
+  { store: presentStore, ...present }: Partial<Identity> & { name: string },
   options: IdentityOptions,
 ): Promise<Identity> {
   const {
@@ -252,6 +264,7 @@ async function identityOf(
     priority,
     directories,
     syncMinutes,
+    store = presentStore,
   } = options;
   if (node === undefined || addresses === undefined)
     throw new UsageError('A new identity needs --node and --addresses.');
@@ -264,6 +277,7 @@ async function identityOf(
     ...(services === undefined ? {} : { services }),
     ...(directories === undefined ? {} : { directories }),
     ...(syncMinutes === undefined ? {} : { syncMinutes }),
+    ...(store === undefined || options.store === 'none' ? {} : { store }),
     ...(priority === undefined ? {} : { priority }),
   };
 }
@@ -272,14 +286,22 @@ async function patch(
   session: Session,
   group: { body: Group; etag: string },
   body: Schemas['PatchRedundancyGroup'],
-  options: ControlledOptions,
+  options: IdentityOptions,
 ): Promise<void> {
   const params = { path: { id: group.body.id }, header: { 'If-Match': group.etag }, query: controlledQuery(options) };
-  await reportWithPreflight(
-    session,
-    unwrap(await session.api.PATCH('/api/v1/redundancy-groups/{id}', { params, body })).body,
-    options,
-  );
+  const query = buildSwapQuery(options);
+  const answer = await (query === null
+    ? session.api.PATCH('/api/v1/redundancy-groups/{id}', { params, body })
+    : session.api.PATCH('/api/v1/redundancy-groups/{id}/with-address-swap', { params: { ...params, query }, body }));
+  await reportWithPreflight(session, unwrap(answer).body, options);
+}
+
+function buildSwapQuery(options: IdentityOptions): SwapQuery | null {
+  const { newNodeAddress, confirmWithin, dryRun = false, ignoreAddressConflicts = false } = options;
+  if (newNodeAddress === undefined) return null;
+  if (confirmWithin !== undefined)
+    throw new UsageError('--confirm-within cannot be used with --new-node-address, which has its own rollback.');
+  return { newNodeAddress, dryRun, insistOnAddresses: ignoreAddressConflicts };
 }
 
 async function reportWithPreflight(

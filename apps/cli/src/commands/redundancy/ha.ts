@@ -7,13 +7,14 @@ import type { Session } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { printHaPlan, reportHaRun } from './ha-progress.js';
+import { readTieBreaker, type TieBreakerOptions, withTieBreaker } from './tie-breaker.js';
 
 interface RunOptions extends ChangeOptions {
   readonly skipDrill?: boolean;
   readonly stepTimeout?: number;
 }
 
-interface StartOptions extends RunOptions {
+interface StartOptions extends RunOptions, TieBreakerOptions {
   readonly name?: string;
   readonly witness?: string;
   readonly witnessName?: string;
@@ -31,7 +32,7 @@ const KEY = 'the key that "directorate-setup --standby" printed on the new serve
 export function addHighAvailability(program: Command, sessionOf: SessionOf): void {
   const noun = program.command('ha').description('make two servers highly available in one step');
 
-  withStartOptions(noun.command('enable'))
+  withTieBreaker(withStartOptions(noun.command('enable')))
     .description("pair everything on the manager's node with a second server")
     .argument('[join-key]', KEY)
     .option('--witness <join-key>', 'the key of a third host, which only votes')
@@ -118,6 +119,7 @@ async function start(
     name,
     witnessKey: options.witness,
     witnessName,
+    tieBreaker: readTieBreaker(options),
     replacesNodeId,
     addresses,
     storeDevice,

@@ -57,10 +57,12 @@ export function addManagerPair(program: Command, sessionOf: SessionOf): void {
         { heading: 'NODE', cell: ({ name }) => name },
         { heading: 'RANK', cell: ({ nodeId }) => (nodeId === primaryNodeId ? 'primary' : 'secondary') },
         { heading: 'STATE', cell: ({ state }) => state },
+        { heading: 'RELEASE', cell: ({ version }) => version ?? null },
         { heading: 'PROBLEM', cell: ({ trouble }) => trouble },
         { heading: 'LAST KEPT COPY', cell: ({ keptCopies }) => keptCopies[0] ?? null },
       ]);
       printer.note(`The pair at ${quorumIp} is ${body.status.state}; its fallback is ${fallback}.`);
+      for (const difference of body.status.differences ?? []) printer.note(difference);
     });
 
   withFallback(noun.command('setup <primary> <secondary>'))

@@ -14,6 +14,7 @@ import { duration } from '../../options.js';
 import { type Column, renderTable, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import { nodeIdOf } from '../nodes/nodes.js';
+import { readTieBreaker, type TieBreakerOptions, withTieBreaker } from './tie-breaker.js';
 import { addTwoMachines } from './two-machines.js';
 import { addWriterRoles, asTimed, type TimedOptions } from './writer-roles.js';
 
@@ -150,31 +151,38 @@ function scheduleOf(text: string): Schemas['DrillSchedule'] | null {
 }
 
 function addSettings(noun: Command, sessionOf: SessionOf): void {
-  asChange(noun.command('update'))
-    .description('change the failover settings; omitted settings are kept')
+  withTieBreaker(asChange(noun.command('update')))
+    .description('change the failover settings; omitted settings are kept, and "--tie-breaker none" turns that off')
     .option(
       '--outage-tolerance <time>',
       'how long a role holder may be down before another node serves, from 5s to 5m',
       duration,
     )
     .option('--drill <when>', 'weekly failover drill of roles and directors, in UTC, such as "sun 03:00"; or "none"')
-    .action(async (options: ChangeOptions & { outageTolerance?: number; drill?: string }, command: Command) => {
-      const { outageTolerance, drill } = options;
-      const spec = {
-        ...(outageTolerance === undefined ? {} : { outageToleranceSeconds: outageTolerance }),
-        ...(drill === undefined ? {} : { drill: scheduleOf(drill) }),
-      };
-      if (Object.keys(spec).length === 0)
-        throw new UsageError('Specify at least one setting to change, such as --outage-tolerance 30s.');
-      const session = sessionOf(command);
-      const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
-      const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
-      await reportChangeWithHint(
-        session,
-        unwrap(await session.api.PATCH('/api/v1/redundancy', { params, body: { spec } })).body,
-        options,
-      );
-    });
+    .action(
+      async (
+        options: ChangeOptions & TieBreakerOptions & { outageTolerance?: number; drill?: string },
+        command: Command,
+      ) => {
+        const { outageTolerance, drill } = options;
+        const tieBreaker = options.tieBreaker === 'none' ? null : readTieBreaker(options);
+        const spec = {
+          ...(outageTolerance === undefined ? {} : { outageToleranceSeconds: outageTolerance }),
+          ...(drill === undefined ? {} : { drill: scheduleOf(drill) }),
+          ...(tieBreaker === undefined ? {} : { tieBreaker }),
+        };
+        if (Object.keys(spec).length === 0)
+          throw new UsageError('Specify at least one setting to change, such as --outage-tolerance 30s.');
+        const session = sessionOf(command);
+        const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
+        const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+        await reportChangeWithHint(
+          session,
+          unwrap(await session.api.PATCH('/api/v1/redundancy', { params, body: { spec } })).body,
+          options,
+        );
+      },
+    );
 
   asTimed(noun.command('disable'), '24h')
     .description('disable automatic failover of all roles for a limited time')

@@ -23,6 +23,10 @@ const ROLES: readonly Column<Schemas['WriterRoleView']>[] = [
   { heading: 'PROTECTED', cell: ({ isProtected }) => isProtected },
   { heading: 'WHY NOT', cell: ({ unprotectedReasons }) => unprotectedReasons.join(' ') },
 ];
+const TIE: typeof ROLES = [
+  { heading: 'STAYS WITH', cell: ({ staysWith }) => staysWith?.name },
+  { heading: 'REASON', cell: ({ reason }) => reason },
+];
 const CANDIDATES: readonly Column<Schemas['RoleCandidateView']>[] = [
   { heading: 'CANDIDATE', cell: ({ name }) => name },
   { heading: 'RANK', cell: ({ rank }) => rank },
@@ -49,6 +53,10 @@ const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
 const MOVES = [
   ['handover', 'switch a role over to another node; --dry-run shows any obstacles or the expected downtime'],
   ['drill', 'test failover by switching a role to another node and back'],
+] as const;
+const RELEASES = [
+  ['unlock', 'unlock a role before its lock expires'],
+  ['untie', 'let a tied role move independently again'],
 ] as const;
 
 export interface TimedOptions extends ChangeOptions {
@@ -83,7 +91,7 @@ const orderFor = (id: string, options: ChangeOptions) => ({
   query: changeQuery(options),
 });
 
-/** Adds `redundancy roles | history | handover | drill | lock | unlock`. */
+/** Adds `redundancy roles | history | handover | drill | lock | unlock | tie | untie`. */
 export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
   noun
     .command('roles [role]')
@@ -96,7 +104,8 @@ export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
       }
       const params = { path: { id: await roleIdOf(session, role) } };
       const { body } = unwrap(await session.api.GET('/api/v1/writer-roles/{id}', { params }));
-      session.printer.text(`${renderTable(ROLES, [body])}\n\n${renderTable(CANDIDATES, body.candidates)}`, body);
+      const columns = body.staysWith === undefined ? ROLES : [...ROLES, ...TIE];
+      session.printer.text(`${renderTable(columns, [body])}\n\n${renderTable(CANDIDATES, body.candidates)}`, body);
     });
 
   noun
@@ -125,6 +134,10 @@ export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
       });
   }
 
+  addPlacement(noun, sessionOf);
+}
+
+function addPlacement(noun: Command, sessionOf: SessionOf): void {
   asTimed(noun.command('lock <role> [node]'), '7d')
     .description('lock a role to a node (default: its holder); the role does not fail over even if that node fails')
     .action(async (role: string, node: string | undefined, options: TimedOptions, command: Command) => {
@@ -138,15 +151,30 @@ export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
       );
     });
 
-  asChange(noun.command('unlock <role>'))
-    .description('unlock a role before its lock expires')
-    .action(async (role: string, options: ChangeOptions, command: Command) => {
+  asChange(noun.command('tie <role> <other-role>'))
+    .description('keep a role on the node that holds another role, such as a service with its store')
+    .action(async (role: string, other: string, options: ChangeOptions, command: Command) => {
       const session = sessionOf(command);
       const params = orderFor(await roleIdOf(session, role), options);
+      const body = { staysWithId: await roleIdOf(session, other) };
       await reportChange(
         session,
-        unwrap(await session.api.POST('/api/v1/writer-roles/{id}/unlock', { params })).body,
+        unwrap(await session.api.POST('/api/v1/writer-roles/{id}/tie', { params, body })).body,
         options,
       );
     });
+
+  for (const [verb, about] of RELEASES) {
+    asChange(noun.command(`${verb} <role>`))
+      .description(about)
+      .action(async (role: string, options: ChangeOptions, command: Command) => {
+        const session = sessionOf(command);
+        const params = orderFor(await roleIdOf(session, role), options);
+        await reportChange(
+          session,
+          unwrap(await session.api.POST(`/api/v1/writer-roles/{id}/${verb}`, { params })).body,
+          options,
+        );
+      });
+  }
 }

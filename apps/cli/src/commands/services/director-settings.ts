@@ -19,6 +19,7 @@ const SETTINGS: readonly Column<Schemas['KernelSettingView']>[] = [
 
 interface SetOptions extends ControlledOptions {
   readonly node?: string;
+  readonly balancing?: 'on' | 'off';
   readonly tcpTimeout?: number;
   readonly tcpFinTimeout?: number;
   readonly udpTimeout?: number;
@@ -28,6 +29,8 @@ interface SetOptions extends ControlledOptions {
   readonly failoverAdvert?: number;
   readonly failoverTransport?: 'unicast' | 'multicast';
   readonly failoverRouter?: number;
+  readonly failoverVirtualMac?: 'on' | 'off';
+  readonly failoverCheck?: 'on' | 'off';
 }
 
 /** Adds `director-settings show | update | kernel`. They apply to all directors, or to one with `--node`. */
@@ -48,6 +51,7 @@ export function addDirectorSettings(program: Command, sessionOf: SessionOf): voi
   asControlledChange(noun.command('update'))
     .description('change director settings; omitted settings are kept')
     .option('--node <name>', 'change only this director')
+    .addOption(new Option('--balancing <on|off>', 'start or stop the balancing of all services').choices(['on', 'off']))
     .option('--tcp-timeout <seconds>', 'idle timeout of TCP connections', wholeNumber)
     .option('--tcp-fin-timeout <seconds>', 'idle timeout of TCP connections after a FIN', wholeNumber)
     .option('--udp-timeout <seconds>', 'idle timeout of UDP flows', wholeNumber)
@@ -75,6 +79,18 @@ export function addDirectorSettings(program: Command, sessionOf: SessionOf): voi
       '--failover-router <id>',
       'VRRP router id of the first group of virtual IPs; further groups use the following ids',
       wholeNumber,
+    )
+    .addOption(
+      new Option('--failover-virtual-mac <on|off>', 'whether a MAC address moves with the virtual IPs').choices([
+        'on',
+        'off',
+      ]),
+    )
+    .addOption(
+      new Option('--failover-check <on|off>', 'whether directors check that the router follows a failover').choices([
+        'on',
+        'off',
+      ]),
     )
     .action(async (options: SetOptions, command: Command) => {
       const session = sessionOf(command);
@@ -109,7 +125,7 @@ async function settingsOf(session: Session, node: string | undefined) {
 }
 
 function changeOf(options: SetOptions): Schemas['DirectorSettingsChange'] {
-  const { tcpTimeout, tcpFinTimeout, udpTimeout, kernel, sync } = options;
+  const { tcpTimeout, tcpFinTimeout, udpTimeout, kernel, sync, balancing } = options;
   const failover = failoverOf(options);
   const timeouts = {
     ...(tcpTimeout === undefined ? {} : { tcpSeconds: tcpTimeout }),
@@ -117,6 +133,7 @@ function changeOf(options: SetOptions): Schemas['DirectorSettingsChange'] {
     ...(udpTimeout === undefined ? {} : { udpSeconds: udpTimeout }),
   };
   return {
+    ...(balancing === undefined ? {} : { isBalancingStopped: balancing === 'off' }),
     ...(Object.keys(timeouts).length === 0 ? {} : { timeouts }),
     ...(kernel === undefined ? {} : { kernel: Object.fromEntries(kernel.map(kernelOf)) }),
     ...(Object.keys(failover).length === 0 ? {} : { failover }),
@@ -129,11 +146,15 @@ const failoverOf = ({
   failoverAdvert: advertMilliseconds,
   failoverTransport: transport,
   failoverRouter: routerId,
+  failoverVirtualMac,
+  failoverCheck,
 }: SetOptions): Schemas['FailoverSpec'] => ({
   ...(failover === undefined ? {} : { isEnabled: failover === 'on' }),
   ...(advertMilliseconds === undefined ? {} : { advertMilliseconds }),
   ...(transport === undefined ? {} : { transport }),
   ...(routerId === undefined ? {} : { routerId }),
+  ...(failoverVirtualMac === undefined ? {} : { usesVirtualMac: failoverVirtualMac === 'on' }),
+  ...(failoverCheck === undefined ? {} : { checksRouter: failoverCheck === 'on' }),
 });
 
 function kernelOf(text: string): [string, string | null] {

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { IS_BALANCING_STOPPED } from '../../fleet/machine-documents/settings-layers.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { BlastRadius } from './blast-radius.js';
@@ -46,7 +47,7 @@ export class ChangeControlRepository {
     const [row] = await rowsOf<{ count: number }>(
       tx,
       `SELECT count(*)::int AS count FROM real_server r JOIN virtual_service v ON v.id = r.virtual_service_id
-       WHERE v.is_enabled AND r.admin_state = 'enabled' AND r.weight > 0`,
+       WHERE v.is_enabled AND r.admin_state = 'enabled' AND r.weight > 0 AND NOT ${IS_BALANCING_STOPPED}`,
     );
     return row?.count ?? 0;
   }

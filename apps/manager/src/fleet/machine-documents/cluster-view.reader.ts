@@ -1,7 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { messagesVersionOf } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
+import type { ClusterRecord } from '../cluster/cluster.js';
 import { quorumCarriers } from '../cluster/manager-pair.js';
+import { privateIpOf } from '../cluster/private-network.js';
 import { readCluster } from '../cluster/read-cluster.js';
 import type { Machine } from '../machines/machine.js';
 import { MachineRepository } from '../machines/machine.repository.js';
@@ -56,9 +58,14 @@ export class ClusterViewReader {
 
   /** Reads only the data that sections depend on, which is much cheaper than the whole view. */
   async context(tx: EntityManager): Promise<SectionContext> {
+    return this.contextOf(tx, await readCluster(tx));
+  }
+
+  private async contextOf(tx: EntityManager, cluster: ClusterRecord): Promise<SectionContext> {
     const machines = await this.machines.list(tx);
     return {
       machines: machines.filter(({ state }) => state === 'member' || state === 'quarantined').map(viewOf),
+      privateIp: privateIpOf(cluster),
       quorumIp: await this.section('quorumIp', tx),
       virtualIps: await this.section('virtualIps', tx),
     };
@@ -67,7 +74,7 @@ export class ClusterViewReader {
   /** Reads all desired state in this transaction. Nodes that are joining or leaving are excluded. */
   async read(tx: EntityManager, isPublished = false): Promise<ClusterView> {
     const cluster = await readCluster(tx);
-    const context = await this.context(tx);
+    const context = await this.contextOf(tx, cluster);
     const stored: ClusterView = {
       clusterId: cluster.id,
       epoch: Math.max(1, cluster.epoch),
@@ -79,7 +86,7 @@ export class ClusterViewReader {
       pins: (await this.sections.pins?.(tx)) ?? [],
       sections: await this.sectionsOfMachines(tx, context, isPublished),
     };
-    return this.derivations.reduce((view, derive) => derive(view), stored);
+    return this.derivations.reduce((view, derive) => derive(view), applyBalancingSwitch(stored));
   }
 
   private async sectionsOfMachines(
@@ -101,6 +108,11 @@ export class ClusterViewReader {
     return read(tx);
   }
 }
+
+const applyBalancingSwitch = (view: ClusterView): ClusterView =>
+  view.settings.cluster.isBalancingStopped === true
+    ? { ...view, virtualServices: view.virtualServices.map((service) => ({ ...service, isEnabled: false })) }
+    : view;
 
 const viewOf = ({ id, name, roles, addresses, agentPort, isInMaintenance, facts }: Machine): ViewedMachine => ({
   id,

@@ -68,11 +68,13 @@ export type MachineSections = Readonly<Record<string, unknown>>;
 
 /** The shared data that section readers may use in addition to their own. */
 export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | 'virtualIps'> {
+  /** An address that identifies the private network. Undefined unless the topology is `two-nic`. */
+  readonly privateIp?: string | undefined;
   readonly machines: readonly ViewedMachine[];
 }
 
 /** The complete desired state, from which the configuration documents of all nodes are built. */
-export interface ClusterView extends ContributedSections {
+export interface ClusterView extends ContributedSections, Pick<SectionContext, 'privateIp'> {
   readonly clusterId: string;
   readonly epoch: number;
   /** The nodes that hold the quorum IP. Defaults to the nodes with the role `manager`. */

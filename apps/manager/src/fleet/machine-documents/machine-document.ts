@@ -10,6 +10,7 @@ import {
   rolesForAgent,
 } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
+import { hasBothNetworks, PRIVATE_BALANCING_SINCE } from '../cluster/private-network.js';
 import { withListReferences } from '../stored-documents/shared-list.js';
 import { settingsOf } from './settings-layers.js';
 import { activeDirectorOfAddress } from './active-director.js';
@@ -102,6 +103,11 @@ function agentOf({ id, addresses, agentPort }: ViewedMachine, served: string): D
   return own === undefined ? null : { machineId: id, address: own.address, port: agentPort };
 }
 
+function privateNetworkOf(machine: ViewedMachine, { privateIp }: ClusterView): Pick<MachineState, 'privateIp'> {
+  if (privateIp === undefined || machine.messages < PRIVATE_BALANCING_SINCE) return {};
+  return hasBothNetworks(machine, privateIp) ? { privateIp } : {};
+}
+
 const preparationsFor = ({ id }: ViewedMachine, view: ClusterView): MachineState['realServer'] =>
   new Preparations(view).byMachine(view.virtualServices).get(id)?.list() ?? [];
 
@@ -133,6 +139,7 @@ export function buildMachineState(
         }
       : null,
     realServer,
+    ...privateNetworkOf(machine, view),
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),
   };

@@ -11,6 +11,8 @@ export interface FailoverSettings extends Pick<FailoverSection, 'advertMilliseco
   readonly isEnabled: boolean;
   /** The VRRP router id of the first group of virtual IPs. Further groups use the following ids. */
   readonly routerId: number;
+  readonly usesVirtualMac: boolean;
+  readonly checksRouter: boolean;
 }
 
 /** Director settings at one level, cluster or node. Absent fields are inherited. */
@@ -22,7 +24,13 @@ export interface DirectorSettingsLayer {
   readonly kernel?: Readonly<Record<string, string>> | undefined;
   /** Only set at cluster level, because all directors must agree. */
   readonly failover?: Partial<FailoverSettings> | undefined;
+  /** Only set at cluster level. While it is true, every service is treated as disabled. */
+  readonly isBalancingStopped?: boolean | undefined;
 }
+
+/** `isBalancingStopped` as an SQL condition. */
+export const IS_BALANCING_STOPPED = `EXISTS (SELECT FROM director_settings
+  WHERE machine_id IS NULL AND settings @> '{"isBalancingStopped": true}')`;
 
 export interface SettingsLayers {
   readonly cluster: DirectorSettingsLayer;

@@ -2,6 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { messagesVersionOf } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import {
+  findPrivateAddress,
+  isOnPrivateNetwork,
+  PRIVATE_BALANCING_SINCE,
+  privateIpOf,
+} from '../cluster/private-network.js';
+import { readCluster } from '../cluster/read-cluster.js';
 import { MachineDirectory, type IpvsAbilities, type KnownMachine } from './machine-directory.js';
 import { MachineRepository } from './machine.repository.js';
 
@@ -25,12 +32,20 @@ export class MachineDirectoryService extends MachineDirectory {
        FROM observation WHERE report->'schedulers' <> '[]'`,
     );
     const reported = new Map(seen.map((row) => [row.machine_id, row]));
+    const privateIp = privateIpOf(await readCluster(tx));
+    const canBalancePrivately = machines
+      .filter(({ roles }) => roles.includes('director'))
+      .every((director) => isOnPrivateNetwork(director, privateIp));
     return machines.map(({ id, name, roles, addresses, facts }) => ({
       id,
       name,
       roles,
       messages: messagesVersionOf(facts?.agentVersion),
       addresses: addresses.map(({ address }) => address),
+      privateAddress:
+        canBalancePrivately && messagesVersionOf(facts?.agentVersion) >= PRIVATE_BALANCING_SINCE
+          ? findPrivateAddress({ addresses }, privateIp)
+          : undefined,
       schedulers: reported.get(id)?.schedulers ?? null,
       tunnelModules: modulesOf.get(id) ?? null,
       ipvs: reported.get(id)?.ipvs ?? null,

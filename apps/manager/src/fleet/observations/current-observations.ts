@@ -276,14 +276,17 @@ const cachedStatuses = new WeakMap<DirectorVirtualService, CachedStatus>();
 function statusByReport(
   id: string,
   directorReport: DirectorReport,
-  { troubles, running }: ObservationContext,
+  { troubles, running, services }: ObservationContext,
   now: Date,
 ): ReportedStatus {
   const { director, document, observation } = directorReport;
   const fresh = isFresh(observation, now);
   const at = observation?.observedAt.toISOString() ?? null;
   const desired = document.services.get(id);
-  if (desired === undefined) return { ...NOTHING_KNOWN, at, fresh, state: 'down', reason: 'Disabled by the admin.' };
+  if (desired === undefined) {
+    const reason = services.get(id)?.isStopped === true ? 'All balancing is stopped.' : 'Disabled by the admin.';
+    return { ...NOTHING_KNOWN, at, fresh, state: 'down', reason };
+  }
   const silence = fresh ? null : staleReason(director.name, observation, now);
   const change = youngChange(document, id, now);
   const isRunning = running.has(change?.operationId ?? '');

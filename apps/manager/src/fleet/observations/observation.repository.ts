@@ -7,6 +7,7 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { namedService, type NameColumns } from '../machine-documents/virtual-service-key.js';
+import { IS_BALANCING_STOPPED } from '../machine-documents/settings-layers.js';
 import type { DirectorCandidate, BalancedService } from '../machine-documents/active-director.js';
 import type { VirtualIp } from '../machine-documents/cluster-view.js';
 import type { Observation } from './freshness.js';
@@ -79,7 +80,8 @@ export class ObservationRepository {
           ORDER BY joined_at NULLS LAST, id) d) AS directors,
         (SELECT json_agg(s) FROM (
           SELECT id, name, is_enabled AS "isEnabled", kind, family, protocol, address, port,
-            firewall_mark::text AS "firewallMark", addresses, ports, director_ids AS "directorIds"
+            firewall_mark::text AS "firewallMark", addresses, ports, director_ids AS "directorIds",
+            ${IS_BALANCING_STOPPED} AS "isStopped"
           FROM virtual_service WHERE id IN (${services}) ORDER BY id) s) AS services,
         (SELECT json_agg(a) FROM (
           SELECT address, prefix_length AS "prefixLength", preferred_director_id AS "preferredDirectorId"
@@ -111,12 +113,13 @@ interface ServiceRow extends NameColumns {
   readonly id: string;
   readonly name: string;
   readonly isEnabled: boolean;
+  readonly isStopped: boolean;
   readonly directorIds: readonly string[] | null;
 }
 
 function toWatched(service: ServiceRow): WatchedService {
-  const { id, name, isEnabled, directorIds } = service;
-  return { id, name, isEnabled, directorIds, ...namedService(service) };
+  const { id, name, isEnabled, isStopped, directorIds } = service;
+  return { id, name, isEnabled, isStopped, directorIds, ...namedService(service) };
 }
 
 interface WatchedClusterRow {
@@ -170,4 +173,6 @@ export interface WatchedService extends BalancedService {
   readonly id: string;
   readonly name: string;
   readonly isEnabled: boolean;
+  /** True while all balancing is stopped. */
+  readonly isStopped: boolean;
 }

@@ -1,10 +1,12 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
-import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, Matches } from 'class-validator';
+import { Type } from 'class-transformer';
+import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, IsObject, Matches, ValidateNested } from 'class-validator';
 import { DEVICE } from '../../hosting/stores/store.dto.js';
 import { IsAddress } from '../../load-balancing/addresses/is-address.js';
 import { IsJoinKey } from '../../membership/joining/joining.dto.js';
 import { IsName, Optional } from '../../platform/http/bodies/text.js';
 import { Between, IsId } from '../../redundancy/roles/api/fields.js';
+import { TieBreakerSpec } from '../../redundancy/roles/api/redundancy.dto.js';
 
 /** One each for the manager and the store, and for as many database services as a cluster can have. */
 const MOST_ADDRESSES = 66;
@@ -41,6 +43,14 @@ export class StartHaRun extends ResumeHaRun {
   @Optional()
   @IsName()
   witnessName?: string;
+
+  /** Lets a router decide between the two servers, in place of a witness. */
+  @ApiPropertyOptional({ type: TieBreakerSpec })
+  @Optional()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => TieBreakerSpec)
+  tieBreaker?: TieBreakerSpec;
 
   /** The dead server or witness that the new host replaces. */
   @Optional()

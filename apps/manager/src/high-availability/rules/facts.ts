@@ -36,6 +36,8 @@ export interface Facts {
   readonly isTwoNic: boolean;
   readonly managerPair: ManagerPair | null;
   readonly outageToleranceSeconds: number;
+  /** `troubles` says why the voters cannot use the router. */
+  readonly tieBreaker: { readonly routerAddress: string; readonly troubles: readonly string[] } | undefined;
   readonly nodes: readonly NodeFacts[];
   readonly roles: readonly WriterRoleView[];
   readonly voters: readonly { readonly nodeId: string; readonly reason: string | null }[];

@@ -33,3 +33,20 @@ describe.each([unpair, remove])('the step $title of a replacement', (step) => {
     expect(judge(step, { holderId: 'lost' })).toHaveProperty('waitsFor', expect.stringContaining('newest data'));
   });
 });
+
+it('sets the tie-breaker, and waits until both servers can use it', () => {
+  const step: Step = { title: 'Tie-breaker', goal: { kind: 'tie-breaker', address: '192.0.2.1' } };
+  const verdicts = [
+    { routerAddress: '192.0.2.9', troubles: [] },
+    { routerAddress: '192.0.2.1', troubles: ['No answer.'] },
+    { routerAddress: '192.0.2.1', troubles: [] },
+  ].map((tieBreaker) => {
+    const facts = { tieBreaker, nodes: [] } as unknown as Facts;
+    return judgeStep({ facts, step, steps: [step], firstId: 'first', secondId: 'new', hasActed: false });
+  });
+  expect(verdicts).toEqual([
+    { action: { kind: 'set-tie-breaker', address: '192.0.2.1' } },
+    { waitsFor: 'No answer.' },
+    null,
+  ]);
+});

@@ -48,6 +48,9 @@ const JUDGES: Judges = {
   tolerance: ({ facts }, { seconds }) =>
     facts.outageToleranceSeconds === seconds ? null : act({ kind: 'set-tolerance', seconds }),
 
+  'tie-breaker': ({ facts: { tieBreaker } }, { address }) =>
+    tieBreaker?.routerAddress === address ? waitFor(tieBreaker.troubles[0]) : act({ kind: 'set-tie-breaker', address }),
+
   'manager-pair'({ facts }, { address }) {
     const pair = livingPair(facts);
     if (pair === null) return act({ kind: 'pair-managers', address });

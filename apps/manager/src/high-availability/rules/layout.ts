@@ -21,6 +21,8 @@ export interface Layout {
   readonly outageToleranceSeconds: number | null;
   readonly advertMilliseconds: number | null;
   readonly skipDrill: boolean;
+  /** The router that is to become the tie-breaker. */
+  readonly routerAddress: string | null;
 }
 
 const SHARED_ROLES = ['director', 'storage', 'app-server', 'sms', 'dns', 'mail'] as const;

@@ -1,4 +1,4 @@
-import { familyOf, isPrivateAddress } from '#libs/domain';
+import { canonicalAddress, familyOf, isPrivateAddress } from '#libs/domain';
 import { nodeIdsOf } from '../../databases/record/database-service.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { livingReplica } from '../../hosting/stores/replica.js';
@@ -36,11 +36,32 @@ export function findObstacles(facts: Facts, layout: Layout): string[] {
         ...obstacleIf(report === null, silence),
         ...obstacleIf(isInMaintenance, `${name} is in maintenance. End that first.`),
       ]),
+      ...findRouterObstacles(facts, layout),
       ...(lost === null ? [] : findLossObstacles(facts, first, lost)),
       ...(lost !== null && witness !== null
         ? []
         : [...findPairObstacles(facts, layout), ...findAddressObstacles(facts, layout)]),
     ]),
+  ];
+}
+
+function findRouterObstacles(
+  { nodes, roles, failover }: Facts,
+  { routerAddress, second, witness, addresses }: Layout,
+): string[] {
+  if (routerAddress === null) return [];
+  const ofCluster = [
+    ...addresses,
+    ...failover.unprotected,
+    ...[...roles, ...failover.groups].flatMap((one) => one.addresses),
+    ...[...nodes, second].flatMap((host) => host.addresses.map(({ address }) => address)),
+  ];
+  return [
+    ...obstacleIf(witness !== null, 'Choose either a witness or the tie-breaker. A witness is safer.'),
+    ...obstacleIf(
+      ofCluster.map(canonicalAddress).includes(routerAddress),
+      `The tie-breaker ${routerAddress} is an address of the cluster. Give the address of a router.`,
+    ),
   ];
 }
 

@@ -72,10 +72,14 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
         spec.address === null ? 'Connections to the databases fail until the new address is up.' : undefined,
       ),
     ),
+    ...planTieBreaker(layout),
     ...when(!layout.skipDrill, ...planDrills(facts, first, roles, addressOf)),
     READY,
   ];
 }
+
+const planTieBreaker = ({ routerAddress: address }: Layout): PlannedStep[] =>
+  address === null ? [] : [step(`Use the router ${address} as the tie-breaker`, { kind: 'tie-breaker', address })];
 
 function planSites(
   facts: Facts,
@@ -161,8 +165,13 @@ function planRemoval(facts: Facts, { id: nodeId, name: nodeName }: NodeFacts): P
   ];
 }
 
+const describeTwoVoters = (routerAddress: string | undefined): string =>
+  routerAddress === undefined
+    ? 'Without a witness, the servers cannot distinguish a dead partner from a cut cable. The manager, the store and the databases then need a fence device, the tie-breaker or your confirmation to fail over.'
+    : `If both servers reach the router ${routerAddress} but not each other, both will write, and the writes of one are lost. A witness would rule that out, and would fail over about a minute sooner.`;
+
 /** Lists what the run leaves to the admin. */
-export function listNotes(facts: Facts, { first, second, witness, lost }: Layout): string[] {
+export function listNotes(facts: Facts, { first, second, witness, lost, routerAddress }: Layout): string[] {
   const ofLost = lost === null ? [] : [`Erase the disks of the old ${lost.name} before you connect that host again.`];
   if (lost !== null && witness !== null) return ofLost;
   const hasThirdVoter = facts.nodes.some(
@@ -183,10 +192,8 @@ export function listNotes(facts: Facts, { first, second, witness, lost }: Layout
       .map(({ service }) => `database service ${service.name}`),
   ];
   return [
-    ...when(
-      witness === null && !hasThirdVoter,
-      'Without a witness, the servers cannot distinguish a dead partner from a cut cable. The manager, the store and the databases then need a fence device or your confirmation to fail over.',
-    ),
+    ...when(witness === null && !hasThirdVoter, describeTwoVoters(routerAddress ?? facts.tieBreaker?.routerAddress)),
+    ...when(hasThirdVoter && routerAddress !== null, 'The tie-breaker is not used while a third node votes.'),
     ...foreign.map(
       ({ name }) =>
         `The service ${name} uses your own software. Install it on ${second.name}, and add that node to the service.`,

@@ -10,7 +10,7 @@ export type Goal =
   | { readonly kind: 'joined'; readonly nodeId: string; readonly name: string; readonly role: MachineRole }
   | { readonly kind: 'packages'; readonly nodeId: string; readonly sets: readonly PackageSet[] }
   | { readonly kind: 'tolerance'; readonly seconds: number }
-  | { readonly kind: 'manager-pair'; readonly address: string }
+  | { readonly kind: 'manager-pair' | 'tie-breaker'; readonly address: string }
   | { readonly kind: 'roles'; readonly roles: readonly MachineRole[] }
   | { readonly kind: 'director-pair'; readonly advertMilliseconds: number | null }
   | { readonly kind: 'serving'; readonly nodeId: string; readonly roles: readonly MachineRole[] }

@@ -14,7 +14,7 @@ export type Action =
   | { readonly kind: 'install'; readonly nodeId: string; readonly sets: readonly PackageSet[] }
   | { readonly kind: 'set-roles'; readonly nodeId: string; readonly roles: MachineRole[] }
   | { readonly kind: 'set-tolerance'; readonly seconds: number }
-  | { readonly kind: 'pair-managers'; readonly address: string }
+  | { readonly kind: 'pair-managers' | 'set-tie-breaker'; readonly address: string }
   | { readonly kind: 'pair-directors'; readonly advertMilliseconds: number }
   | { readonly kind: 'add-server'; readonly nodeId: string; readonly model: RealServerEntity }
   | { readonly kind: 'set-server'; readonly server: RealServerEntity; readonly adminState: AdminState }

@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net';
 import {
   type DocumentSections,
+  type ExternalQuotas,
   type KeptStore,
   MAIL_QUEUE_OWNER,
   type MountedStore,
@@ -14,12 +15,14 @@ import {
 } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import { servedNames } from '#libs/sites';
+import { findPrivateAddress, isOnPrivateNetwork } from '../../fleet/cluster/private-network.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { usesAutomaticHttps } from '../https-record/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../move-record/site-move.js';
 import type { SiteEntity } from '../sites/site.entity.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../stores/replica.js';
 import type { StoreEntity } from '../stores/store.entity.js';
+import type { StoreUser } from '../stores/store-users.js';
 import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
 
 /** The directory of a purged site, which may still exist on its store. */
@@ -42,11 +45,14 @@ export type DocumentSite = SiteEntity & { ownedFields?: Partial<ServedSite> };
 /** All desired state of hosting. */
 export interface HostingView {
   readonly stores: readonly StoreEntity[];
+  readonly users?: readonly StoreUser[];
   readonly sites: readonly DocumentSite[];
   readonly purged: readonly PurgedDirectory[];
   readonly machines: readonly ViewedMachine[];
   /** The virtual IPs and the quorum IP. These addresses move between nodes, so they do not identify a node. */
   readonly borrowed: ReadonlySet<string>;
+  /** Identifies the private network. Absent with one network. */
+  readonly privateIp?: string | undefined;
   /** Absent if there are no moves or copies. */
   readonly moving?: MovesView;
   readonly mailRelay?: ServedMailRelay | undefined;
@@ -60,9 +66,11 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
   const { stores, machines } = view;
   if (stores.length === 0) return new Map();
   const served = servedSites(view);
+  const [quotaNodeId, externalQuotas] = [chooseQuotaNode(machines)?.id, listExternalQuotas(view)];
   return new Map(
     machines.map((machine): [string, DocumentSections] => {
       const kept = stores.filter((store) => store.kind === 'machine' && isOn(store, machine.id));
+      const used = stores.filter((store) => usesStore(machine, store, view));
       const isServer = machine.roles.includes('app-server');
       const [copies, outsideCopies] = [siteCopies(machine, view), copiesOutside(machine, view)];
       return [
@@ -71,16 +79,32 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
           ...(kept.length === 0
             ? {}
             : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, machine, view), store)) }),
-          ...replicaSection(machine, kept, machines),
-          ...(isServer ? { mounts: stores.flatMap((store) => mountedStore(store, machine, view)) } : {}),
+          ...replicaSection(machine, kept, machines, used),
+          ...(used.length > 0 ? { mounts: used.flatMap((store) => mountedStore(store, machine, view)) } : {}),
           ...(isServer ? { sites: sitesSectionOf(machine, served, view) } : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
+          ...(machine.id === quotaNodeId && externalQuotas.length > 0 ? { externalQuotas } : {}),
         },
       ];
     }),
   );
 }
+
+/** Only one node sets the quotas, because two nodes with different revisions would undo each other's work. */
+function chooseQuotaNode(machines: readonly ViewedMachine[]): ViewedMachine | undefined {
+  const servers = machines.filter(({ roles }) => roles.includes('app-server'));
+  const able = servers.filter(({ sections }) => sections?.includes('externalQuotas'));
+  // If all agents are too old, the status of the first node says so.
+  return able.find(({ isInMaintenance }) => !isInMaintenance) ?? able[0] ?? servers[0];
+}
+
+const listExternalQuotas = ({ stores, sites }: HostingView): ExternalQuotas[] =>
+  stores.flatMap(({ id, name, servers, quotaPath: path }) => {
+    if (!path || !servers) return [];
+    const folders = sites.filter(({ storeId, state }) => storeId === id && state !== 'archived').map(siteDirectory);
+    return [{ id, name, servers, path, folders }];
+  });
 
 function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: HostingView): SitesSection {
   const { stores, machines, borrowed, mailRelay } = view;
@@ -93,12 +117,17 @@ function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: Host
   return { ...section, peerAddresses };
 }
 
+const usesStore = ({ id, roles }: ViewedMachine, { name }: StoreEntity, { users = [] }: HostingView): boolean =>
+  roles.includes('app-server') || users.some(({ nodeId, store }) => nodeId === id && store === name);
+
 function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): KeptStore {
   const { sites, purged, machines, borrowed, moving = NO_MOVES } = view;
   const { id, name, fsid, device, sizeBytes } = store;
   const clients = machines
-    .filter((machine) => !isOn(store, machine.id) || mountsOwnExport(machine, store))
-    .filter(({ roles }) => roles.includes('app-server') || roles.includes('storage'))
+    .filter(
+      (machine) => !isOn(store, machine.id) || (usesStore(machine, store, view) && mountsOwnExport(machine, store)),
+    )
+    .filter((machine) => usesStore(machine, store, view) || machine.roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
   const released = moving.copies.filter(({ state }) => state === 'released');
   const gone = [...purged, ...released]
@@ -210,7 +239,13 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
   if (store.nodeId === machine.id && !mountsOwnExport(machine, store)) return [{ id, name, source: { kind: 'own' } }];
   const storeNode = view.machines.find((other) => other.id === store.nodeId);
   const servers = storeNode === undefined ? [] : nearestFirst(storeNode, machine, view.borrowed);
-  return servers.length === 0 ? [] : [{ id, name, source: { ...source, servers, version: '4.2' } }];
+  if (storeNode === undefined || servers.length === 0) return [];
+  const privateAddress = findPrivateAddress(storeNode, view.privateIp) ?? '';
+  if (!servers.includes(privateAddress) || !isOnPrivateNetwork(machine, view.privateIp))
+    return [{ id, name, source: { ...source, servers, version: '4.2' } }];
+  // With a public address to fall back on, a node would mount by it whenever the server starts between two attempts.
+  const mounted = [...new Set([...servers, ...(source.formerServers ?? [])])].slice(0, SERVERS_MAX);
+  return [{ id, name, source: { ...source, servers: [privateAddress], formerServers: mounted, version: '4.2' } }];
 }
 
 function formerServers(

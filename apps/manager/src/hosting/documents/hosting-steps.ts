@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type {
   DocumentSections,
+  ExternalQuotas,
   KeptStore,
   MountedStore,
   ServedSite,
@@ -14,6 +15,7 @@ export const HOSTING_STEPS: SectionSteps = {
   stores: (before, after) => compared(before, after, storeSteps),
   storeReplica: replicaSteps,
   mounts: (before, after) => compared(before, after, mountSteps),
+  externalQuotas: (before, after) => compared(before, after, quotaSteps),
   sites: (before, after) => compared(before?.served, after?.served, siteSteps),
 };
 
@@ -59,6 +61,12 @@ function storeSteps(was: KeptStore | undefined, is: KeptStore | undefined): Plan
     ...folders.map((folder) => directoryStep(name, kept.get(folder.name), folder)),
     ...purged.map((folder) => step(`permanently delete ${name}/${folder.name}`, 'the site was purged')),
   ];
+}
+
+function quotaSteps(was: ExternalQuotas | undefined, is: ExternalQuotas | undefined): PlannedStep[] {
+  return is === undefined
+    ? [step(`stop setting the quotas of ${was?.name ?? ''}`, 'the limits on the NFS server stay as they are')]
+    : [step(`set the quotas of ${is.name} on ${is.servers[0] ?? ''}`, 'the store or its sites have changed')];
 }
 
 function mountSteps(was: MountedStore | undefined, is: MountedStore | undefined): PlannedStep[] {

@@ -7,10 +7,12 @@ import { readMailService, toOwnRelay } from '../mail-record/mail-service.entity.
 import { readThumbprint } from '../https-record/read-certificates.js';
 import { readCopies, readOpenMoves } from '../move-record/site-move.repository.js';
 import { StoreEntity } from '../stores/store.entity.js';
+import type { StoreUsers } from '../stores/store-users.js';
 import type { PurgedDirectory } from './hosting-sections.js';
 import { listMovingAddresses } from './moving-addresses.js';
 import { reuseOrBuildSections } from './reused-sections.js';
 import type { SiteSnapshots } from './site-snapshots.js';
+import { withPrivateFirst } from '../../fleet/cluster/private-network.js';
 
 /** The most purged directories that a node's configuration document can list. */
 const PURGED_MAX = 10_000;
@@ -18,8 +20,9 @@ const PURGED_MAX = 10_000;
 /** Reads the sections `stores`, `mounts` and `sites` of all nodes. */
 export async function readHosting(
   tx: EntityManager,
-  { machines, virtualIps, quorumIp }: SectionContext,
+  { machines, virtualIps, quorumIp, privateIp }: SectionContext,
   snapshots: SiteSnapshots,
+  users: StoreUsers,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
   const stores = await readEntities(tx, StoreEntity, 'ORDER BY id');
   if (stores.length === 0) return new Map();
@@ -37,9 +40,11 @@ export async function readHosting(
     mailRelay: mail === undefined ? relay && toServedRelay(relay) : toOwnRelay(mail),
     mailQueue: mail && { storeId: mail.store, uid: mail.queueUid },
     stores,
+    users: await users.read(tx),
     sites,
     purged,
-    machines,
+    machines: machines.map((machine) => withPrivateFirst(machine, privateIp)),
+    privateIp,
     borrowed,
     moving,
     acmeThumbprint: await readThumbprint(tx),

@@ -25,11 +25,12 @@ export function replicaSection(
   machine: ViewedMachine,
   kept: readonly StoreEntity[],
   machines: readonly ViewedMachine[],
+  used: readonly StoreEntity[],
 ): DocumentSections {
   const store = kept.find((one) => livingReplica(one) !== null);
   if (!store?.replica) return {};
   assertOnlyStore(machine, store, kept);
-  if (machine.roles.includes('app-server')) assertMayServe(machine, store.name, store.replica);
+  if (used.includes(store)) assertMayServe(machine, store.name, store.replica);
   const { id, phase, holderId, copies } = store.replica;
   const isFirst = copies[0].nodeId === machine.id;
   const [own, other] = isFirst ? copies : [copies[1], copies[0]];
@@ -68,15 +69,14 @@ function assertOnlyStore({ name }: ViewedMachine, store: StoreEntity, kept: read
 function assertMayServe(machine: ViewedMachine, storeName: string, replica: Replica): void {
   const hint = findObstacleToServing(machine, replica);
   if (hint === null) return;
-  throw new DomainError(
-    'conflict',
-    `${machine.name} cannot both have a copy of the store ${storeName} and have the role app-server.`,
-    { hint },
-  );
+  const work = machine.roles.includes('app-server') ? 'have the role app-server' : 'mount it for an identity';
+  throw new DomainError('conflict', `${machine.name} cannot both have a copy of the store ${storeName} and ${work}.`, {
+    hint,
+  });
 }
 
 function findObstacleToServing(
-  { id, messages }: ViewedMachine,
+  { id, messages, roles }: ViewedMachine,
   { address, copies, holderId, formerId }: Replica,
 ): string | null {
   if (messages < OWN_MOUNTS_SINCE) return 'Update its agent first.';
@@ -84,13 +84,15 @@ function findObstacleToServing(
   if (isIPv6(address)) return 'That needs a replica with an IPv4 address.';
   // Sites that use the disk directly would keep DRBD from taking it over.
   if (id === copies[0].nodeId && holderId === null && formerId === null)
-    return 'Let other nodes serve the sites until the replica has started, and then give this node the role again.';
+    return roles.includes('app-server')
+      ? 'Let other nodes serve the sites until the replica has started, and then give this node the role again.'
+      : 'Give the identity its store after the replica has started.';
   return null;
 }
 
 /**
- * Whether an app server that hosts this store mounts it by NFS instead of directly. It keeps doing so after the replica
+ * Whether a node that hosts and uses this store mounts it by NFS instead of directly. It keeps doing so after the replica
  * is removed, so that a lost partner can be replaced while the sites' files stay open.
  */
-export const mountsOwnExport = ({ roles, messages }: ViewedMachine, { replica }: StoreEntity): boolean =>
-  Boolean(replica) && roles.includes('app-server') && messages >= OWN_MOUNTS_SINCE;
+export const mountsOwnExport = ({ messages }: ViewedMachine, { replica }: StoreEntity): boolean =>
+  Boolean(replica) && messages >= OWN_MOUNTS_SINCE;

@@ -11,7 +11,8 @@ export function importingMachine(
   { id, name, kind, ...place }: Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId' | 'replica'>,
   machines: readonly ReportingNode[],
 ): ReportingNode {
-  const isMounted = ({ report }: ReportingNode): boolean =>
+  const isMounted = ({ report, roles }: ReportingNode): boolean =>
+    roles.includes('app-server') &&
     report?.mounts?.some((mount) => mount.id === id && mount.state === 'mounted') === true;
   const machine =
     kind === 'external' ? machines.find(isMounted) : machines.find((one) => one.id === hostNodeIdOf(place));

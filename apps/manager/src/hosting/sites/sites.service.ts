@@ -397,15 +397,15 @@ function warnOfUncoveredNames({ certificate, domains }: SiteEntity): string[] {
     : [`Browsers will show a warning for ${bare.map(shownDomain).join(', ')}, which the certificate does not cover.`];
 }
 
-/** Warns of quotas on an external NFS server, where only that server can enforce them. */
+/** Warns of quotas on an external NFS server whose quotas the cluster does not set. */
 async function warnOfUnenforcedQuotas(tx: EntityManager, sites: readonly SiteEntity[]): Promise<string[]> {
   const limited = sites.filter(({ quotaBytes, quotaFiles }) => quotaBytes > 0 || quotaFiles > 0);
-  const sql = `SELECT id, name FROM store WHERE kind = 'external' AND id = ANY ($1)`;
+  const sql = `SELECT id, name FROM store WHERE kind = 'external' AND quota_path IS NULL AND id = ANY ($1)`;
   const outside = await rowsOf<{ id: string; name: string }>(tx, sql, [limited.map(({ storeId }) => storeId)]);
   return outside.map(({ id, name }) => {
     const named = limited.filter(({ storeId }) => storeId === id).map((site) => site.name);
     const who = named.length === 1 ? (named[0] ?? '') : `${named.length} sites`;
-    return `The quota of ${who} is not enforced, because the store ${name} is on an external NFS server. Set the quota on that server.`;
+    return `The quota of ${who} is not enforced, because the store ${name} is on an external NFS server. Set the quota on that server, or give the store a quota path.`;
   });
 }
 

@@ -2,7 +2,7 @@ import type { FieldFault } from '#libs/errors';
 import type { StoreSpecPatch } from './store.dto.js';
 
 const OWN = ['nodeId', 'sizeBytes', 'device', 'replica'] as const;
-const EXTERNAL = ['servers', 'path', 'nfsVersion', 'fsid'] as const;
+const EXTERNAL = ['servers', 'path', 'nfsVersion', 'fsid', 'quotaPath'] as const;
 
 /** Finds the required fields that a new store lacks, and fields that belong to the other kind of store. */
 export function shapeFaults(spec: StoreSpecPatch): FieldFault[] {

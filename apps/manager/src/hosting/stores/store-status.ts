@@ -2,7 +2,7 @@ import type { ObservedStore } from '#libs/contracts';
 import { type ReportingNode, supportsSection } from '../reports.js';
 import { hostNodeIdOf, livingReplica } from './replica.js';
 import { replicaStatus, readReplicaReport } from './replica-status.js';
-import type { MountState, StoreMountView, StoreReplicaView, StoreState } from './store.dto.js';
+import type { MountState, StoreMountView, StoreQuotasView, StoreReplicaView, StoreState } from './store.dto.js';
 import type { StoreEntity } from './store.entity.js';
 
 export interface StoreSpace {
@@ -17,13 +17,15 @@ export interface StoreCondition {
   /** Null if no node has reported the size and free space. */
   readonly room: StoreSpace | null;
   readonly mounts: readonly StoreMountView[];
+  /** Absent unless the cluster sets the quotas of an external store. */
+  readonly quotas?: StoreQuotasView;
   /** Absent if the store has no replica. */
   readonly replica?: StoreReplicaView;
   /** The two nodes of a replicated store. `makesBackups` is undefined if the node has not reported it. */
   readonly storeNodes?: readonly { readonly name: string; readonly makesBackups: boolean | undefined }[];
 }
 
-type Known = Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId' | 'replica'>;
+type Known = Pick<StoreEntity, 'id' | 'name' | 'kind' | 'nodeId' | 'replica'> & Partial<Pick<StoreEntity, 'quotaPath'>>;
 
 /** Derives the condition of a store from the reports of its nodes. */
 export function conditionOf(store: Known, machines: readonly ReportingNode[]): StoreCondition {
@@ -42,7 +44,7 @@ function servedCondition(store: Known, machines: readonly ReportingNode[]): Stor
   if (store.kind === 'external') {
     const seen = machines.flatMap(({ report }) => report?.mounts ?? []).filter(({ id }) => id === store.id);
     const room = seen.find((mount) => mount.room !== undefined)?.room ?? null;
-    return { ...externalState(mounts), observed: null, room, mounts };
+    return { ...externalState(mounts), ...quotaCondition(store, machines), room, mounts };
   }
   const storeNode = machines.find(({ id }) => id === hostNodeIdOf(store));
   if (storeNode === undefined) {
@@ -57,6 +59,17 @@ function servedCondition(store: Known, machines: readonly ReportingNode[]): Stor
     ? `${storeNode.name} has not reported on the store yet.`
     : `The agent on ${storeNode.name} is too old to host stores: update it.`;
   return { state: supportsSection(storeNode, 'stores') ? 'preparing' : 'failed', reason, ...known };
+}
+
+function quotaCondition(
+  { id, quotaPath = null }: Known,
+  machines: readonly ReportingNode[],
+): Pick<StoreCondition, 'observed' | 'quotas'> {
+  if (quotaPath === null) return { observed: null };
+  const observed = machines.flatMap(({ report }) => report?.stores ?? []).find((store) => store.id === id);
+  if (observed !== undefined) return { observed, quotas: { state: observed.state, reason: observed.detail } };
+  const reason = 'No app server has reported on the quotas. If one is down, put it into maintenance.';
+  return { observed: null, quotas: { state: 'unknown', reason } };
 }
 
 function spaceOf(observed: ObservedStore | null): StoreSpace | null {

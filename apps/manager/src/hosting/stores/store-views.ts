@@ -33,7 +33,7 @@ export class StoreViews {
     const sites = await this.siteCounts(ids);
     const defaultId = await this.defaultId();
     return stores.map((store) => {
-      const { state, reason, observed, room, mounts, replica = null } = conditionOf(store, machines);
+      const { state, reason, observed, room, mounts, replica = null, quotas = null } = conditionOf(store, machines);
       const { totalBytes = null, freeBytes = null } = room ?? {};
       const { id, name, tags, revision, createdAt, updatedAt } = store;
       const { kind, description, nodeId, sizeBytes, device, servers, path, nfsVersion, fsid } = store;
@@ -52,6 +52,7 @@ export class StoreViews {
           device,
           servers,
           path,
+          quotaPath: store.quotaPath,
           nfsVersion,
           fsid,
           replica: replicaSpec(store.replica),
@@ -66,6 +67,7 @@ export class StoreViews {
           sites: sites.get(id) ?? 0,
           usedBytes: totalBytes === null || freeBytes === null ? null : totalBytes - freeBytes,
           replica,
+          quotas,
           backup: backupOf(observed?.backup),
           forecast: freeBytes === null ? null : forecastOf(samples.get(id) ?? [], freeBytes),
         },

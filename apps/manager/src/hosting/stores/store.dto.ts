@@ -51,7 +51,7 @@ export class StoreReplicaSpec {
   @Matches(DEVICE, { message: 'must be a device such as /dev/vdb' })
   device?: string | null;
 
-  /** The second node's address in the network used for replication. If absent, the network of `address` is used. */
+  /** The second node's address in the network used for replication. The default is the private network with `two-nic`, and otherwise the network of `address`. */
   @ApiPropertyOptional({ example: '10.78.0.31' })
   @Optional()
   @IsAddress()
@@ -112,6 +112,15 @@ export class StoreSpecPatch {
   @Matches(EXPORT_PATH, { message: 'must be a path that begins with / and has no spaces or commas' })
   path?: string | null;
 
+  /**
+   * For an external store: its directory on the NFS server itself. If it is set, the quotas of the store's sites are set
+   * through the server's rpc.rquotad.
+   */
+  @ApiPropertyOptional({ type: 'string', nullable: true, example: '/export/sites' })
+  @Nullable()
+  @Matches(EXPORT_PATH, { message: 'must be a path that begins with / and has no spaces or commas' })
+  quotaPath?: string | null;
+
   /** For an external store: the NFS version. The default is 4.2. */
   @ApiPropertyOptional({ enum: NFS_VERSIONS, enumName: 'NfsVersion', nullable: true })
   @Nullable()
@@ -166,7 +175,7 @@ export class CreateStore {
 }
 
 /**
- * The description, size, servers, replica and default flag can be changed. Other fields may be sent only with their
+ * The description, size, servers, quota path, replica and default flag can be changed. Other fields may be sent only with their
  * current values.
  */
 export class PatchStore {
@@ -201,6 +210,9 @@ export class StoreSpecView {
 
   @ApiProperty({ type: 'string', nullable: true })
   path!: string | null;
+
+  @ApiProperty({ type: 'string', nullable: true })
+  quotaPath!: string | null;
 
   @ApiProperty({ enum: NFS_VERSIONS, enumName: 'NfsVersion', nullable: true })
   nfsVersion!: NfsVersion | null;
@@ -280,6 +292,13 @@ export class StoreReplicaView {
   roleId!: string;
 }
 
+export class StoreQuotasView {
+  @ApiProperty({ enum: STORE_STATES, enumName: 'StoreState' })
+  state!: StoreState;
+
+  reason!: string;
+}
+
 export class StoreStatusView {
   @ApiProperty({ enum: STORE_STATES, enumName: 'StoreState' })
   state!: StoreState;
@@ -306,6 +325,10 @@ export class StoreStatusView {
 
   @ApiProperty({ type: StoreReplicaView, nullable: true })
   replica!: StoreReplicaView | null;
+
+  /** Whether the quotas are set on the external NFS server. Null if the store has no `quotaPath`. */
+  @ApiProperty({ type: StoreQuotasView, nullable: true })
+  quotas!: StoreQuotasView | null;
 
   /** The state of the mount on each node that serves sites. */
   @ApiProperty({ type: [StoreMountView] })

@@ -36,6 +36,10 @@ export class StoreEntity extends TaggedEntity {
   @Column('text', { nullable: true })
   nfsVersion!: NfsVersion | null;
 
+  /** For an external store whose quotas the cluster sets: its directory on the NFS server itself. */
+  @Column('text', { nullable: true })
+  quotaPath!: string | null;
+
   /** The number by which NFS clients recognise the file system. Null accepts whatever an external server reports. */
   @Column('int', { nullable: true })
   fsid!: number | null;

@@ -110,6 +110,7 @@ export class StoresService {
           device: spec.device ?? null,
           servers: spec.servers?.map(canonicalAddress) ?? null,
           path: spec.path ?? null,
+          quotaPath: spec.quotaPath ?? null,
           nfsVersion: isOwn ? null : (spec.nfsVersion ?? '4.2'),
           fsid: isOwn ? await assignFsid(tx, id) : (spec.fsid ?? null),
           isDefault: spec.isDefault ?? false,
@@ -240,7 +241,7 @@ async function applySpec(tx: EntityManager, store: StoreEntity, spec: StoreSpecP
     }
   }
   if (store.kind === 'machine') {
-    for (const field of ['servers', 'nfsVersion'] as const)
+    for (const field of ['servers', 'nfsVersion', 'quotaPath'] as const)
       if (spec[field] !== undefined && spec[field] !== null)
         faults.push({ pointer: `/spec/${field}`, message: 'is only for an external store' });
   }
@@ -249,6 +250,7 @@ async function applySpec(tx: EntityManager, store: StoreEntity, spec: StoreSpecP
   store.sizeBytes = sizeBytes ?? store.sizeBytes;
   store.servers = spec.servers?.map(canonicalAddress) ?? store.servers;
   store.nfsVersion = spec.nfsVersion ?? store.nfsVersion;
+  if (spec.quotaPath !== undefined) store.quotaPath = spec.quotaPath;
   if (spec.fsid !== undefined) store.fsid = spec.fsid;
   if (spec.isDefault === true && !store.isDefault) await clearDefaultStore(tx);
   store.isDefault = spec.isDefault ?? store.isDefault;

@@ -65,6 +65,18 @@ export function sitesUnserved(
   };
 }
 
+/** Returns an alarm if the quotas of an external store cannot be set. */
+export function quotasUnset({ id, name }: Store, { quotas }: StoreCondition): NewAlarm | null {
+  if (quotas?.state !== 'failed') return null;
+  return {
+    code: 'store-state',
+    severity: 'warning',
+    subject: { type: 'store', id, name },
+    message: `The quotas on the store ${name} cannot be set. ${quotas.reason}`,
+    hint: 'Check rpc.rquotad on the NFS server. Meanwhile, the sites are served with the limits that they had.',
+  };
+}
+
 /** Returns an alarm if a replicated store could not fail over. A copy that is still syncing needs no attention. */
 export function replicaBehind({ id, name }: Store, { replica }: StoreCondition): NewAlarm | null {
   if (replica?.state !== 'degraded') return null;

@@ -17,6 +17,7 @@ import { UsageHistory } from '../stores/usage-history.js';
 import {
   backupMissing,
   backupOneSided,
+  quotasUnset,
   replicaBehind,
   siteFull,
   siteOutOfFiles,
@@ -116,7 +117,8 @@ export class StorageWatch extends BackgroundLoop {
         backupOneSided(store, condition, isLate);
       const isLasting = this.behind.has(store.id) || isRaised('store-replica', store.id);
       const replica = isLasting ? replicaBehind(store, condition) : null;
-      return [storeTrouble(store, condition), replica, full, backup].filter((alarm) => alarm !== null);
+      const trouble = storeTrouble(store, condition) ?? quotasUnset(store, condition);
+      return [trouble, replica, full, backup].filter((alarm) => alarm !== null);
     });
   }
 

@@ -1,5 +1,5 @@
-import { ApiProperty } from '@nestjs/swagger';
-import { IsDefined, IsObject, ValidateNested } from 'class-validator';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsBoolean, IsDefined, IsObject, ValidateNested } from 'class-validator';
 import { Type } from 'class-transformer';
 import type { DirectorSettings } from '#libs/contracts';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
@@ -36,12 +36,22 @@ export class DirectorSettingsChange {
 
   /**
    * Automatic failover of virtual IPs between directors, using VRRP. It can only be set cluster-wide. `routerId` is the
-   * VRRP router id of the first group of virtual IPs. It matters only with `multicast`, where it must differ from the
-   * ids of other routers on the segment.
+   * VRRP router id of the first group of virtual IPs. It matters only with `multicast` or `usesVirtualMac`, where it
+   * must differ from the ids of other routers on the segment. `usesVirtualMac` moves a MAC address with the IPv4
+   * addresses. `checksRouter` raises an alarm if the router does not deliver their packets to the active director.
    */
   @Nullable()
   @FollowsSchema('FailoverSpec', failoverChange)
   failover?: FailoverChange | null;
+
+  /**
+   * True takes every service off the directors. False brings back those that are enabled. It can only be set
+   * cluster-wide.
+   */
+  @ApiPropertyOptional({ type: 'boolean', nullable: true })
+  @Nullable()
+  @IsBoolean()
+  isBalancingStopped?: boolean | null;
 }
 
 export class PatchDirectorSettings {

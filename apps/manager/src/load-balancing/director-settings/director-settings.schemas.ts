@@ -26,6 +26,8 @@ const failover = {
   routerId: failoverGroup.shape.routerId,
   advertMilliseconds: failoverSection.shape.advertMilliseconds,
   transport: failoverSection.shape.transport,
+  usesVirtualMac: z.boolean(),
+  checksRouter: z.boolean(),
 };
 export const failoverChange = named(
   'input',
@@ -35,6 +37,8 @@ export const failoverChange = named(
     routerId: failover.routerId.nullable().optional(),
     advertMilliseconds: failover.advertMilliseconds.nullable().optional(),
     transport: failover.transport.nullable().optional(),
+    usesVirtualMac: failover.usesVirtualMac.optional(),
+    checksRouter: failover.checksRouter.optional(),
   }),
 );
 named('output', 'DirectorSettings', directorSettings);
@@ -43,6 +47,7 @@ named(
   'DirectorSettingsLayer',
   z.strictObject({
     timeouts: connectionTimeouts.partial().optional(),
+    isBalancingStopped: z.boolean().optional(),
     sync: z.array(syncDaemon).optional(),
     kernel: kernel.unwrap().optional(),
     failover: z.strictObject(failover).partial().optional(),

@@ -18,7 +18,6 @@ import { changedLayer, withKernelTimeouts } from './settings-change.js';
 import { settingsFaults } from './settings-rules.js';
 
 const ONE_FOR_ALL = {
-  pointer: '/spec/failover',
   message: 'must be the same for all directors',
   hint: 'Change it in the settings of all directors: PATCH /api/v1/director-settings.',
 };
@@ -82,7 +81,9 @@ export class DirectorSettingsService {
       action: 'director-settings.update',
       title: machineId === null ? 'Change the settings of all directors' : 'Change the settings of a director',
       work: async (tx) => {
-        if (machineId !== null && spec.failover !== undefined) throw invalidInput([ONE_FOR_ALL]);
+        for (const field of ['failover', 'isBalancingStopped'] as const)
+          if (machineId !== null && spec[field] !== undefined)
+            throw invalidInput([{ pointer: `/spec/${field}`, ...ONE_FOR_ALL }]);
         const row = await this.get(machineId, tx);
         assertMatches(precondition, row.revision);
         const before = { ...row.settings };

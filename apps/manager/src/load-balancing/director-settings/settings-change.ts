@@ -13,15 +13,18 @@ export const withKernelTimeouts = (settings: DirectorSettings, kernel: Connectio
 
 /** Applies a change to one layer of settings. Given values replace the stored values, and null removes them. */
 export function changedLayer(present: DirectorSettingsLayer, change: SettingsChange): DirectorSettingsLayer {
+  const { isBalancingStopped = present.isBalancingStopped } = change;
   return {
     ...optional('timeouts', merged(present.timeouts, change.timeouts)),
     ...(change.sync === null ? {} : optional('sync', change.sync ?? present.sync)),
     ...optional('kernel', merged(present.kernel, change.kernel)),
     ...optional('failover', merged(present.failover, change.failover)),
+    ...optional('isBalancingStopped', isBalancingStopped ?? undefined),
   };
 }
 
 export interface SettingsChange {
+  readonly isBalancingStopped?: boolean | null | undefined;
   readonly timeouts?: { readonly [K in keyof ConnectionTimeouts]?: number | null | undefined } | null | undefined;
   readonly sync?: readonly SyncDaemon[] | null | undefined;
   readonly kernel?: Readonly<Record<string, string | null>> | null | undefined;

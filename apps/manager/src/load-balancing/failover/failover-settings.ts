@@ -17,5 +17,7 @@ export const failoverOf = ({ cluster }: SettingsLayers, clusterId: string): Fail
   routerId: routerIdOf(clusterId),
   advertMilliseconds: 100,
   transport: 'unicast',
+  usesVirtualMac: false,
+  checksRouter: false,
   ...withoutUnset(cluster.failover),
 });

@@ -1,9 +1,15 @@
 import type { FailoverSection } from '#libs/contracts';
+import { virtualMacOf } from '#libs/net';
 import type { PlannedStep } from '../../fleet/machine-documents/section-steps.js';
 
 const linesOf = (section: FailoverSection | undefined): string[] =>
   (section?.groups ?? []).flatMap(({ addresses, others }) =>
     addresses.map(({ address }) => `${address} with ${others.map(({ name }) => name).join(', ')}`),
+  );
+
+const macsOf = (section: FailoverSection | undefined): string[] =>
+  (section?.groups ?? []).flatMap(({ routerId, usesVirtualMac }) =>
+    usesVirtualMac === true ? virtualMacOf(routerId) : [],
   );
 
 /** Lists a director's steps for virtual IPs with automatic failover. */
@@ -21,6 +27,12 @@ export function failoverSteps(before: FailoverSection | undefined, after: Failov
         command: `stop sharing ${line}`,
         reason: 'the address no longer fails over between these directors',
       })),
+    ...macsOf(after)
+      .filter((mac) => !macsOf(before).includes(mac))
+      .map((mac) => ({ command: `use the virtual MAC ${mac}`, reason: 'it moves with the virtual IPs' })),
+    ...macsOf(before)
+      .filter((mac) => !macsOf(after).includes(mac))
+      .map((mac) => ({ command: `stop using the virtual MAC ${mac}`, reason: 'no virtual IP has it any more' })),
     ...(off !== undefined && off !== wasOff
       ? [{ command: `do not take over virtual IPs until ${off}`, reason: 'failover is disabled' }]
       : []),

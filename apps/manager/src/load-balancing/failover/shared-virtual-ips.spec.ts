@@ -121,3 +121,17 @@ describe(buildMachineState.name, () => {
     expect(prepared).toMatchObject([{ method: 'masquerading', directorIp: '10.0.0.100' }]);
   });
 });
+
+it.each([
+  [2, undefined, undefined],
+  [3, true, '10.0.0.50'],
+])(
+  'waits with the virtual MAC and private sync for the last agent: message version %i',
+  (messages, usesVirtualMac, syncNetworkIp) => {
+    const updated = { ...one, messages: 3 };
+    const settings = { cluster: { failover: { isEnabled: true, usesVirtualMac: true } }, machines: new Map() };
+    const cluster = view({ machines: [updated, { ...two, messages }], settings, privateIp: '10.0.0.50' });
+    const section = buildMachineState(updated, cluster, 1).sections?.failover;
+    expect([section?.groups[0]?.usesVirtualMac, section?.syncNetworkIp]).toEqual([usesVirtualMac, syncNetworkIp]);
+  },
+);

@@ -1,5 +1,6 @@
 import type { FailoverSection } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
+import { isOnPrivateNetwork, PRIVATE_BALANCING_SINCE } from '../../fleet/cluster/private-network.js';
 import {
   type ActiveDirectorInput,
   directorIpFor,
@@ -10,7 +11,7 @@ import { failoverOf } from './failover-settings.js';
 
 type SharingInput = Pick<
   ClusterView,
-  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins'
+  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins' | 'privateIp'
 >;
 
 /** A group of virtual IPs that fail over together between the same directors. */
@@ -21,10 +22,13 @@ export interface SharedVirtualIps {
   readonly directors: readonly ViewedMachine[];
   /** The director that the addresses fail back to whenever it is available. */
   readonly preferredDirectorId: string | null;
+  readonly usesVirtualMac: boolean;
 }
 
 const SECTION = 'failover';
 const ROUTER_IDS = 255;
+/** The first message version whose agents know virtual MACs. */
+const VIRTUAL_MAC_SINCE = 3;
 
 /**
  * Groups the virtual IPs that can fail over. An address needs at least two eligible directors whose agents support
@@ -33,7 +37,7 @@ const ROUTER_IDS = 255;
 export function sharedVirtualIps(view: SharingInput): SharedVirtualIps[] {
   const settings = failoverOf(view.settings, view.clusterId);
   if (!settings.isEnabled) return [];
-  const groups = new Map<string, Omit<SharedVirtualIps, 'routerId'> & { virtualIps: VirtualIp[] }>();
+  const groups = new Map<string, Omit<SharedVirtualIps, 'routerId' | 'usesVirtualMac'> & { virtualIps: VirtualIp[] }>();
   for (const virtualIp of view.virtualIps) {
     const directors = directorsFor(virtualIp, view).filter(
       (director) => director.sections?.includes(SECTION) === true && ownAddressFor(virtualIp, director, view) !== null,
@@ -51,6 +55,11 @@ export function sharedVirtualIps(view: SharingInput): SharedVirtualIps[] {
     // change as rarely as possible.
     virtualIps: [...group.virtualIps.filter(isIpv4), ...group.virtualIps.filter((one) => !isIpv4(one))],
     routerId: ((settings.routerId - 1 + index) % ROUTER_IDS) + 1,
+    // A director with an older agent would take the addresses over without their MAC.
+    usesVirtualMac:
+      settings.usesVirtualMac &&
+      group.virtualIps.some(isIpv4) &&
+      group.directors.every(({ messages }) => messages >= VIRTUAL_MAC_SINCE),
   }));
 }
 
@@ -66,6 +75,17 @@ const ownAddressFor = ({ address }: VirtualIp, director: ViewedMachine, view: Sh
 export const addressesIn = (groups: readonly SharedVirtualIps[]): ReadonlySet<string> =>
   new Set(groups.flatMap(({ virtualIps }) => virtualIps.map(({ address }) => canonicalAddress(address))));
 
+/** Directors must sync on the same network, so they use the private one only if all of them can. */
+function syncNetworkOf(
+  { privateIp }: SharingInput,
+  shared: readonly SharedVirtualIps[],
+): Pick<FailoverSection, 'syncNetworkIp'> {
+  const canAll = shared
+    .flatMap(({ directors }) => directors)
+    .every((director) => director.messages >= PRIVATE_BALANCING_SINCE && isOnPrivateNetwork(director, privateIp));
+  return canAll ? { syncNetworkIp: privateIp } : {};
+}
+
 /** Builds a director's failover section. Returns null if the director shares no virtual IP. */
 function failoverSectionOf(
   machine: ViewedMachine,
@@ -74,14 +94,16 @@ function failoverSectionOf(
 ): FailoverSection | null {
   const own = shared.filter(({ directors }) => directors.some(({ id }) => id === machine.id));
   if (own.length === 0) return null;
-  const { advertMilliseconds, transport } = failoverOf(view.settings, view.clusterId);
+  const { advertMilliseconds, transport, checksRouter } = failoverOf(view.settings, view.clusterId);
   const hasSuccessor = ({ directors }: SharedVirtualIps): boolean =>
     directors.some(({ id, isInMaintenance }) => id !== machine.id && !isInMaintenance);
   return {
     advertMilliseconds,
     transport,
+    ...(checksRouter ? { checksRouter } : {}),
     isHeld: machine.isInMaintenance && own.every(hasSuccessor),
-    groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId }) => {
+    ...syncNetworkOf(view, shared),
+    groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId, usesVirtualMac }) => {
       const [first] = virtualIps;
       const speaking = directors.flatMap((director) => {
         const address = first === undefined ? null : ownAddressFor(first, director, view);
@@ -105,6 +127,7 @@ function failoverSectionOf(
             ...(view.adoptions.addresses.includes(address) ? { adopted: true } : {}),
           })),
           isPreferred: preferredDirectorId === machine.id,
+          ...(usesVirtualMac ? { usesVirtualMac } : {}),
           ...(pin === undefined || pin.nodeId === machine.id ? {} : { disabledUntil: pin.until }),
           ownAddress,
           others: speaking.filter(({ id }) => id !== machine.id).map(({ name, address }) => ({ name, address })),

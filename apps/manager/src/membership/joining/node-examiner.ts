@@ -53,9 +53,13 @@ export class NodeExaminer {
   }
 
   /** The checks that the node runs, except those that the manager has already made. */
-  async nodeChecks({ client }: ReachedNode, roles: readonly MachineRole[]): Promise<CheckResult[]> {
+  async nodeChecks(
+    { client }: ReachedNode,
+    roles: readonly MachineRole[],
+    replacedId?: string,
+  ): Promise<CheckResult[]> {
     const own = new Set(['reach-node', 'clock-skew', 'agent-version', 'membership']);
-    const checks = await client.test(await this.requests.make(roles));
+    const checks = await client.test(await this.requests.make(roles, replacedId));
     const used = await methodsInUse(this.transactor.reader);
     return judgedByUse(
       checks.filter(({ check }) => !own.has(check)),

@@ -24,7 +24,8 @@ export class TestRequests {
     private readonly clock: Clock,
   ) {}
 
-  async make(roles: readonly MachineRole[]): Promise<JoinTestRequest> {
+  /** The node need not reach the dead member that it replaces. */
+  async make(roles: readonly MachineRole[], replacedId?: string): Promise<JoinTestRequest> {
     const tx = this.transactor.reader;
     const cluster = await readCluster(tx);
     const machines = await this.machines.list();
@@ -36,7 +37,9 @@ export class TestRequests {
       endpoints: this.endpoints.listEndpoints(cluster),
       caFingerprint: fingerprintOf(await this.certificates.read('ca.pem')),
       directors: machines
-        .filter((machine) => machine.roles.includes('director') && machine.state === 'member')
+        .filter(
+          (machine) => machine.roles.includes('director') && machine.state === 'member' && machine.id !== replacedId,
+        )
         .map(({ id, name, addresses }) => ({
           id,
           name,

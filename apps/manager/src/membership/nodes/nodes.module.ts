@@ -30,6 +30,8 @@ import { NodeExaminer } from '../joining/node-examiner.js';
 import { TestRequests } from '../joining/test-requests.js';
 import { JoinKeysController } from './join-keys.controller.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
+import { NodeNetworkController } from '../network/node-network.controller.js';
+import { NodeNetwork } from '../network/node-network.service.js';
 import { NodeAnswers } from './node-answers.js';
 import { NodeJoiningService } from './node-joining.service.js';
 import { NodeTestEntity, NodeTestRepository } from '../joining/node-test.repository.js';
@@ -94,6 +96,7 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
   controllers: [
     NodesController,
     NodeTestsController,
+    NodeNetworkController,
     PackageInstallationsController,
     JoinKeysController,
     JoinRequestsController,
@@ -112,12 +115,13 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     MachineFollower,
     NodeAnswers,
     NodeJoiningService,
+    NodeNetwork,
     NodeViews,
     NodesService,
     PackageInstallations,
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [NodeExaminer, NodeJoiningService, NodesService, PackageInstallations],
+  exports: [NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
 })
 export class NodesModule {}

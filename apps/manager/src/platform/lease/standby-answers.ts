@@ -20,11 +20,15 @@ const json = (status: number, body: object, type = 'application/json'): Answer =
 });
 
 /** The request handler of a standby manager. It names the active manager, unless `notice` says that there is none. */
-export function standbyAnswers(inCharge: () => string, notice: () => string | null = () => null): RequestListener {
+export function standbyAnswers(
+  inCharge: () => string,
+  notice: () => string | null = () => null,
+  panelUrl: () => string | null = () => null,
+): RequestListener {
   return (request, response) => {
     request.resume();
     const { pathname } = new URL(request.url ?? '/', 'http://standby');
-    const { status, type, body } = answerTo(pathname, inCharge(), notice());
+    const { status, type, body } = answerTo(pathname, inCharge(), notice(), panelUrl());
     response.writeHead(status, {
       'content-type': type,
       'cache-control': 'no-store',
@@ -36,7 +40,7 @@ export function standbyAnswers(inCharge: () => string, notice: () => string | nu
   };
 }
 
-function answerTo(path: string, inCharge: string, notice: string | null): Answer {
+function answerTo(path: string, inCharge: string, notice: string | null, panelUrl: string | null): Answer {
   const sentence =
     notice === null
       ? `This manager is on standby: the manager on ${inCharge} is active.`
@@ -52,7 +56,8 @@ function answerTo(path: string, inCharge: string, notice: string | null): Answer
       return { status: 200, type: 'image/svg+xml', body: ICON_SVG };
   }
   if (path.startsWith('/api/')) {
-    const hint = notice ?? `Connect to the manager on ${inCharge} instead. This manager takes over if that one fails.`;
+    const active = panelUrl ?? `the manager on ${inCharge}`;
+    const hint = notice ?? `Connect to ${active} instead. This manager takes over if that one fails.`;
     const problem = problemOf(
       new DomainError('unavailable', sentence, { hint }),
       path,
@@ -64,7 +69,14 @@ function answerTo(path: string, inCharge: string, notice: string | null): Answer
     notice === null
       ? `The manager on <strong>${escapeHtml(inCharge)}</strong> is active. If it fails, this manager takes over and shows the panel here.`
       : escapeHtml(notice);
+  const url = notice === null && panelUrl !== null ? escapeHtml(panelUrl) : null;
+  const link =
+    url === null
+      ? ''
+      : `<p>Open the panel at <a href="${url}">${url}</a>, which always leads to the active manager.</p>`;
   const main = `<h1>This manager is on standby</h1>
-<p class="lead">${lead}</p>`;
+<p class="lead">${lead}</p>
+${link}
+<p>This manager runs release ${VERSION}.</p>`;
   return { status: 503, type: 'text/html; charset=utf-8', body: page({ title: 'Standby', main }) };
 }

@@ -13,6 +13,7 @@ export const ALARM_CODES = [
   'maintenance-overdue',
   'node-state',
   'bond-degraded',
+  'router-check',
   'queue-silent',
   'restart-needed',
   'role-damped',

@@ -112,6 +112,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Continue with "directorate rolling resume", or give the run up with "directorate rolling cancel".',
     ],
   },
+  'router-check': {
+    meaning: "The router answers a ping from the director's own address, but not one from a virtual IP that it holds.",
+    effect: 'Clients behind the router probably cannot reach the virtual IP.',
+    steps: [
+      'Clear the virtual IP from the ARP or neighbour cache of the router.',
+      'If the router ignores gratuitous ARP, run "directorate director-settings update --failover-virtual-mac on".',
+      'If the virtual MAC is already on, check that the switch or hypervisor allows it on the port of every director.',
+    ],
+  },
   'bond-degraded': {
     meaning: 'A network bond of the node has lost the link of a member, or has only one member.',
     effect: 'The next failure of a cable or a switch may cut the node off.',
@@ -206,7 +215,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
   },
   'role-quorum': {
     meaning:
-      'A voter is unreachable, or a fence device is failing. If the alarm is an error, quorum is lost: no majority of the voters responds.',
+      'A voter is unreachable, or a fence device or the tie-breaker is failing. If the alarm is an error, quorum is lost: no majority of the voters responds.',
     effect:
       'No effect while a majority of the voters works. Without a majority no writer role can fail over, and a holder keeps its role only while all other candidates confirm it (failsafe mode).',
     steps: [

@@ -28,16 +28,17 @@ export async function partnershipsOf(
   voters: readonly (Agent & { readonly id: string; readonly messages: number })[],
 ): Promise<Map<string, PartnershipSection>> {
   if (!arePartners(voters)) return new Map();
-  const [row] = await preparedRows<{ devices: FenceDevices }>(
+  const [row] = await preparedRows<{ devices: FenceDevices; router: string | null }>(
     tx,
-    'SELECT fence_devices AS devices FROM redundancy_settings',
+    `SELECT fence_devices AS devices, spec #>> '{tieBreaker,routerAddress}' AS router FROM redundancy_settings`,
   );
+  const tieBreaker = typeof row?.router === 'string' ? { routerAddress: row.router } : {};
   return new Map(
     voters.map(({ id, messages }) => {
       const partnerId = voters.find((one) => one.id !== id)?.id ?? '';
       const device = row?.devices[partnerId];
       const fence = device !== undefined && knowsDevice(messages, device) ? device : null;
-      return [id, { fence, canBeFenced: row?.devices[id] !== undefined }];
+      return [id, { fence, canBeFenced: row?.devices[id] !== undefined, ...tieBreaker }];
     }),
   );
 }

@@ -21,6 +21,7 @@ export function completeSpec(
       addresses: input.addresses.map((text) => aliasOf(text, own)),
       services: input.services ?? [],
       priority: input.priority ?? DEFAULT_PRIORITY,
+      ...(input.store === undefined ? {} : { store: input.store }),
       ...((input.directories ?? []).length === 0
         ? {}
         : { directories: input.directories ?? [], syncMinutes: input.syncMinutes ?? SYNC_MINUTES.usual }),

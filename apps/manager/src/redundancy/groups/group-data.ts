@@ -2,16 +2,11 @@ import { type IdentityData, type MachineReport, type ObservedIdentityCopy, SYNC_
 import type { FieldFault } from '#libs/errors';
 import type { MachineSections, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import type { IdentityCopyView } from './group.dto.js';
-import { type Group, type GroupSpec, type Identity, substitutesOf } from './group.js';
+import { candidatesOf, type Group, type GroupSpec, type Identity } from './group.js';
 
 interface SeenNode extends Pick<ViewedMachine, 'id' | 'name'> {
   readonly report: Pick<MachineReport, 'standbyData'> | null;
 }
-
-const candidatesOf = (spec: GroupSpec, identity: Identity): string[] => [
-  identity.nodeId,
-  ...substitutesOf(spec, identity),
-];
 
 /** Builds the section `identityData` for each node. */
 export function dataSections(groups: readonly Group[]): Map<string, MachineSections> {

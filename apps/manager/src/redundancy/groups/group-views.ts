@@ -62,12 +62,23 @@ export const specView = (
 ): RedundancyGroupSpecView => ({
   description: spec.description,
   identities: spec.identities.map(
-    ({ name, nodeId, addresses, services, priority, health, directories, syncMinutes = SYNC_MINUTES.usual }) => ({
+    ({
+      name,
+      nodeId,
+      addresses,
+      services,
+      priority,
+      health,
+      store,
+      directories,
+      syncMinutes = SYNC_MINUTES.usual,
+    }) => ({
       name,
       nodeId,
       addresses: addresses.map(withPrefix),
       services: [...services],
       ...(directories === undefined ? {} : { directories: [...directories], syncMinutes }),
+      ...(store === undefined ? {} : { store }),
       priority,
       ...(health === undefined ? {} : { health: JSON.parse(canonicalJson(conceal(health))) as IdentityHealth }),
     }),

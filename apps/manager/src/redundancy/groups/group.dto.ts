@@ -19,11 +19,12 @@ import { COPY_STATES, FALLBACKS, IDENTITY_DIRECTORIES_MAX, type IdentityHealth, 
 import { ULID } from '#libs/domain';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
-import { IsAddressOfNetwork } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress, IsAddressOfNetwork } from '../../load-balancing/addresses/is-address.js';
 import {
   type WrittenIdentityHealth,
   writtenIdentityHealth,
 } from '../../load-balancing/services/health/health.schemas.js';
+import { ChangeQuery, IsTruth } from '../../platform/http/bodies/change.dto.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, IsName, IsTags, Name, Optional } from '../../platform/http/bodies/text.js';
 import { FollowsSchema } from '../../platform/schemas/follows-schema.js';
@@ -81,6 +82,11 @@ export class IdentityInput {
   @Min(SYNC_MINUTES.min)
   @Max(SYNC_MINUTES.max)
   syncMinutes?: number;
+
+  /** The name of a store for the services' data. Every node that may hold the identity mounts it at /srv/stores/NAME. */
+  @Optional()
+  @IsName()
+  store?: string;
 
   /** The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first. */
   @ApiPropertyOptional({ type: 'integer', default: DEFAULT_PRIORITY })
@@ -190,6 +196,18 @@ export class PatchRedundancyGroup {
   spec?: RedundancyGroupSpecPatch;
 }
 
+export class AddressSwapQuery extends ChangeQuery {
+  /** The unused address that the regular node takes when its current address becomes an alias. */
+  @IsAddress()
+  newNodeAddress!: string;
+
+  /** If true, the aliases are used without checking whether another host already has them. */
+  @ApiPropertyOptional({ default: false, type: 'boolean' })
+  @Optional()
+  @IsTruth()
+  insistOnAddresses = false;
+}
+
 export class IdentityView {
   name!: string;
 
@@ -200,6 +218,9 @@ export class IdentityView {
   addresses!: string[];
 
   services!: string[];
+
+  /** Absent if the identity uses no store. */
+  store?: string;
 
   /** Absent if no data is copied. */
   directories?: string[];

@@ -14,6 +14,8 @@ export interface Identity {
   /** Names from the nodes' catalogues. Absent, like `syncMinutes`, if no data is copied. */
   readonly directories?: readonly string[];
   readonly syncMinutes?: number;
+  /** The name of the store that the identity's nodes mount for its services. */
+  readonly store?: string;
   /** Absent if the identity has no health checks. Secrets are encrypted. */
   readonly health?: IdentityHealth;
 }
@@ -63,3 +65,8 @@ export function substitutesOf(
   const survivors = spreadsOverSurvivors ? [...identities.slice(place + 1), ...identities.slice(0, place)] : [];
   return [...standbyIds, ...survivors.map(({ nodeId }) => nodeId)];
 }
+
+export const candidatesOf = (spec: GroupSpec, identity: Identity): string[] => [
+  identity.nodeId,
+  ...substitutesOf(spec, identity),
+];

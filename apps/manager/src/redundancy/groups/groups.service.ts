@@ -11,6 +11,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { markSecrets } from '../../platform/secrets/seal-mark.js';
 import { Voters } from '../arbiter/voters.js';
 import { completeSpec } from './completion.js';
+import { storeFaults } from './group-stores.js';
 import { GroupViews, specView } from './group-views.js';
 import { groupApi, type RedundancyGroupSpecPatch } from './group.dto.js';
 import { RedundancyGroupEntity } from './group.entity.js';
@@ -76,6 +77,7 @@ export class RedundancyGroups extends KindObjects<Row, RedundancyGroupSpecPatch>
     const managerAddresses = this.manager.list().filter(({ address }) => !aliases.has(address));
     const faults = [
       ...specFaults(spec, { ...context, managerAddresses, others }),
+      ...(await storeFaults(tx, spec, context.machines)),
       ...this.groupViews.sourceFaults(spec, present, context),
     ];
     if (faults.length > 0) throw invalidInput(faults);

@@ -78,7 +78,7 @@ function useOf(alias: NetworkAddress, group: GroupSpec, around: Surroundings): R
   if (machine !== undefined)
     return {
       message: `is an address of the node ${machine.name}`,
-      hint: "A node's own addresses cannot move. Choose a free address, or give the node a different one first.",
+      hint: 'Choose a free address. To keep the address of the regular node, also give that node a new address.',
     };
   const all = [...around.others.flatMap(({ spec }) => spec.identities), ...group.identities];
   const owner = all.find(({ addresses }) => addresses.some(isSame));

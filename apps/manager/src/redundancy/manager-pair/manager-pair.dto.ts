@@ -69,6 +69,10 @@ export class ManagerPairMember {
   /** Paths on the node of the database copies that were saved before each rewind, newest first. */
   @ApiProperty({ type: [String] })
   keptCopies!: string[];
+
+  /** The release of the node's manager. Null if the node or its manager does not answer. */
+  @ApiProperty({ type: String, nullable: true })
+  version!: string | null;
 }
 
 export class ManagerPairStatus {
@@ -83,6 +87,10 @@ export class ManagerPairStatus {
   /** The two nodes, the primary first. */
   @ApiProperty({ type: [ManagerPairMember] })
   members!: ManagerPairMember[];
+
+  /** How the two managers differ in their releases and settings. Absent if there is no pair. */
+  @ApiPropertyOptional({ type: [String] })
+  differences?: string[];
 }
 
 export class ManagerPairView {

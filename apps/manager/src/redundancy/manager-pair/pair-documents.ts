@@ -1,5 +1,6 @@
 import type { ManagerPairSection } from '#libs/contracts';
 import type { ManagerPair } from '../../fleet/cluster/manager-pair.js';
+import { withPrivateFirst } from '../../fleet/cluster/private-network.js';
 import type { MachineSections, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import type { RoleDefinition } from '../sources/role-sources.js';
 
@@ -29,7 +30,10 @@ export function pairRoles(pair: ManagerPair | null): RoleDefinition[] {
   ];
 }
 
-export function pairSections(pair: ManagerPair | null, { machines }: SectionContext): Map<string, MachineSections> {
+export function pairSections(
+  pair: ManagerPair | null,
+  { machines, privateIp }: SectionContext,
+): Map<string, MachineSections> {
   if (pair === null) return new Map();
   const { id, phase, primaryId, secondaryId } = pair;
   const entry = (ownId: string, partner: ManagerPairSection['partner']): [string, MachineSections] => {
@@ -39,7 +43,8 @@ export function pairSections(pair: ManagerPair | null, { machines }: SectionCont
   if (phase === 'ended') return new Map([entry(primaryId, null)]);
   const partnerOf = (machineId: string): ManagerPairSection['partner'] => {
     const machine = machines.find((one) => one.id === machineId);
-    const own = (machine?.addresses ?? []).map(({ address }) => address).filter((address) => address !== pair.address);
+    const addresses = machine === undefined ? [] : withPrivateFirst(machine, privateIp).addresses;
+    const own = addresses.map(({ address }) => address).filter((address) => address !== pair.address);
     return { machineId, name: machine?.name ?? 'gone', addresses: own.slice(0, PATHS_MAX) };
   };
   return new Map([entry(primaryId, partnerOf(secondaryId)), entry(secondaryId, partnerOf(primaryId))]);

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { readPairOrder } from '#libs/config';
+import type { ObservedManagerPair } from '#libs/contracts';
 import type { ClusterEntity } from '../../fleet/cluster/cluster.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -8,6 +9,7 @@ import { ObservationStore } from '../../fleet/observations/observation-store.js'
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { ManagerPairMember, ManagerPairView } from './manager-pair.dto.js';
+import { describeDifferences } from './pair-differences.js';
 
 @Injectable()
 export class PairViews {
@@ -26,17 +28,24 @@ export class PairViews {
     const names = new Map((await this.machines.list()).map(({ id, name }) => [id, name]));
     const members = [primaryId, secondaryId].map((id) => this.member(roleId, id, names.get(id) ?? id));
     const isProtected = ['active', 'ready'].every((wanted) => members.some(({ state }) => state === wanted));
+    const differences = describeDifferences(this.readReport(primaryId), this.readReport(secondaryId));
     const running = isProtected ? 'protected' : 'unprotected';
     return {
       revision,
       spec: { primaryNodeId: primaryId, secondaryNodeId: secondaryId, quorumIp: address, fallback, stableSeconds },
-      status: { state: phase === 'starting' || phase === 'ending' ? phase : running, roleId, members },
+      status: { state: phase === 'starting' || phase === 'ending' ? phase : running, roleId, members, differences },
     };
+  }
+
+  private readReport(nodeId: string): ObservedManagerPair | undefined {
+    const observation = this.observations.getLatest(nodeId);
+    return isFresh(observation, this.clock.now()) ? observation.report.managerPair : undefined;
   }
 
   private member(roleId: string, nodeId: string, name: string): ManagerPairMember {
     const [observation, now] = [this.observations.getLatest(nodeId), this.clock.now()];
-    const known = { nodeId, name, keptCopies: observation?.report.managerPair?.keptCopies ?? [] };
+    const version = this.readReport(nodeId)?.version ?? null;
+    const known = { nodeId, name, version, keptCopies: observation?.report.managerPair?.keptCopies ?? [] };
     if (!isFresh(observation, now)) return { ...known, state: 'silent', trouble: staleReason(name, observation, now) };
     const role = observation.report.writerRoles?.find(({ id }) => id === roleId);
     if (role === undefined)

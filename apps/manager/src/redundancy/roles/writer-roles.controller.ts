@@ -13,11 +13,12 @@ import { PageQuery } from '../../platform/http/lists/list.dto.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { Timeline } from '../../platform/http/lists/timeline.js';
 import { Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
-import { HandOverRole, LockRole, WriterRoleView } from './api/writer-role.dto.js';
+import { HandOverRole, LockRole, TieRole, WriterRoleView } from './api/writer-role.dto.js';
 import type { OrderedRole } from './orders/order-changes.js';
 import { forecastOf } from './orders/pre-check.js';
 import { RoleLocks } from './orders/role-locks.js';
 import { RoleMoves } from './orders/role-moves.js';
+import { RoleTies } from './orders/role-ties.js';
 import { roleAmong, RoleStatus } from './status/role-status.js';
 
 const TIMELINE = new Timeline('writer-roles', 'id:asc');
@@ -30,6 +31,7 @@ export class WriterRolesController {
     private readonly status: RoleStatus,
     private readonly moves: RoleMoves,
     private readonly locks: RoleLocks,
+    private readonly ties: RoleTies,
     private readonly answers: ChangeAnswers,
   ) {}
 
@@ -124,6 +126,43 @@ export class WriterRolesController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<WriterRoleView>> {
     return this.answer(reply, await this.locks.unlock(actor, await this.get(id), query.dryRun), waitSeconds);
+  }
+
+  /** Ties a role to another one (colocation). The role moves to that role's holder, now and after every move. */
+  @Post(':id/tie')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async tie(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: TieRole,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    return this.answer(
+      reply,
+      await this.ties.set(actor, await this.get(id), input.staysWithId, query.dryRun),
+      waitSeconds,
+    );
+  }
+
+  /** Removes the tie of a role, which then moves independently again. */
+  @Post(':id/untie')
+  @RequireScope('cluster:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(WriterRoleView)
+  async untie(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<WriterRoleView>> {
+    return this.answer(reply, await this.ties.set(actor, await this.get(id), null, query.dryRun), waitSeconds);
   }
 
   private answer(

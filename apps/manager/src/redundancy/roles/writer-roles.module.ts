@@ -19,6 +19,7 @@ import { PartnerOrders } from './orders/partner-orders.js';
 import { RedundancySettings } from './orders/redundancy-settings.js';
 import { RoleLocks } from './orders/role-locks.js';
 import { RoleMoves } from './orders/role-moves.js';
+import { RoleTies } from './orders/role-ties.js';
 import { redundancyKind } from './orders/settings.kind.js';
 import { RedundancyController } from './redundancy.controller.js';
 import { RoleStatusModule } from './status/role-status.module.js';
@@ -54,6 +55,7 @@ import { WriterRolesController } from './writer-roles.controller.js';
     PartnerOrders,
     RoleLocks,
     RoleMoves,
+    RoleTies,
     RedundancySettings,
     SwitchRecord,
     OrderWatch,

@@ -3,6 +3,7 @@ import { canonicalAddress } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
+import { findPrivateAddress } from '../../fleet/cluster/private-network.js';
 import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { isFresh, staleReason } from '../../fleet/observations/freshness.js';
@@ -75,7 +76,9 @@ export class ReplicaPreflight {
       );
     const use = (await this.useOf(tx, address, context)) ?? describeReservedAddress({ address, prefixLength }, [near]);
     if (use !== null) throw fault('/address', use);
-    const linkAddress = canonicalAddress(wanted.linkAddress ?? near.address);
+    const [firstPrivate, secondPrivate] = [first, second].map((node) => findPrivateAddress(node, context.privateIp));
+    const privateLink = firstPrivate === undefined ? undefined : secondPrivate;
+    const linkAddress = canonicalAddress(wanted.linkAddress ?? privateLink ?? near.address);
     if (!has(second, linkAddress) || has(first, linkAddress))
       throw fault('/linkAddress', `must be an address that only ${second.name} has`);
     const copies = [
@@ -116,7 +119,7 @@ export class ReplicaPreflight {
     if (!sections.includes('storeReplica')) return `The agent on ${name} is too old for replicas: update it.`;
     const [seen, now] = [this.observations.getLatest(id), this.clock.now()];
     if (!isFresh(seen, now)) return staleReason(name, seen, now);
-    if (seen.report.hasDrbd !== true) return `${name} has no DRBD: apt install drbd-utils.`;
+    if (seen.report.hasDrbd !== true) return `${name} has no DRBD: apt install --no-install-recommends drbd-utils.`;
     const freeBytes = seen.report.resources?.diskFreeBytes ?? Infinity;
     return freeBytes < neededBytes ? `${name} has ${inGib(freeBytes)} free and needs ${inGib(neededBytes)}.` : null;
   }

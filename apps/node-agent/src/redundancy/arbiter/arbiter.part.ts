@@ -110,7 +110,7 @@ export class ArbiterPart implements MachinePart {
     return (await Promise.all(others.map((voter) => believedMembers(section, voter)))).some((list) => list !== null);
   }
 
-  goAlone(ground: LoneGround, mayStill: () => boolean): Promise<void> {
+  goAlone(ground: LoneGround, mayStill: () => boolean | Promise<boolean>): Promise<void> {
     return this.mutex.run(() => this.options.lone.begin(this.known(), this.self(), ground, mayStill));
   }
 

@@ -343,6 +343,22 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await soon(async () => expect(await a.arbiter.voter.store.read('roles0')).toMatchObject([{ value: 'kept' }]));
   });
 
+  it('gives a returning voter the same data after etcd was killed and continued alone', async () => {
+    await soon(() => expect(existsSync(join(d.folder, 'alone.json'))).toBe(false));
+    const value = ulid();
+    await soon(() => d.arbiter.voter.store.commit([], [{ key: 'roles-last', value }]));
+    // The write is in the database now, but etcd logs that it was committed only together with the next write.
+    await soon(async () => expect((await readFile(join(d.folder, 'data/member/snap/db'))).includes(value)).toBe(true));
+    d.isOn = false;
+    await d.signal('SIGKILL');
+    await a.powerOff();
+    await d.arbiter.voter.goAlone('casting-vote', () => true);
+    d.isOn = true;
+    await a.powerOn();
+    const theirs = await soon(() => a.arbiter.voter.store.read('roles'));
+    expect(theirs).toEqual(await soon(() => d.arbiter.voter.store.read('roles')));
+  });
+
   it('leaves no process, key or data, and is not refounded by voters that lost all data', async () => {
     for (const one of machines) one.isOn = false;
     await Promise.all(machines.map(({ arbiter }) => arbiter.part.reconcile(null)));

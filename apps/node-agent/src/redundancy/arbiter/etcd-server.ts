@@ -1,4 +1,4 @@
-import { access, chmod, mkdir, rename, rm } from 'node:fs/promises';
+import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import { type ProcessUser, writeWhole } from '#libs/host';
 import type { ServiceDefinition } from '../../services/service-catalogue.js';
@@ -104,9 +104,20 @@ export class EtcdServer {
   /**
    * Starts etcd as the only member, on a port that no candidate connects to. No role may be won until the epoch offset
    * has been raised (see `beginEra`).
+   *
+   * `--force-new-cluster` can drop entries from the log that are already in the database. A voter that joined by
+   * replaying that log would hold different data for ever, and elect a second holder. So etcd needs a snapshot:
+   * after its next start, it sends new voters its database instead of its log.
    */
   async runAside(self: Voter): Promise<void> {
-    await this.start([...this.argsFor(self, [peerOf(self)], 'existing', ARBITER_PORTS.aside), '--force-new-cluster']);
+    const args = this.argsFor(self, [peerOf(self)], 'existing', ARBITER_PORTS.aside);
+    if (!(await this.hasSnapshot())) args.push('--snapshot-count=1');
+    await this.start([...args, '--force-new-cluster']);
+  }
+
+  async hasSnapshot(): Promise<boolean> {
+    const names = await readdir(this.options.folder.pathOf(`${DATA}/member/snap`)).catch(() => []);
+    return names.some((name) => name.endsWith('.snap'));
   }
 
   stop(): Promise<void> {

@@ -55,17 +55,21 @@ export class LoneVoter {
     { section, others }: ArbiterConfig,
     self: Voter,
     ground: LoneGround,
-    mayStill: () => boolean,
+    mayStill: () => boolean | Promise<boolean>,
   ): Promise<void> {
     const { server, clock } = this;
     await server.stop();
-    if (!mayStill()) throw new Error("The node's casting vote expired before it could continue alone.");
+    if (!(await mayStill()))
+      throw new Error(
+        'The node does not continue alone: its casting vote expired, or the tie-breaker no longer allows it.',
+      );
     this.isUnbroken = false;
     await this.write({ arbiterId: section.id, ground, offset: null });
     const aside = new VoterPaths({ ...section, voters: [self] }, ARBITER_PORTS.aside);
     const parting = { ground, otherIds: others.map(({ machineId }) => machineId), foundedMs: decodeTime(section.id) };
     const offset = await this.retryDuringStart(async () => {
       await server.runAside(self);
+      if (!(await server.hasSnapshot())) throw new Error('etcd has not taken a snapshot.');
       return beginEra(new EtcdLeaseStore(() => aside), { ...parting, nowMs: clock.now().getTime() });
     }).finally(() => server.stop());
     await this.write({ arbiterId: section.id, ground, offset });

@@ -14,6 +14,7 @@ import { ServiceRecords } from '../../services/service-records.js';
 import { ServiceSupervisor } from '../../services/service-supervisor.js';
 import { type Clock, systemClock } from '../../shared/clock.js';
 import { StateDirectory } from '../../shared/state-directory.js';
+import { SeenStores } from '../../storage/store-states.js';
 import { IdentityChecks } from './identity-checks.js';
 import { IdentityDriver } from './identity-driver.js';
 
@@ -24,6 +25,7 @@ const tools = createProbeTools(new SpawnRunner());
 describe(IdentityDriver.name, () => {
   let skippedMs = 0;
   const clock: Clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
+  const states = new SeenStores();
   let base: string;
   let roles: Map<string, WriterRole>;
   let services: ServiceSupervisor;
@@ -58,11 +60,34 @@ describe(IdentityDriver.name, () => {
       clock,
       random: () => 0.5,
     });
-    driver = new IdentityDriver({ services, checks, clock, roles: () => [...roles.values()], machineId: () => 'own' });
+    driver = new IdentityDriver({
+      stores: { states, nameFor: (roleId) => (roleId === 'on-store' ? 'main' : undefined) },
+      services,
+      checks,
+      clock,
+      roles: () => [...roles.values()],
+      machineId: () => 'own',
+    });
   });
   afterEach(async () => {
     await services.stopAll();
     await rm(base, { recursive: true });
+  });
+
+  it('runs the services only with their store, and waits for a store that is failing over', async () => {
+    const role = define('on-store');
+    expect(await driver.standBy(role, HELD_ELSEWHERE)).toContain('The store main is not mounted');
+    await expect(driver.activate(role)).rejects.toThrow('The store main is not mounted');
+    expect(web()?.state).toBe('stopped');
+    states.see('main', 'It hangs.', true);
+    expect(await driver.standBy(role, HELD_ELSEWHERE)).toBe('It hangs.');
+    states.see('main', null);
+    await driver.activate(role);
+    expect(web()?.state).toBe('running');
+    states.see('main', 'It hangs.', true);
+    expect(await driver.serve(role)).toBeNull();
+    states.see('main', 'It hangs.');
+    expect(await driver.serve(role)).toBe('It hangs.');
   });
 
   it('kills a service that ignores its stop, but not while another held identity needs it', async () => {

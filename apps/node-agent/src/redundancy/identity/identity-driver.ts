@@ -3,6 +3,7 @@ import type { WriterRole } from '#libs/contracts';
 import type { ArbiterView, RoleDriver, Term } from '#libs/redundancy';
 import type { ServiceSupervisor } from '../../services/service-supervisor.js';
 import type { Clock } from '../../shared/clock.js';
+import type { StoreStates } from '../../storage/store-states.js';
 import type { StandbyDataNode } from '../standby-data/standby-data-node.js';
 import type { IdentityChecks } from './identity-checks.js';
 
@@ -10,6 +11,8 @@ export interface IdentityDriverOptions {
   readonly services: Pick<ServiceSupervisor, 'settle' | 'kill' | 'describeCrashLoop'>;
   readonly checks: IdentityChecks;
   readonly copies?: Pick<StandbyDataNode, 'standBy' | 'takeOver' | 'serve' | 'forget' | 'isLoading' | 'mayPreload'>;
+  /** `nameFor` returns the store that has an identity's data, if there is one. */
+  readonly stores?: { readonly states: StoreStates; readonly nameFor: (roleId: string) => string | undefined };
   readonly clock: Clock;
   /** The roles for which this node is a candidate. */
   readonly roles: () => readonly WriterRole[];
@@ -60,12 +63,14 @@ export class IdentityDriver implements RoleDriver {
     this.release(role);
     const { copies, services } = this.options;
     const dataTrouble = (await copies?.standBy(role, { isKnown, holderId, record })) ?? null;
-    const trouble = (await services.settle(role.services)) ?? dataTrouble;
+    const trouble = (await services.settle(role.services)) ?? dataTrouble ?? this.findStoreTrouble(role);
     // A vacant role is taken regardless, because an unhealthy holder is better than none.
     return trouble ?? (holderId === null ? null : this.describePause(role));
   }
 
   async activate(role: WriterRole, term?: Term): Promise<void> {
+    const storeTrouble = this.held.has(role.id) ? null : this.findStoreTrouble(role);
+    if (storeTrouble !== null) throw new Error(storeTrouble);
     if (term !== undefined && !this.held.has(role.id)) await this.loadData(role, term);
     this.held.add(role.id);
     const trouble = await this.options.services.settle(role.services);
@@ -75,6 +80,8 @@ export class IdentityDriver implements RoleDriver {
   async serve(role: WriterRole, term?: Term): Promise<string | null> {
     if (term !== undefined) await this.options.copies?.serve(role, term);
     const { services, checks, clock } = this.options;
+    const storeTrouble = this.findStoreTrouble(role);
+    if (storeTrouble !== null) return storeTrouble;
     const trouble = await services.settle(role.services);
     const failedCheck = checks.evaluate(role);
     const reason = services.describeCrashLoop(role.services) ?? failedCheck;
@@ -97,6 +104,14 @@ export class IdentityDriver implements RoleDriver {
   async forget(role: WriterRole): Promise<void> {
     await this.deactivate(role);
     await this.options.copies?.forget(role.id);
+  }
+
+  /** The holder waits for a replicated store that is failing over, because a standby would have to wait too. */
+  private findStoreTrouble({ id }: WriterRole): string | null {
+    const { stores } = this.options;
+    const name = stores?.nameFor(id);
+    if (stores === undefined || name === undefined) return null;
+    return this.held.has(id) && stores.states.isAwaited(name) ? null : stores.states.troubleWith(name);
   }
 
   private async loadData(role: WriterRole, term: Term): Promise<void> {

@@ -1,5 +1,11 @@
 import type { AgentConfig } from '#libs/config';
-import { type MachineReport, type MachineState, PAIR_DATABASE_PORT, type PairExamination } from '#libs/contracts';
+import {
+  type MachineReport,
+  type MachineState,
+  type ObservedManagerPair,
+  PAIR_DATABASE_PORT,
+  type PairExamination,
+} from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { nodeServerName } from '#libs/pki';
 import type { RoleDriver } from '#libs/redundancy';
@@ -8,10 +14,12 @@ import type { MachinePart } from '../../machine-state/part.js';
 import type { RunningProgram } from '../../programs/running-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
+import { oneLine } from '../../shared/one-line.js';
 import { connectionTo } from './database-settings.js';
 import { examine } from './examine.js';
 import { ManagerDriver } from './manager-driver.js';
 import { type Pair, PairMachine } from './pair-machine.js';
+import { digestSharedSettings } from './shared-settings.js';
 
 interface PairContext {
   readonly config: Pick<AgentConfig, 'pairDir' | 'managerSettingsFile'>;
@@ -39,6 +47,7 @@ export interface ManagerPair {
 }
 
 const COPIES_REPORTED = 16;
+const INSPECT_MS = 10_000;
 
 export const pairMachineOf = ({ config, clock, log }: PairContext): PairMachine =>
   new PairMachine({
@@ -78,6 +87,8 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
   let keptCopies: string[] = [];
   let failure: string | null = null;
   let isSettling = false;
+  let facts: Omit<ObservedManagerPair, 'keptCopies'> = {};
+  let inspectAtMs = 0;
 
   const pair = (): Pair | null => {
     const [section, member, source] = [document?.sections?.managerPair, context.member(), sourceIn(document, machine)];
@@ -93,6 +104,21 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
     keptCopies = (await machine.database.kept()).slice(0, COPIES_REPORTED);
     isSettling = false;
   };
+  const inspectManager = async (): Promise<void> => {
+    if (machine.state.current() === null || context.clock.monotonicMs() < inspectAtMs) return;
+    inspectAtMs = context.clock.monotonicMs() + INSPECT_MS;
+    const { manager } = machine;
+    const [config, readiness] = await Promise.all([manager.config(), manager.readiness()]).catch(
+      () => [null, null] as const,
+    );
+    facts = {
+      ...(config === null ? {} : { settings: digestSharedSettings(config) }),
+      ...(readiness === null ? {} : { version: oneLine(readiness.version, 64) }),
+    };
+    const role = document?.sections?.writerRoles?.roles.find(({ kind }) => kind === 'manager');
+    // The driver reports a full disk and a missing manager.
+    await manager.writeAddress(role?.addresses[0]?.address ?? null).catch(() => undefined);
+  };
   return {
     driver,
     part: {
@@ -101,6 +127,7 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
       reconcile: (next) => {
         document = next;
         void settle();
+        void inspectManager();
         const failures = failure === null ? [] : [{ subject: 'manager pair', message: failure, concerns: [] }];
         return Promise.resolve({ aim: '', steps: [], failures });
       },
@@ -127,6 +154,6 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
       const restartIfHarmless: RunningProgram['restartIfHarmless'] = () => driver.restartDatabaseIfHarmless();
       return pid === null ? [] : [{ name: 'PostgreSQL', pid, restartIfHarmless }];
     },
-    report: () => (machine.state.current() === null ? {} : { managerPair: { keptCopies } }),
+    report: () => (machine.state.current() === null ? {} : { managerPair: { keptCopies, ...facts } }),
   };
 }

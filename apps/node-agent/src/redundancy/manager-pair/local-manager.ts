@@ -9,6 +9,7 @@ import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import {
   type ManagerConfig,
+  pairAddressFile,
   pairNoticeFile,
   type PairOrder,
   pairOrderFile,
@@ -74,9 +75,18 @@ export class LocalManager {
   }
 
   /** Sets the text that the standby manager shows instead of naming its partner as active. Null removes it. */
-  async writeNotice(text: string | null): Promise<void> {
+  writeNotice(text: string | null): Promise<void> {
+    return this.writeText(pairNoticeFile, text);
+  }
+
+  /** Sets the quorum IP that the standby manager links to. Null removes the link. */
+  writeAddress(address: string | null): Promise<void> {
+    return this.writeText(pairAddressFile, address);
+  }
+
+  private async writeText(fileIn: (stateDir: string) => string, text: string | null): Promise<void> {
     const { stateDir } = await this.config();
-    const file = pairNoticeFile(stateDir);
+    const file = fileIn(stateDir);
     if (text === null) await rm(file, { force: true });
     else if ((await readIfThere(file)) !== text) {
       await writeWhole(file, text, { mode: 0o640, owner: await ownerOf(stateDir) });

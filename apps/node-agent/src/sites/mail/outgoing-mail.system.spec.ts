@@ -6,12 +6,13 @@ import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { ServedMailRelay, ServedSite } from '#libs/contracts';
+import { type ServedMailRelay, type ServedSite, withDatabaseSocket } from '#libs/contracts';
 import { freePort } from '#libs/free-port';
 import { CronRunners } from '#libs/host';
 import { mailDirectoryOf } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
+const hasPostfix = existsSync('/usr/sbin/postdrop');
 const SOON = { timeout: 30_000, interval: 100 };
 const PAGES = {
   'index.php':
@@ -24,6 +25,7 @@ const PAGES = {
     $sendmail = popen($command, "w");
     fwrite($sendmail, "To: list@example.org\\nSubject: News\\n\\nHello\\n");
     echo pclose($sendmail);`,
+  'direct.php': '<?php system("echo Hello | /usr/sbin/sendmail ada@example.org", $status); echo $status;',
   'path.php': '<?php echo ini_get("sendmail_path");',
 };
 
@@ -105,14 +107,14 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
       .toMatchObject([{ siteId: blog.id, limit: 'mailsPerHour' }]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job', async () => {
+  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job of a site with a database', async () => {
     await new CronRunners(join(rig.root, 'cron')).start({
       run: { siteId: shop.id, jobId: ulid(), dueMs: Date.now(), trigger: 'request' },
       mode: 'claim',
       nodeId: ulid(),
       uid: shop.uid,
       home: rig.homeOf(shop),
-      command: 'php html/cron.php',
+      command: withDatabaseSocket('php html/cron.php', ulid()),
       timeZone: 'UTC',
       timeLimitSeconds: 30,
       outputBytes: 100,
@@ -140,9 +142,16 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     expect((await rig.get(blog, path)).body).not.toContain('mail.hosting.example');
   });
 
-  it("uses the node's own sendmail again when the relay is removed", async () => {
+  it("uses the node's own sendmail again when the relay is removed, unless it is that of Postfix", async () => {
     await useRelay(undefined);
-    await expect.poll(async () => (await rig.get(shop, '/path.php')).body, SOON).toMatch(/^\/usr\/sbin\/sendmail/);
+    await expect
+      .poll(async () => (await rig.get(shop, '/path.php')).body, SOON)
+      .toMatch(hasPostfix ? /false$/ : /^\/usr\/sbin\/sendmail/);
     await expect(readFile(join(rig.places.state, 'mail-submitter.conf'))).rejects.toThrow('ENOENT');
+  });
+
+  it.skipIf(!hasPostfix)("fails instead of waiting for ever for Postfix's sendmail", async () => {
+    expect(await send(shop)).toBe('refused');
+    expect((await rig.get(shop, '/direct.php')).body).toBe('75');
   });
 });

@@ -80,10 +80,10 @@ export function FailoverPage(): ReactElement {
     <Page title={t.group} about={t.about} actions={actions}>
       <div className="stack">
         <Loaded query={redundancy}>
-          {({ status, revision }) => (
+          {({ spec, status, revision }) => (
             <>
               <Availability status={status} />
-              <TwoMachines status={status} revision={revision} />
+              <TwoMachines spec={spec} status={status} revision={revision} />
               <Voters status={status} />
               <Resources resources={status.resources} />
             </>
@@ -101,7 +101,7 @@ export function FailoverPage(): ReactElement {
                 {items
                   .toSorted((one, other) => rank(one) - rank(other))
                   .map((role) => (
-                    <RoleCard key={role.id} role={role} />
+                    <RoleCard key={role.id} role={role} all={items} />
                   ))}
               </div>
             )

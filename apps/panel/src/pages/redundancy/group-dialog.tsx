@@ -1,6 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import { nodesQuery } from '../../api/machines.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
@@ -8,7 +10,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { usePreflight } from '../../ui/dialogs/preflight.js';
-import { bodyOf, draftOf, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
+import { bodyOf, draftOf, findOwnAlias, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
 import { MemberFields, RuleFields } from './group-fields.js';
 import { Preflight } from './preflight.js';
 
@@ -19,15 +21,25 @@ const IN_USE = 'address-in-use';
 /** Edits a redundancy group, or creates one if `present` is null. */
 export function GroupDialog({ present, onClose }: { present: Group | null; onClose: () => void }): ReactElement {
   const [draft, setDraft] = useState(present === null ? NEW_GROUP : draftOf(present));
+  const [newNodeAddress, setNewNodeAddress] = useState('');
+  const ownAlias = findOwnAlias(draft, useQuery(nodesQuery).data?.items ?? []);
   const wanted = bodyOf(draft);
   const { dialog, patchOf } = useTwoEditors(present, wanted);
   const save = (attempt: Attempt) => {
     const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over?.code === IN_USE };
-    if (present === null) return answerOf(api.POST('/api/v1/redundancy-groups', { params: { query }, body: wanted }));
+    const swap = { query: { ...query, newNodeAddress: newNodeAddress.trim() } };
+    if (present === null)
+      return ownAlias === undefined
+        ? answerOf(api.POST('/api/v1/redundancy-groups', { params: { query }, body: wanted }))
+        : answerOf(api.POST('/api/v1/redundancy-groups/with-address-swap', { params: swap, body: wanted }));
     const { params, body } = patchOf(attempt);
-    return answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params: { ...params, query }, body }));
+    return ownAlias === undefined
+      ? answerOf(api.PATCH('/api/v1/redundancy-groups/{id}', { params: { ...params, query }, body }))
+      : answerOf(
+          api.PATCH('/api/v1/redundancy-groups/{id}/with-address-swap', { params: { ...params, ...swap }, body }),
+        );
   };
-  const isFit = isComplete(draft);
+  const isFit = isComplete(draft) && (ownAlias === undefined || newNodeAddress.trim() !== '');
   const preflight = usePreflight(save, isFit, ({ object }) => <Preflight checks={object?.status.checks ?? []} />);
   const trackOperation = useTrackOperation();
   const change = (part: Partial<GroupDraft>): void => {
@@ -59,6 +71,19 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
         autoFocus
       />
       <MemberFields draft={draft} change={change} />
+      {ownAlias !== undefined && (
+        <TextField
+          label={t.newNodeAddress(ownAlias.nodeName)}
+          help={t.newNodeAddressHelp(ownAlias.address)}
+          value={newNodeAddress}
+          onChange={(text) => {
+            setNewNodeAddress(text);
+            preflight.forget();
+          }}
+          pointer="/newNodeAddress"
+          isRequired
+        />
+      )}
       <MoreSettings>
         <RuleFields draft={draft} change={change} />
         <TextField

@@ -37,6 +37,7 @@ export const NEW_IDENTITY: IdentityDraft = {
   services: '',
   directories: '',
   syncMinutes: '',
+  store: '',
   priority: '100',
   check: NO_CHECK,
   warmUpSeconds: '30',
@@ -62,6 +63,7 @@ export const draftOf = ({ name, spec }: Schemas['RedundancyGroupView']): GroupDr
     services: one.services.join(', '),
     directories: one.directories?.join(', ') ?? '',
     syncMinutes: String(one.syncMinutes ?? ''),
+    store: one.store ?? '',
     priority: String(one.priority),
     check: one.health?.checks[0] === undefined ? NO_CHECK : toCheckDraft(one.health.checks[0]),
     warmUpSeconds: one.health === undefined ? NEW_IDENTITY.warmUpSeconds : String(one.health.warmUpMs / 1000),
@@ -73,6 +75,20 @@ export const draftOf = ({ name, spec }: Schemas['RedundancyGroupView']): GroupDr
 export const isComplete = ({ name, identities }: GroupDraft): boolean =>
   [name, ...identities.flatMap((one) => [one.name, one.nodeId, one.addresses])].every((text) => text.trim() !== '') &&
   identities.every(({ check }) => check === null || isValidCheck(check));
+
+/** Finds an alias that is still an address of its regular node. That node needs a new address. */
+export function findOwnAlias(
+  { identities }: GroupDraft,
+  nodes: readonly Pick<Schemas['NodeView'], 'id' | 'name' | 'spec'>[],
+): { nodeName: string; address: string } | undefined {
+  for (const { nodeId, addresses } of identities) {
+    const aliases = new Set(wordsIn(addresses).map((text) => text.toLowerCase().replace(/\/\d+$/, '')));
+    const node = nodes.find(({ id }) => id === nodeId);
+    const own = node?.spec.addresses.find(({ address }) => aliases.has(address));
+    if (node !== undefined && own !== undefined) return { nodeName: node.name, address: own.address };
+  }
+  return undefined;
+}
 
 function buildHealth({ check, health, warmUpSeconds }: IdentityDraft): Pick<Schemas['IdentityInput'], 'health'> {
   const [saved = null, ...others] = health?.checks ?? [];
@@ -102,6 +118,7 @@ export const bodyOf = ({
       services: wordsIn(one.services),
       ...(one.directories.trim() === '' ? {} : { directories: wordsIn(one.directories) }),
       ...(one.directories.trim() === '' || one.syncMinutes === '' ? {} : { syncMinutes: Number(one.syncMinutes) }),
+      ...(one.store === '' ? {} : { store: one.store }),
       ...(one.priority === '' ? {} : { priority: Number(one.priority) }),
       ...buildHealth(one),
     })),

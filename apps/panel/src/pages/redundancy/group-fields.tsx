@@ -1,12 +1,14 @@
 import { Button, Checkbox } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
+import { storesQuery } from '../../api/hosting.js';
 import { nodesQuery } from '../../api/machines.js';
 import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { CHECK_KINDS } from '../../load-balancing/checks/checks.js';
 import { texts } from '../../texts/index.js';
 import { Choice, Ticks } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { CatalogueTicks } from './catalogue-ticks.js';
 import { type GroupDraft, type IdentityDraft, type IdentityTextField, NEW_IDENTITY } from './group-draft.js';
 
 const t = texts.redundancyGroups;
@@ -34,6 +36,7 @@ function useNodeOptions(chosen: readonly string[]): (readonly [id: string, name:
 
 function IdentityFields({ draft: { identities }, change, identity, place }: IdentityProps): ReactElement {
   const nodes = useNodeOptions([identity.nodeId]);
+  const stores = (useQuery(storesQuery).data?.items ?? []).map(({ name }) => [name, name] as const);
   const set = (part: Partial<IdentityDraft>): void =>
     change({ identities: identities.map((one, at) => (at === place ? { ...one, ...part } : one)) });
   const health = `/spec/identities/${place}/health`;
@@ -61,11 +64,15 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
             {...field('syncMinutes')}
           />
         )}
+        {stores.length > 0 && (
+          <Choice label={t.store} help={t.storeHelp} options={[['', t.noStore], ...stores]} {...field('store')} />
+        )}
         {identities.length > 1 && (
           <TextField label={t.priority} help={t.priorityHelp} type="number" min={0} max={1000} {...field('priority')} />
         )}
       </div>
       <div className="stack below">
+        <CatalogueTicks nodeId={identity.nodeId} value={identity.services} onChange={(services) => set({ services })} />
         {identity.check !== null && (
           <CheckForm
             draft={identity.check}

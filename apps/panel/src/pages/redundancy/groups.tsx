@@ -42,6 +42,7 @@ const columnsWith = (nameOf: (nodeId: string) => string): Column<Schemas['Identi
   { heading: t.runsOn, cell: ({ name }) => <Holder name={name} /> },
   { heading: t.addresses, value: ({ addresses }) => addresses.join(', ') },
   { heading: t.services, value: ({ services }) => services.join(', ') || '–' },
+  { heading: t.store, value: ({ store }) => store ?? '–' },
   { heading: t.priority, value: ({ priority }) => priority },
 ];
 

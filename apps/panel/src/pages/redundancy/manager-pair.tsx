@@ -1,4 +1,4 @@
-import { DescriptionList } from '@patternfly/react-core';
+import { Alert, DescriptionList } from '@patternfly/react-core';
 import { CloneIcon } from '@patternfly/react-icons';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
@@ -39,6 +39,7 @@ const COLUMNS: readonly Column<Schemas['ManagerPairMember']>[] = [
       </>
     ),
   },
+  { heading: t.release, value: ({ version }) => version ?? '–' },
   {
     heading: t.kept,
     isProse: true,
@@ -53,6 +54,9 @@ function PairFacts({ spec, status }: { spec: Schemas['ManagerPairSpec']; status:
       <p>
         <StateLabel state={SHOWN[status.state]} /> {t.states[status.state]}
       </p>
+      {status.differences?.map((text) => (
+        <Alert key={text} isInline variant="warning" component="p" title={text} />
+      ))}
       <DescriptionList isCompact isAutoFit>
         <Fact term={t.primary}>{status.members[0]?.name}</Fact>
         <Fact term={t.quorumIp}>{spec.quorumIp}</Fact>

@@ -8,7 +8,7 @@ import { ActionButton } from '../../ui/action-button.js';
 import { Fact } from '../../ui/fact.js';
 import { StateIcon } from '../../ui/state-label.js';
 import { Ago } from '../../ui/time.js';
-import { LockDialog, MoveDialog, UnlockDialog } from './role-dialogs.js';
+import { LockDialog, MoveDialog, ReleaseDialog, TieDialog } from './role-dialogs.js';
 import { RoleState } from './role-state.js';
 
 type Role = Schemas['WriterRoleView'];
@@ -25,7 +25,11 @@ function notesOn({ reason, unprotectedReasons, candidates, move, fallback, dampe
   return [...new Set(notes)];
 }
 
-function RoleFacts({ role: { holder, epoch, addresses, candidates, lastDrill } }: { role: Role }): ReactElement {
+function RoleFacts({
+  role: { holder, epoch, addresses, candidates, lastDrill, staysWith },
+}: {
+  role: Role;
+}): ReactElement {
   return (
     <DescriptionList isCompact isHorizontal>
       <Fact term={t.holder}>
@@ -40,6 +44,7 @@ function RoleFacts({ role: { holder, epoch, addresses, candidates, lastDrill } }
           </>
         )}
       </Fact>
+      {staysWith !== undefined && <Fact term={t.staysWith}>{staysWith.name}</Fact>}
       <Fact term={t.addresses}>{addresses.join(', ')}</Fact>
       <Fact term={t.candidates}>
         <ul>
@@ -60,10 +65,14 @@ function RoleFacts({ role: { holder, epoch, addresses, candidates, lastDrill } }
   );
 }
 
-/** Shows which node holds a writer role and why, with buttons to hand it over, run a drill or lock it. */
-export function RoleCard({ role }: { role: Role }): ReactElement {
+/** Shows which node holds a writer role and why, with buttons to hand it over, run a drill, lock it or tie it. */
+export function RoleCard({ role, all }: { role: Role; all: readonly Role[] }): ReactElement {
   const [asked, setAsked] = useState<keyof typeof t.actions | null>(null);
   const dialog = { role, onClose: () => setAsked(null) };
+  const anchors = all.filter(({ groupId, staysWith }) => groupId !== role.groupId && staysWith === undefined);
+  const actions: (keyof typeof t.actions)[] = ['handover', 'drill', role.lock === null ? 'lock' : 'unlock'];
+  if (role.staysWith !== undefined) actions.push('untie');
+  else if (anchors.length > 0) actions.push('tie');
   return (
     <Card isCompact component="section" aria-label={role.name} className="wrap">
       <CardTitle component="h2">
@@ -78,7 +87,7 @@ export function RoleCard({ role }: { role: Role }): ReactElement {
         <RoleFacts role={role} />
       </CardBody>
       <CardFooter className="page-actions">
-        {(['handover', 'drill', role.lock === null ? 'lock' : 'unlock'] as const).map((what, place) => (
+        {actions.map((what, place) => (
           <ActionButton
             key={place}
             scope="cluster:write"
@@ -93,7 +102,8 @@ export function RoleCard({ role }: { role: Role }): ReactElement {
       </CardFooter>
       {(asked === 'handover' || asked === 'drill') && <MoveDialog what={asked} {...dialog} />}
       {asked === 'lock' && <LockDialog {...dialog} />}
-      {asked === 'unlock' && <UnlockDialog {...dialog} />}
+      {asked === 'tie' && <TieDialog anchors={anchors} {...dialog} />}
+      {(asked === 'unlock' || asked === 'untie') && <ReleaseDialog what={asked} {...dialog} />}
     </Card>
   );
 }

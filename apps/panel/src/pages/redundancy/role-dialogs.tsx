@@ -88,14 +88,56 @@ export function LockDialog({ role, onClose }: RoleDialogProps): ReactElement {
   );
 }
 
-export function UnlockDialog({ role: { id, name }, onClose }: RoleDialogProps): ReactElement {
+export function TieDialog({
+  role,
+  anchors,
+  onClose,
+}: RoleDialogProps & { anchors: readonly RoleDialogProps['role'][] }): ReactElement {
+  const [staysWithId, setStaysWithId] = useState(
+    (anchors.find(({ kind }) => kind === 'store') ?? anchors[0])?.id ?? '',
+  );
+  const trackOperation = useTrackOperation();
+  const params = { path: { id: role.id } };
+  return (
+    <FormDialog
+      size="small"
+      title={`${t.actions.tie} ${role.name}`}
+      about={t.tieWhy}
+      submit={t.actions.tie}
+      send={() => answerOf(api.POST('/api/v1/writer-roles/{id}/tie', { params, body: { staysWithId } }))}
+      onDone={({ operation }) => trackOperation(operation)}
+      onClose={onClose}
+    >
+      <Choice
+        label={t.staysWith}
+        value={staysWithId}
+        options={anchors.map(({ id, name }) => [id, name] as const)}
+        onChange={setStaysWithId}
+        pointer="/staysWithId"
+      />
+    </FormDialog>
+  );
+}
+
+/** Removes a lock or a tie. */
+export function ReleaseDialog({
+  what,
+  role: { id, name },
+  onClose,
+}: RoleDialogProps & { what: 'unlock' | 'untie' }): ReactElement {
   const trackOperation = useTrackOperation();
   return (
     <ConfirmDialog
-      title={`${t.actions.unlock} ${name}`}
-      about={t.unlockWhy}
-      submit={t.actions.unlock}
-      send={() => answerOf(api.POST('/api/v1/writer-roles/{id}/unlock', { params: { path: { id } } }))}
+      title={`${t.actions[what]} ${name}`}
+      about={what === 'unlock' ? t.unlockWhy : t.untieWhy}
+      submit={t.actions[what]}
+      send={() =>
+        answerOf(
+          api.POST(what === 'unlock' ? '/api/v1/writer-roles/{id}/unlock' : '/api/v1/writer-roles/{id}/untie', {
+            params: { path: { id } },
+          }),
+        )
+      }
       onDone={({ operation }) => trackOperation(operation)}
       onClose={onClose}
     />

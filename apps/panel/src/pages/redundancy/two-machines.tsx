@@ -9,8 +9,9 @@ import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { Fact } from '../../ui/fact.js';
 import { FenceDialog, type FenceProps } from './fence-dialog.js';
+import { TieBreaker } from './tie-breaker.js';
 
-type Redundancy = Pick<Schemas['RedundancyView'], 'status' | 'revision'>;
+type Redundancy = Pick<Schemas['RedundancyView'], 'spec' | 'status' | 'revision'>;
 const t = texts.twoMachines;
 
 function Fence(props: FenceProps): ReactElement {
@@ -89,10 +90,10 @@ function LastVoter({ voters }: Pick<Redundancy['status'], 'voters'>): ReactEleme
 }
 
 /**
- * Shows the two ways in which a voter can continue without a majority: fence devices, and an admin's confirmation that
- * the other nodes are off.
+ * Shows the ways in which a voter can continue without a majority: fence devices, the tie-breaker, and an admin's
+ * confirmation that the other nodes are off.
  */
-export function TwoMachines({ status, revision }: Redundancy): ReactElement {
+export function TwoMachines({ spec, status, revision }: Redundancy): ReactElement {
   const { hasQuorum, voters, withoutWitness, fenceDevices } = status;
   const nodes = withoutWitness.length > 0 ? voters : fenceDevices;
   return (
@@ -117,6 +118,7 @@ export function TwoMachines({ status, revision }: Redundancy): ReactElement {
               device={fenceDevices.find(({ nodeId }) => nodeId === node.nodeId)}
             />
           ))}
+          {withoutWitness.length > 0 && <TieBreaker spec={spec} revision={revision} />}
         </DescriptionList>
       )}
     </>

@@ -157,6 +157,18 @@ export function Failover({ settings }: { settings: Schemas['DirectorSettingsView
           isDisabled={needs !== null || change.isPending}
           onChange={(_event, isEnabled) => change.mutate({ failover: { isEnabled } })}
         />
+        {isOn &&
+          (['usesVirtualMac', 'checksRouter'] as const).map((name) => (
+            <div key={name} className="below">
+              <Switch
+                id={`failover-${name}`}
+                label={t[name]}
+                isChecked={settings.spec.failover?.[name] ?? false}
+                isDisabled={needs !== null || change.isPending}
+                onChange={(_event, value) => change.mutate({ failover: { [name]: value } })}
+              />
+            </div>
+          ))}
         {change.error !== null && <ProblemCard error={change.error} />}
         {isOn && (
           <Loaded query={failover}>

@@ -18,7 +18,7 @@ const t = texts.storage;
 const GIB = 1024 ** 3;
 
 export interface AskedStore {
-  readonly what: 'grow' | 'default' | 'replicate' | 'unreplicate' | 'move' | 'stay' | 'return' | 'remove';
+  readonly what: 'grow' | 'quotas' | 'default' | 'replicate' | 'unreplicate' | 'move' | 'stay' | 'return' | 'remove';
   readonly store: Schemas['StoreView'];
 }
 
@@ -26,6 +26,7 @@ export interface AskedStore {
 export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClose: () => void }): ReactElement {
   const { id, name, spec } = asked.store;
   const [sizeGib, setSizeGib] = useState(String(Math.ceil((spec.sizeBytes ?? 0) / GIB)));
+  const [quotaPath, setQuotaPath] = useState(spec.quotaPath ?? spec.path ?? '');
   const sizeBytes = bytesIn(sizeGib);
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
@@ -63,6 +64,25 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
             onChange={setSizeGib}
             pointer="/spec/sizeBytes"
             isRequired
+            autoFocus
+          />
+        </ConfirmDialog>
+      );
+    case 'quotas':
+      return (
+        <ConfirmDialog
+          {...common}
+          title={t.quotas.editTitle(name)}
+          about={t.quotas.about}
+          submit={t.save}
+          send={patch({ quotaPath: quotaPath.trim() || null })}
+        >
+          <TextField
+            label={t.quotas.path}
+            help={t.quotas.pathHelp}
+            value={quotaPath}
+            onChange={setQuotaPath}
+            pointer="/spec/quotaPath"
             autoFocus
           />
         </ConfirmDialog>

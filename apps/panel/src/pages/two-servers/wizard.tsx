@@ -7,6 +7,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { LinesField } from '../../ui/dialogs/lines-field.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { TieBreakerFields } from '../redundancy/tie-breaker.js';
 import { Tick } from '../rolling/run-options.js';
 import { Remarks, Steps } from './steps.js';
 
@@ -24,6 +25,27 @@ interface WizardProps {
 
 const startRun = (body: Request, dryRun: boolean): Promise<Run> =>
   answerOf(api.POST('/api/v1/high-availability', { params: { query: { dryRun } }, body }));
+
+function TieBreakerChoice({
+  request,
+  onChange,
+}: {
+  request: Request;
+  onChange: (next: Request) => void;
+}): ReactElement {
+  const { tieBreaker, ...others } = request;
+  const choose = (next: Schemas['TieBreakerSpec']): void => onChange({ ...others, tieBreaker: next });
+  return (
+    <>
+      <Tick
+        label={t.tieBreaker}
+        isChecked={tieBreaker !== undefined}
+        onChange={(is) => (is ? choose({ routerAddress: '', acceptsSplitBrain: false }) : onChange(others))}
+      />
+      {tieBreaker !== undefined && <TieBreakerFields pointer="/tieBreaker" value={tieBreaker} onChange={choose} />}
+    </>
+  );
+}
 
 function HostFields(props: {
   requirements: WizardProps['requirements'];
@@ -44,6 +66,7 @@ function HostFields(props: {
     <>
       {hasNewHost && <LinesField {...bind('joinKey')} help={t.joinKeyHelp} />}
       {!isReplacement && <LinesField {...bind('witnessKey')} help={t.witnessKeyHelp} />}
+      {!isReplacement && <TieBreakerChoice request={request} onChange={onChange} />}
       {addressesNeeded.map((purpose, index) => (
         <TextField
           key={purpose}
@@ -81,6 +104,7 @@ export function Wizard({ title, requirements, replacesNodeId, onDone, onClose }:
         title={title}
         about={t.hostsWhy}
         submit={t.check}
+        isFit={request.tieBreaker?.acceptsSplitBrain !== false}
         send={() => startRun(request, true)}
         onDone={setPlan}
         onClose={onClose}

@@ -24,7 +24,7 @@ export const clustering = {
       [device, isPrivate ? 'private' : 'public'].filter((part) => part !== null).join(', '),
     storage: 'Storage',
     space: (free: string, total: string, path: string) => `${free} of ${total} free in ${path}`,
-    storageHelp: 'All nodes share this storage. Make sure that it has enough free space before you continue.',
+    storageHelp: 'This disk holds the manager’s backups, and any store that you create as an image on this host.',
     complete: 'Complete',
     save: 'Save',
     saved: 'The setup was saved.',

@@ -82,6 +82,16 @@ export const hosting = {
     servers: 'NFS server addresses',
     serversHelp: 'Comma-separated. If one address does not respond, the next is tried.',
     exportPath: 'Export path',
+    quotas: {
+      title: 'Quotas',
+      off: 'Not set by the cluster',
+      edit: 'Set up quotas',
+      editTitle: (name: string) => `Quotas on ${name}`,
+      about:
+        'The quota of each site replaces the limits of its user on the NFS server. The server must run rpc.rquotad and allow it to set quotas.',
+      path: 'Quota path',
+      pathHelp: 'The store’s directory on the NFS server itself. Leave it empty to stop setting quotas.',
+    },
     fsid: 'Fixed fsid',
     noFsid: 'Enter only the number, such as 7.',
     fsidHelp: 'The number after fsid= in the export, if it has one. Nodes then refuse to use any other file system.',

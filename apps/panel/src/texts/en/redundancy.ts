@@ -45,6 +45,23 @@ export const redundancy = {
     minutes: (count: number) => (count < 60 ? `${count} minutes` : count === 60 ? '1 hour' : `${count / 60} hours`),
     reason: 'Reason',
   },
+  tieBreaker: {
+    title: 'Tie-breaker',
+    off: 'Off',
+    router: (address: string) => `Router ${address}`,
+    set: 'Set',
+    remove: 'Turn off',
+    about:
+      'When the nodes lose each other on every path, the node that still reaches the router takes over, after the outage tolerance plus about 80 seconds. A holder that is cut off stops its roles and resets itself by its watchdog.',
+    riskTitle: 'One failure looks the same as a dead node',
+    risk: 'If both nodes reach the router but not each other, for example because of a wrong firewall rule or VLAN, both will write (split brain). The writes of one node are then lost. A direct cable between the nodes makes this less likely.',
+    witness:
+      'A router answers both nodes, but a witness votes for only one. Any small third host removes this risk, and fails over within seconds.',
+    address: 'Address of the router',
+    addressHelp: 'It must answer the pings of both nodes, and must not run on either of them.',
+    accept: 'I accept the risk of a split brain',
+    removeWhy: 'Without a witness or a fence device, failover then waits for your confirmation.',
+  },
   twoMachines: {
     title: 'There is no witness',
     fenceOf: (node: string) => `Fence device of ${node}`,
@@ -54,7 +71,8 @@ export const redundancy = {
     setWhy: 'The other voter uses this device to power off this node before it takes over.',
     testWhy: 'The other voter logs in to the device and reads the power state. Nothing is powered off.',
     tested: (node: string) => `The device responded and reports that ${node} is on.`,
-    removeWhy: 'Without a witness or a fence device, failover from this node waits for your confirmation.',
+    removeWhy:
+      'Without a witness, a fence device or the tie-breaker, failover from this node waits for your confirmation.',
     kind: 'Type',
     kinds: {
       redfish: 'Management controller (Redfish)',
@@ -97,7 +115,11 @@ export const redundancy = {
     damped: (until: string) => `The role has moved too often. It will not fail back automatically before ${until}.`,
     lastDrill: 'Last drill',
     passed: 'The role moved to a standby and back.',
-    actions: { handover: 'Hand over', drill: 'Drill', lock: 'Lock', unlock: 'Unlock' },
+    actions: { handover: 'Hand over', drill: 'Drill', lock: 'Lock', unlock: 'Unlock', tie: 'Tie', untie: 'Untie' },
+    staysWith: 'Stays with',
+    tieWhy:
+      'The role moves to the node that holds the other role, now and whenever that role moves. Each move interrupts its clients. If the role cannot run there, it runs on another node until it can.',
+    untieWhy: 'The role moves independently again. With automatic fallback, it returns to its regular node.',
     to: 'Target node',
     passes: 'The pre-check has passed',
     lockWhy: 'The role moves to this node and stays there. It will not fail over, even if the node fails.',
@@ -186,6 +208,7 @@ export const redundancy = {
     deciders: {
       voters: 'Voters',
       directors: 'Directors',
+      'tie-breaker': 'One voter, by the tie-breaker',
       'casting-vote': 'One voter, by its casting vote',
       fence: 'One voter, after fencing the other',
       confirmation: 'Confirmation by an admin',
@@ -216,6 +239,7 @@ export const redundancy = {
     memberStates: { active: 'Active', ready: 'Ready', 'not-ready': 'Not ready', silent: 'Not reporting' },
     node: 'Node',
     now: 'State',
+    release: 'Release',
     kept: 'Databases kept for review',
     toRole: 'Hand over or fail back the manager',
     setUp: 'Set up a pair',
@@ -260,14 +284,22 @@ export const redundancy = {
     lostNode: 'A removed node',
     runsOn: 'Runs on',
     addresses: 'Alias addresses',
-    addressesHelp: 'Unused addresses that clients will connect to. They move with the identity on failover.',
+    addressesHelp: 'The addresses that clients connect to: unused ones, or the current address of the regular node.',
+    newNodeAddress: (node: string) => `New address of ${node}`,
+    newNodeAddressHelp: (alias: string) =>
+      `${alias} becomes an alias, so the node needs an unused address in the same network. If the node cannot reach the manager with it, the change is rolled back. Afterwards, enter the new address in the node's own network configuration too.`,
     services: 'Services',
     servicesHelp: 'Names from the nodes’ service catalogues.',
+    catalogueOf: (node: string) => `Catalogue of ${node}`,
+    catalogueHelp: 'Select the services in the order in which they must start.',
     directories: 'Directories',
     directoriesHelp:
       'Directory names from the nodes’ catalogues. The holder’s files overwrite those on the other nodes.',
     syncMinutes: 'Copy every (minutes)',
     syncMinutesHelp: 'The default is 15 minutes.',
+    store: 'Store',
+    noStore: 'No store',
+    storeHelp: 'Shared storage for the data of the services. The nodes mount it under /srv/stores.',
     copies: {
       title: (identity: string) => `Data of ${identity}`,
       node: 'Node',

@@ -19,6 +19,20 @@ export const services = {
     title: 'Load balancing',
     about: 'A virtual service is one address and port, served by several real servers.',
     add: 'Add service',
+    balancing: {
+      stopped: 'All balancing is stopped. No director forwards any traffic.',
+      stop: {
+        action: 'Stop balancing',
+        title: 'Stop all balancing?',
+        about: 'Every service is taken off the directors at once, including those of sites. Open connections end.',
+        word: 'stop',
+      },
+      start: {
+        action: 'Start balancing',
+        title: 'Start balancing?',
+        about: 'All enabled services return to the directors.',
+      },
+    },
     key: 'Address',
     scheduler: 'Scheduler',
     servers: 'Real servers',

@@ -60,6 +60,8 @@ export const settings = {
       'If a director fails, another takes over its virtual IPs in less than a second, even while the manager is down. This needs two ' +
       'directors on one network, over which they sync their connections. Turning it on moves the virtual IPs once.',
     isOn: 'Fail over virtual IPs between directors',
+    usesVirtualMac: 'Use a virtual MAC for IPv4 (the switch or hypervisor must allow it)',
+    checksRouter: 'Check that the router follows a failover',
     addresses: 'Virtual IPs',
     more: (count: number) => `and ${count} more`,
     director: 'Director',

@@ -15,6 +15,7 @@ export const twoServers = {
     witnessKey: 'Join key of a witness (recommended)',
     witnessKeyHelp:
       'With a small third host, failover needs no person. Install the agent there and run: directorate-agent setup',
+    tieBreaker: 'I have no witness: use the router as a tie-breaker',
     address: (purpose: string): string => `Free address for ${purpose}`,
     storeDevice: 'Empty device for the copy of the store',
     name: 'Name of the new node',

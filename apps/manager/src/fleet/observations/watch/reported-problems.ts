@@ -1,7 +1,7 @@
 import type { MachineReport } from '#libs/contracts';
 
 type Describe = (
-  report: Pick<MachineReport, 'restartsNeeded' | 'resources'>,
+  report: Pick<MachineReport, 'restartsNeeded' | 'resources' | 'failover'>,
   node: string,
 ) => { message: string; hint: string } | null;
 
@@ -32,8 +32,19 @@ const describeBonds: Describe = ({ resources }, node) => {
       };
 };
 
+const describeUndelivered: Describe = ({ failover }, node) => {
+  const [first] = failover?.undelivered ?? [];
+  return first === undefined
+    ? null
+    : {
+        message: `${node} holds ${first.address}, but the router ${first.router} does not deliver its packets there.`,
+        hint: 'Clear the address from the ARP or neighbour cache of the router. If it ignores gratuitous ARP, turn on the virtual MAC.',
+      };
+};
+
 /** The warnings that follow from a node's report alone. */
 export const REPORTED_PROBLEMS = [
   { code: 'restart-needed', describe: describeRestarts },
   { code: 'bond-degraded', describe: describeBonds },
+  { code: 'router-check', describe: describeUndelivered },
 ] as const;

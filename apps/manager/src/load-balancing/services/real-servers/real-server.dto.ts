@@ -134,7 +134,7 @@ export class RealServerSpec extends RealServerSettings {
   @Matches(/^[0-9A-HJKMNP-TV-Z]{26}$/, { message: 'must be the id of a node' })
   nodeId?: string | null;
 
-  /** Defaults to the node's first address in the service's address family. */
+  /** Defaults to the node's private address with `two-nic`, and otherwise to its first address of the service's family. */
   @ApiPropertyOptional({ example: '10.77.0.21' })
   @Optional()
   @IsAddress()

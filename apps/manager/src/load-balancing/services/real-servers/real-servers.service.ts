@@ -73,7 +73,7 @@ export class RealServersService {
       work: async (tx) => {
         const service = await this.services.lock(tx, serviceId, { kind: 'any' });
         const present = await this.services.serversOf([serviceId], tx);
-        const [server] = await this.rows.make(tx, rowsOwner(service), [input], () => '');
+        const [server] = await this.rows.make(tx, rowsOwner(service), [input], () => '', present);
         if (server === undefined) throw new Error('The validated real server was not created');
         server.id = id ?? server.id;
         if (present.some((other) => formatEndpoint(other) === formatEndpoint(server))) throw exists(server);
@@ -103,7 +103,7 @@ export class RealServersService {
         const present = await this.services.serversOf([serviceId], tx);
         const before = { realServers: present.map(auditedServer) };
         const at = (index: number): string => `/realServers/${index}`;
-        const wanted = await this.rows.make(tx, rowsOwner(service), input.realServers, at);
+        const wanted = await this.rows.make(tx, rowsOwner(service), input.realServers, at, present);
         assertSound(toIpvsService(service, wanted), service);
         await this.settings.assertServable(tx, service, wanted);
         const isAsked = (index: number): boolean => input.realServers[index]?.spec.checkPath !== undefined;

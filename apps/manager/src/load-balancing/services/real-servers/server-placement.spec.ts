@@ -44,3 +44,21 @@ describe(placeServer.name, () => {
     expect(place(spec)).toMatchObject({ pointer });
   });
 });
+
+describe('a node with a private address', () => {
+  const machines = [{ ...node, addresses: ['192.0.2.21', '10.0.0.21', 'fd00::21'], privateAddress: '10.0.0.21' }];
+
+  it.each([
+    ['gets its requests there', {}, http, '10.0.0.21'],
+    ['keeps its first address for masquerading', { usualMethod: 'masquerading' }, http, '192.0.2.21'],
+    [
+      'keeps the address that the service already uses',
+      { present: [{ nodeId: NODE, address: '192.0.2.21', port: 80 }] },
+      http,
+      '192.0.2.21',
+    ],
+    ['gets an address of the service’s family', {}, { ...http, address: 'fd00::80' }, 'fd00::21'],
+  ] as const)('%s', (_name, more, key, address) => {
+    expect(placeServer({ nodeId: NODE }, key, { ...context, machines, ...more }, '/spec')).toMatchObject({ address });
+  });
+});

@@ -1,4 +1,4 @@
-import { type VirtualServiceKey, canonicalAddress, familyOf } from '#libs/domain';
+import { type ForwardingMethod, type VirtualServiceKey, canonicalAddress, familyOf } from '#libs/domain';
 import type { FieldFault } from '#libs/errors';
 import { familyOfKey } from '#libs/ipvs';
 import type { KnownMachine } from '../../../fleet/machines/machine-directory.js';
@@ -8,6 +8,10 @@ import type { RealServerSpec } from './real-server.dto.js';
 export interface PlacementContext {
   readonly machines: readonly KnownMachine[];
   readonly virtualIps: ReadonlySet<string>;
+  /** The forwarding method of a server that names none. */
+  readonly usualMethod?: ForwardingMethod | undefined;
+  /** The servers that the service already has. */
+  readonly present?: readonly PlacedServer[];
 }
 
 export interface PlacedServer {
@@ -26,7 +30,7 @@ const fault = (pointer: string, message: string, hint?: string): FieldFault => (
 export function placeServer(
   spec: RealServerSpec,
   key: VirtualServiceKey,
-  { machines, virtualIps }: PlacementContext,
+  { machines, virtualIps, usualMethod, present = [] }: PlacementContext,
   at: string,
 ): PlacedServer | FieldFault {
   const port = spec.port ?? (key.kind === 'address' ? key.port : 0);
@@ -35,7 +39,18 @@ export function placeServer(
   if (named !== null && node === undefined) return fault(`${at}/nodeId`, 'is not a node of this cluster');
   if (spec.address === undefined) {
     if (node === undefined) return fault(`${at}/address`, 'is required unless nodeId is given');
-    const own = node.addresses.find((address) => familyOf(address) === familyOfKey(key) && !virtualIps.has(address));
+    const usable = node.addresses.filter(
+      (address) => familyOf(address) === familyOfKey(key) && !virtualIps.has(address),
+    );
+    // A masqueraded server replies through the virtual IP, which follows a failover only in the virtual IP's network.
+    const isMasqueraded = (spec.forwardingMethod ?? usualMethod) === 'masquerading';
+    const defaults = [
+      ...usable.filter((address) => address === node.privateAddress && !isMasqueraded),
+      ...usable.slice(0, 1),
+    ];
+    // A repeated request must find the server that it created before the private network was used.
+    const own =
+      defaults.find((address) => present.some((one) => one.address === address && one.port === port)) ?? defaults[0];
     if (own === undefined) return fault(`${at}/nodeId`, `${node.name} has no ${familyOfKey(key)} address`);
     return { nodeId: node.id, address: own, port };
   }

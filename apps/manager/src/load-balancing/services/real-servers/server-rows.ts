@@ -82,15 +82,16 @@ export class ServerRows {
     service: RowsOwner,
     inputs: readonly CreateRealServer[],
     at: (index: number) => string,
+    present: readonly RealServerEntity[] = [],
   ): Promise<RealServerEntity[]> {
     if (inputs.length === 0) return [];
     const virtualIps = new Set((await readAddresses(tx, 'virtual-ip')).map(({ address }) => address));
-    const context = { machines: await this.machines.list(tx), virtualIps };
+    const { forwardingMethod } = await this.policies.followed(tx, service.policyId);
+    const usual = forwardingMethod ?? undefined;
+    const context = { machines: await this.machines.list(tx), virtualIps, usualMethod: usual, present };
     const placed = inputs.map(({ spec }, index) => placeServer(spec, service.key, context, `${at(index)}/spec`));
     const faults = placed.filter(isFault);
     if (faults.length > 0) throw invalidInput(faults);
-    const { forwardingMethod } = await this.policies.followed(tx, service.policyId);
-    const usual = forwardingMethod ?? undefined;
     const now = this.clock.now();
     return inputs.flatMap(({ spec, tags }, index) => {
       const place = placed[index];

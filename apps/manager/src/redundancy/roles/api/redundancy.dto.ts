@@ -1,7 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsBoolean, IsIn, IsObject, ValidateNested } from 'class-validator';
+import { Equals, IsBoolean, IsIn, IsObject, ValidateNested } from 'class-validator';
 import { HEARTBEAT_KINDS } from '#libs/contracts';
+import { IsAddress } from '../../../load-balancing/addresses/is-address.js';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { Nullable, Optional } from '../../../platform/http/bodies/text.js';
 import { Between, IsReason } from './fields.js';
@@ -25,6 +26,19 @@ export class DrillSchedule {
   hourUtc!: number;
 }
 
+/** Lets the one of two voters that still reaches a router take over. It is not used while there is a witness. */
+export class TieBreakerSpec {
+  /** A router that answers the pings of both voters. */
+  @ApiProperty({ type: 'string', example: '192.0.2.1' })
+  @IsAddress()
+  routerAddress!: string;
+
+  /** Must be true. If both voters reach the router but not each other, both write, and the writes of one are lost. */
+  @ApiProperty({ type: 'boolean' })
+  @Equals(true, { message: 'must be true: if both nodes reach the router but not each other, both will write' })
+  acceptsSplitBrain!: boolean;
+}
+
 export class RedundancySpecPatch {
   /**
    * The failover timeout: the longest time for which clients should be without service after a holder fails. With a
@@ -41,6 +55,14 @@ export class RedundancySpecPatch {
   @ValidateNested()
   @Type(() => DrillSchedule)
   drill?: DrillSchedule | null;
+
+  /** Null turns the tie-breaker off. */
+  @ApiPropertyOptional({ type: TieBreakerSpec, nullable: true })
+  @Nullable()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => TieBreakerSpec)
+  tieBreaker?: TieBreakerSpec | null;
 }
 
 export class PatchRedundancy {
@@ -71,6 +93,10 @@ export class RedundancySpecView {
 
   @ApiProperty({ type: DrillSchedule, nullable: true })
   drill!: DrillSchedule | null;
+
+  /** Absent while the tie-breaker is off. */
+  @ApiPropertyOptional({ type: TieBreakerSpec })
+  tieBreaker?: TieBreakerSpec;
 }
 
 /**

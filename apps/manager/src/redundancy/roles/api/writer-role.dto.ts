@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import {
   FALLBACKS,
   LONE_GROUNDS,
@@ -35,6 +35,12 @@ export class LockRole {
 
   @IsReason()
   reason!: string;
+}
+
+export class TieRole {
+  /** The role to stay with, such as that of a replicated store. */
+  @IsId()
+  staysWithId!: string;
 }
 
 export class RoleSwitchesQuery extends PageQuery {
@@ -83,6 +89,12 @@ export class RoleMoveView extends RoleNodeView {
   /** Null in a dry run. */
   @ApiProperty({ type: 'string', nullable: true })
   operationId!: string | null;
+}
+
+export class RoleTieView {
+  roleId!: string;
+
+  name!: string;
 }
 
 export class RoleDrillView {
@@ -156,6 +168,10 @@ export class WriterRoleView {
 
   @ApiProperty({ type: RoleDrillView, nullable: true })
   lastDrill!: RoleDrillView | null;
+
+  /** The role that this one follows from node to node. Absent unless the role is tied. */
+  @ApiPropertyOptional({ type: RoleTieView })
+  staysWith?: RoleTieView;
 }
 
 /** A failover report: how a writer role, or a group of shared virtual IPs, moved to a node. */
@@ -193,9 +209,9 @@ export class RoleSwitchView {
   orderedBy!: string | null;
 
   /**
-   * Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Three
-   * values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), or
-   * after an admin's `confirmation`. `unknown` means that the decision was not recorded.
+   * Who decided the move. `voters` means a majority of the voters, and `directors` means the directors, by VRRP. Four
+   * values mean that one voter decided alone: by its `casting-vote`, after powering the other voter off (`fence`), by
+   * the `tie-breaker`, or after an admin's `confirmation`. `unknown` means that the decision was not recorded.
    */
   @ApiProperty({ enum: ['voters', 'directors', ...LONE_GROUNDS, 'unknown'] })
   decidedBy!: 'voters' | 'directors' | LoneGround | 'unknown';

@@ -71,14 +71,24 @@ export function chooseSuccessor(
 }
 
 /** Describes the expected effect of a role's move, for a dry run. */
-export function forecastOf({ name, move, expectedGapMs, fallback, candidates }: WriterRoleView): string | null {
+export function forecastOf({
+  name,
+  move,
+  expectedGapMs,
+  fallback,
+  candidates,
+  staysWith,
+}: WriterRoleView): string | null {
   if (move === null) return null;
   const gap =
     expectedGapMs === null ? 'while its services stop and start (not measured yet)' : `for about ${expectedGapMs} ms`;
   const regular = candidates.find(({ rank }) => rank === 'regular');
   const returns = !move.isDrill && fallback === 'automatic' && regular !== undefined && regular.nodeId !== move.nodeId;
+  const afterwards = returns ? [`It returns to ${regular.name} automatically unless you lock it.`] : [];
   return [
     `${name} moves to ${move.name}${move.isDrill ? ' and back. Each time it' : '. It'} is unreachable ${gap}, and open connections end.`,
-    ...(returns ? [`It returns to ${regular.name} automatically unless you lock it.`] : []),
+    ...(staysWith === undefined
+      ? afterwards
+      : [`It is tied to ${staysWith.name}, and rejoins that role unless you lock it.`]),
   ].join(' ');
 }

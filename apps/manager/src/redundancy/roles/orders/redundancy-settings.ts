@@ -51,8 +51,18 @@ export class RedundancySettings {
     const frame = { actor, ...terms, action: 'redundancy.update', title: 'Change the redundancy settings' };
     return this.changeOf(frame, ({ revision, spec }) => {
       assertMatches(precondition, revision);
-      const { outageToleranceSeconds = spec.outageToleranceSeconds, drill = spec.drill } = input.spec;
-      return { spec: { outageToleranceSeconds, drill: drill && { weekday: drill.weekday, hourUtc: drill.hourUtc } } };
+      const {
+        outageToleranceSeconds = spec.outageToleranceSeconds,
+        drill = spec.drill,
+        tieBreaker = spec.tieBreaker,
+      } = input.spec;
+      return {
+        spec: {
+          outageToleranceSeconds,
+          drill: drill && { weekday: drill.weekday, hourUtc: drill.hourUtc },
+          ...(tieBreaker && { tieBreaker: { routerAddress: tieBreaker.routerAddress, acceptsSplitBrain: true } }),
+        },
+      };
     });
   }
 

@@ -20,9 +20,11 @@ export interface Orders {
   readonly lock: RoleLockView | null;
   readonly move: Move | null;
   readonly lastDrill: RoleDrillView | null;
+  /** The role that this one is tied to. It may have been removed since. */
+  readonly staysWithId: string | null;
 }
 
-export const NO_ORDERS: Orders = { lock: null, move: null, lastDrill: null };
+export const NO_ORDERS: Orders = { lock: null, move: null, lastDrill: null, staysWithId: null };
 
 /**
  * Returns the order if it has not expired, and null otherwise. An expired order may still be in the database for a
@@ -35,14 +37,19 @@ export const inForce = <T extends { readonly until: string }>(order: T | null, n
 export async function readOrders(tx: EntityManager): Promise<Map<string, Orders>> {
   const rows = await preparedRows<Orders & { id: string }>(
     tx,
-    'SELECT role_id AS id, lock, move, last_drill AS "lastDrill" FROM writer_role_order',
+    'SELECT role_id AS id, lock, move, last_drill AS "lastDrill", stays_with_id AS "staysWithId" FROM writer_role_order',
   );
   return new Map(rows.map(({ id, ...orders }) => [id, orders]));
 }
 
-export async function writeOrders(tx: EntityManager, roleId: string, { lock, move, lastDrill }: Orders): Promise<void> {
+export async function writeOrders(
+  tx: EntityManager,
+  roleId: string,
+  { lock, move, lastDrill, staysWithId }: Orders,
+): Promise<void> {
   await tx.query('DELETE FROM writer_role_order WHERE role_id = $1', [roleId]);
-  if (lock === null && move === null && lastDrill === null) return;
-  const sql = 'INSERT INTO writer_role_order (role_id, lock, move, last_drill) VALUES ($1, $2, $3, $4)';
-  await tx.query(sql, [roleId, lock, move, lastDrill]);
+  if (lock === null && move === null && lastDrill === null && staysWithId === null) return;
+  const sql =
+    'INSERT INTO writer_role_order (role_id, lock, move, last_drill, stays_with_id) VALUES ($1, $2, $3, $4, $5)';
+  await tx.query(sql, [roleId, lock, move, lastDrill, staysWithId]);
 }

@@ -51,10 +51,12 @@ export function sectionOf(
     const candidates = definition.candidates.flatMap(candidateOf);
     if (candidates.length === 0) return [];
     const may = (nodeId: string): boolean => candidates.some(({ machineId }) => machineId === nodeId);
-    const { lock, move } = orders.get(definition.id) ?? NO_ORDERS;
+    const { lock, move, staysWithId } = orders.get(definition.id) ?? NO_ORDERS;
+    const anchor = definitions.find(({ id }) => id === staysWithId);
     return [
       {
         ...definition,
+        ...(anchor && { staysWith: { roleId: anchor.id, name: anchor.name } }),
         candidates,
         leaseSeconds: leaseSecondsOf(spec.outageToleranceSeconds),
         lock: lock !== null && may(lock.nodeId) ? { machineId: lock.nodeId, until: lock.until } : null,

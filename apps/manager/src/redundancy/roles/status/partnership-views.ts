@@ -7,6 +7,7 @@ import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 const GROUNDS: Readonly<Record<LoneGround, string>> = {
   'casting-vote': 'by its casting vote',
   fence: 'because a fence device reported the other voter as off',
+  'tie-breaker': 'because it reached the router while the other voter was silent',
   confirmation: 'because an admin confirmed that the other voters are off',
 };
 
@@ -27,7 +28,11 @@ export function continuesWithout(snapshot: RolesSnapshot, nodeId: string): boole
   const loneId = snapshot.voterIds.find((id) => groundOf(snapshot, id) !== undefined);
   if (loneId !== undefined) return loneId !== nodeId;
   const { hasQuorum = false, partnership } = reportIn(snapshot, partnerOf(snapshot, nodeId) ?? '')?.arbiter ?? {};
-  return hasQuorum && partnership !== undefined && (partnership.hasCastingVote || partnership.fenceTrouble === null);
+  return (
+    hasQuorum &&
+    partnership !== undefined &&
+    (partnership.hasCastingVote || partnership.fenceTrouble === null || partnership.tieBreaker?.trouble === null)
+  );
 }
 
 export const loneTexts = (snapshot: RolesSnapshot): string[] =>
@@ -45,15 +50,45 @@ export function withoutWitness(snapshot: RolesSnapshot): string[] {
     if (!continuesWithout(snapshot, id)) {
       return `If ${name} dies, all roles stop until you confirm that it is off: here, or with "directorate-agent vote-alone" on ${partner}.`;
     }
-    const isCasting = reportIn(snapshot, partnerId)?.arbiter?.partnership?.hasCastingVote === true;
+    const said = reportIn(snapshot, partnerId)?.arbiter?.partnership;
+    const isCasting = said?.hasCastingVote === true;
+    if (!isCasting && said?.fenceTrouble !== null)
+      return `If ${name} stops responding, ${partner} takes over by the tie-breaker, provided that it reaches the router.`;
     return `If ${name} stops responding, ${partner} ${isCasting ? 'continues automatically' : 'powers it off and takes over'}.`;
   });
   return [
-    'Two nodes cannot distinguish a dead partner from a cut cable. Virtual IPs fail over automatically; roles need a fence device or your confirmation.',
+    'Two nodes cannot distinguish a dead partner from a cut cable. Virtual IPs fail over automatically; roles need a fence device, the tie-breaker or your confirmation.',
     ...fates,
     ...slowFenceTexts(snapshot),
+    ...tieBreakerWarnings(snapshot),
     'Add any third node with etcd-server: it becomes the witness and removes these limits.',
   ];
+}
+
+function tieBreakerWarnings(snapshot: RolesSnapshot): string[] {
+  const { tieBreaker } = snapshot.settings.spec;
+  if (tieBreaker === undefined) return [];
+  return [
+    `Warning: if both nodes reach the router ${tieBreaker.routerAddress} but not each other, both will write, and the writes of one are lost.`,
+    ...snapshot.voterIds
+      .filter((id) => reportIn(snapshot, id)?.arbiter?.partnership?.tieBreaker?.hasWatchdog === false)
+      .map(
+        (id) =>
+          `${nodeIn(snapshot, id).name} has no watchdog. If it is cut off, it stops its roles, but does not reset itself. Load the kernel module softdog there.`,
+      ),
+  ];
+}
+
+/** Says why a tie-breaker that is configured would not work. A missing voter is reported separately. */
+export function tieBreakerTroubles(snapshot: RolesSnapshot): string[] {
+  const isWhole = snapshot.voterIds.every((id) => reportIn(snapshot, id)?.arbiter?.hasQuorum === true);
+  const { spec, disabled } = snapshot.settings;
+  if (spec.tieBreaker === undefined || disabled !== null || !lacksWitness(snapshot) || !isWhole) return [];
+  return snapshot.voterIds.flatMap((id) => {
+    const { trouble = 'Its agent has not applied the setting, or is too old.' } =
+      reportIn(snapshot, id)?.arbiter?.partnership?.tieBreaker ?? {};
+    return trouble === null ? [] : `${nodeIn(snapshot, id).name} cannot use the tie-breaker. ${trouble}`;
+  });
 }
 
 const slowFenceTexts = (snapshot: RolesSnapshot): string[] =>

@@ -1,5 +1,5 @@
 import { canonicalAddress } from '#libs/domain';
-import { failoverSeconds } from '#libs/redundancy';
+import { failoverSeconds, tieBreakerSeconds } from '#libs/redundancy';
 import type { RedundancyView, RoleAddressNodeView, RoleAddressView } from '../api/redundancy.dto.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce } from '../record/orders.js';
@@ -32,7 +32,7 @@ export function redundancyView(snapshot: RolesSnapshot, balancing: Balancing, ob
     ]),
   ];
   const leaseSeconds = leaseSecondsOf(spec.outageToleranceSeconds);
-  const { usual, worst } = failoverSeconds(leaseSeconds, lacksWitness(snapshot));
+  const { usual, worst } = estimateFailover(snapshot, leaseSeconds);
   const clusterVersion = etcdClusterVersion(snapshot);
   const status = {
     isAvailable: reasons.length === 0,
@@ -49,6 +49,14 @@ export function redundancyView(snapshot: RolesSnapshot, balancing: Balancing, ob
     resources: resourceViews(snapshot, roles, balancing),
   };
   return { id, revision, createdAt, updatedAt, spec, status };
+}
+
+function estimateFailover(snapshot: RolesSnapshot, leaseSeconds: number): { usual: number; worst: number } {
+  const { spec, fenceDevices } = snapshot.settings;
+  const ordinary = failoverSeconds(leaseSeconds, lacksWitness(snapshot));
+  if (spec.tieBreaker === undefined || !lacksWitness(snapshot)) return ordinary;
+  const { usual, worst } = tieBreakerSeconds(leaseSeconds);
+  return { usual: snapshot.voterIds.every((id) => id in fenceDevices) ? ordinary.usual : usual, worst };
 }
 
 function addressViews(snapshot: RolesSnapshot, role: WriterRoleView): RoleAddressView[] {

@@ -24,14 +24,21 @@ export function roleSteps(
 }
 
 function changeSteps(was: WriterRole | undefined, is: WriterRole): PlannedStep[] {
-  const { name, candidates, lock, handover, leaseSeconds } = is;
+  const { name, candidates, lock, handover, leaseSeconds, staysWith } = is;
   if (was === undefined) {
     return [step(`add the role ${name}`, `one of ${candidates.map((one) => one.name).join(', ')} holds it`)];
   }
   const nameOf = (id: string): string => candidates.find(({ machineId }) => machineId === id)?.name ?? id;
   const steps: PlannedStep[] = [];
-  if (!isDeepStrictEqual({ ...was, lock, handover, leaseSeconds }, is)) {
+  if (!isDeepStrictEqual({ ...was, lock, handover, leaseSeconds, staysWith }, { ...is, staysWith })) {
     steps.push(step(`change the role ${name}`, 'its settings have changed'));
+  }
+  if (was.staysWith?.roleId !== staysWith?.roleId) {
+    steps.push(
+      staysWith === undefined
+        ? step(`untie ${name}`, 'it no longer follows another role')
+        : step(`tie ${name} to ${staysWith.name}`, 'it moves to the holder of that role'),
+    );
   }
   if (was.leaseSeconds !== leaseSeconds) {
     steps.push(step(`set the lease of ${name} to ${leaseSeconds} s`, 'the outage tolerance has changed'));

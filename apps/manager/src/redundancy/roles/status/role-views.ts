@@ -122,6 +122,7 @@ function baseViewOf(snapshot: RolesSnapshot, role: WriterRole): BaseRoleView {
     dampedUntil: roleReport?.dampedUntil ?? null,
     expectedGapMs: snapshot.usualGapsMs.get(id) ?? null,
     lastDrill,
+    ...(role.staysWith && { staysWith: role.staysWith }),
   };
 }
 

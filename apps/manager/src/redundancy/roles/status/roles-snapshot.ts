@@ -17,7 +17,7 @@ export interface RolesSnapshot {
   readonly voterIds: readonly string[];
   readonly machines: ReadonlyMap<
     string,
-    Pick<ViewedMachine, 'name' | 'isInMaintenance' | 'sections'> & Partial<Pick<ViewedMachine, 'roles'>>
+    Pick<ViewedMachine, 'name' | 'isInMaintenance' | 'sections'> & Partial<Pick<ViewedMachine, 'roles' | 'messages'>>
   >;
   readonly observations: ReadonlyMap<string, Observation | null>;
 }

@@ -2,7 +2,7 @@ import { VOTERS_NEEDED } from '#libs/contracts';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { VoterView } from '../api/redundancy.dto.js';
 import { etcdVersionOf } from './etcd-versions.js';
-import { fenceTexts, lacksWitness, loneTexts } from './partnership-views.js';
+import { fenceTexts, lacksWitness, loneTexts, tieBreakerTroubles } from './partnership-views.js';
 import { nodeIn, reportIn, type RolesSnapshot, sentence } from './roles-snapshot.js';
 
 export const hasQuorum = (snapshot: RolesSnapshot): boolean =>
@@ -41,5 +41,6 @@ export function voterTroubles(snapshot: RolesSnapshot): string[] {
     ...voterViews(snapshot).flatMap(({ reason }) => reason ?? []),
     ...loneTexts(snapshot),
     ...fenceTexts(snapshot),
+    ...tieBreakerTroubles(snapshot),
   ];
 }

@@ -82,10 +82,14 @@ function unserved({ id, name, state, reason, holder, since }: WriterRoleView, no
 
 /**
  * Returns the id of the role's regular node if a failure has moved the role to another node. The nodes of a store, a
- * database service or the mail service are equals, and moving the role back would only cause another outage.
+ * database service or the mail service are equals, and moving the role back would only cause another outage. A tied role
+ * has no node of its own.
  */
-function failedRegular(snapshot: RolesSnapshot, { id, kind, holder, candidates, lock }: WriterRoleView): string | null {
-  if (kind === 'store' || kind === 'database' || kind === 'mail') return null;
+function failedRegular(
+  snapshot: RolesSnapshot,
+  { id, kind, holder, candidates, lock, staysWith }: WriterRoleView,
+): string | null {
+  if (kind === 'store' || kind === 'database' || kind === 'mail' || staysWith !== undefined) return null;
   const regular = candidates.find(({ rank }) => rank === 'regular');
   if (holder === null || regular === undefined || holder.nodeId === regular.nodeId) return null;
   const roleReport = roleReportIn(snapshot, holder.nodeId, id);

@@ -36,9 +36,10 @@ function foreseeRoles(cluster: ClusterFacts, nodeId: string, pendingIds: readonl
     const toId = fates.find(({ roleId }) => roleId === role.id)?.toMachineId;
     const successor = role.candidates.find(({ machineId }) => machineId === toId);
     if (successor === undefined) return [];
+    const isFree = role.staysWith === undefined;
     const isHandedBack =
-      successor.rank === 'standby' && isStandbyNeeded(cluster, role, successor.machineId, pendingIds);
-    const fallsBack = role.fallback === 'automatic' && role.candidates[0]?.machineId === nodeId;
+      isFree && successor.rank === 'standby' && isStandbyNeeded(cluster, role, successor.machineId, pendingIds);
+    const fallsBack = isFree && role.fallback === 'automatic' && role.candidates[0]?.machineId === nodeId;
     const about = { kind: 'writer-role', id: role.id, name: role.name } as const;
     return [
       { ...about, to: successor.name, toId: successor.machineId, returns: isHandedBack || fallsBack, isHandedBack },

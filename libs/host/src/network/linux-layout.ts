@@ -1,0 +1,70 @@
+import { readFile } from 'node:fs/promises';
+import { type Layout, parseLayout } from '#libs/net';
+import type { CommandRunner } from '../command/command-runner.js';
+import { deviceIndexOf } from './own-devices.js';
+
+/**
+ * Rolls a network change back if the agent has died or hangs. Its arguments are the seconds to wait, the file of the
+ * pending change, that file's name during a rollback, and the commands for ip(8). A confirmation renames the same file,
+ * so only one of the two can succeed.
+ */
+export const ROLLBACK_SCRIPT = `# Written by directorate-agent; what is changed here is overwritten.
+left=$1
+while [ "$left" -gt 0 ]; do
+  [ -e "$2" ] || exit 0
+  sleep 1
+  left=$((left - 1))
+done
+mv "$2" "$3" || exit 0
+ip -force -batch "$4"
+rm -f "$3"
+`;
+
+/** Where network managers record, by device index, that they configure a device. */
+const MANAGERS = [
+  { name: 'systemd-networkd', directory: '/run/systemd/netif/links', mark: /^NETWORK_FILE=/m },
+  { name: 'NetworkManager', directory: '/run/NetworkManager/devices', mark: /^managed=true/m },
+];
+
+/** Reads and changes the host's own links, addresses and routes. */
+export class LinuxLayout {
+  constructor(private readonly commands: CommandRunner) {}
+
+  async observe(isClusterAddress: (device: string, address: string) => boolean): Promise<Layout> {
+    const read = async (...args: string[]): Promise<string> =>
+      (await this.commands.run({ program: 'ip', args })).stdout;
+    const readRoutes = (family: string): Promise<string> => read(family, '-o', 'route', 'show', 'table', 'all');
+    const [addresses, routes4, routes6] = await Promise.all([
+      read('-d', '-j', 'addr', 'show'),
+      readRoutes('-4'),
+      readRoutes('-6'),
+    ]);
+    return parseLayout({ addresses, routes4, routes6 }, isClusterAddress);
+  }
+
+  /** Stops and rejects at the first step that fails. */
+  async apply(steps: readonly string[]): Promise<void> {
+    // Without the option, loading the module creates a bond0. If the module is missing, the first step says so.
+    if (steps.some((step) => step.includes(' type bond ')))
+      await this.commands.run({ program: 'modprobe', args: ['bonding', 'max_bonds=0'] }).catch(() => undefined);
+    await this.commands.run({ program: 'ip', args: ['-batch', '-'], stdin: `${steps.join('\n')}\n` });
+  }
+
+  /** Runs all steps, because those that undo something that never happened may fail. */
+  async undo(steps: readonly string[]): Promise<void> {
+    await this.commands.run({
+      program: 'ip',
+      args: ['-force', '-batch', '-'],
+      stdin: `${steps.join('\n')}\n`,
+      expectedExitCodes: [0, 1, 255],
+    });
+  }
+
+  /** Names the program that keeps configuring a device, or returns null. */
+  async findManagerOf(device: string): Promise<string | null> {
+    for (const { name, directory, mark } of MANAGERS) {
+      if (mark.test(await readFile(`${directory}/${deviceIndexOf(device)}`, 'utf8').catch(() => ''))) return name;
+    }
+    return null;
+  }
+}
