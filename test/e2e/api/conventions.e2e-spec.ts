@@ -29,6 +29,7 @@ const DATABASE_SERVICE = '01J9Z3N8Q4W7Y2T5R6V0X1B3DB';
 const MAIL_SERVICE = '01J9Z3N8Q4W7Y2T5R6V0X1B3MA';
 const GROUP = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
 const NOBODY = '01J9Z3N8Q4W7Y2T5R6V0X1B3C9';
+const SWAP_QUERY = '?newNodeAddress=10.77.0.12';
 const STALE = { 'if-match': '"999999"' };
 
 let stores: Stores;
@@ -41,10 +42,11 @@ let guarded: Record<string, readonly [path: string, body?: object]>;
 
 const has = (route: Route, name: string): boolean => route.parameters?.some((one) => one.name === name) ?? false;
 const nameOf = ({ method, path }: Route): string => `${method.toUpperCase()} ${path.replace('/api/v1', '')}`;
-/** Fills the path with ids that do not exist. */
+/** Fills the path with ids that do not exist, and adds the query that a route requires. */
 const anywhere = ({ path }: Route): string =>
   path
     .replace('/api/v1', '')
+    .replace(/with-address-swap$/, `$&${SWAP_QUERY}`)
     .replaceAll(/\{number\}/g, '1')
     .replaceAll(/\{name\}/g, 'nobody')
     .replaceAll(/\{\w+\}/g, NOBODY);
@@ -236,6 +238,10 @@ beforeAll(async () => {
     'DELETE /manager/certificate': ['/manager/certificate'],
     'PATCH /user-sources': ['/user-sources', { spec: { ldap: { timeoutSeconds: 3 } } }],
     'PATCH /redundancy-groups/{id}': [`/redundancy-groups/${GROUP}`, { tags: ['a'] }],
+    'PATCH /redundancy-groups/{id}/with-address-swap': [
+      `/redundancy-groups/${GROUP}/with-address-swap${SWAP_QUERY}`,
+      { tags: ['a'] },
+    ],
     'DELETE /redundancy-groups/{id}': [`/redundancy-groups/${GROUP}`],
     'PATCH /certificate-authorities/{id}': [`/certificate-authorities/${authority}`, { tags: ['a'] }],
     'DELETE /certificate-authorities/{id}': [`/certificate-authorities/${authority}`],
@@ -333,7 +339,7 @@ describe('every route that changes an object', () => {
     for (const route of routes.filter((one) => has(one, 'If-Match') && has(one, 'dryRun'))) {
       const name = nameOf(route);
       const [path, body] = guarded[name] ?? [''];
-      const test = admin.call(route.method, `${path}?dryRun=true`, { 'if-match': '*' });
+      const test = admin.call(route.method, path, { 'if-match': '*' }).query({ dryRun: true });
       const answer = await (body === undefined ? test : test.send(body));
       // Some requests are refused for their own reasons: the address is in use, or the node is balancing.
       expect([name, [200, 204, 409].includes(answer.status)]).toEqual([name, true]);

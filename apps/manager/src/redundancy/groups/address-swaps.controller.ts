@@ -6,7 +6,7 @@ import { Operates } from '../../changes/operates.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
-import { IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
+import { assertMatches, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Changes, Creates } from '../../platform/http/openapi.js';
 import type { AddressSwap } from './address-swap.js';
@@ -61,7 +61,7 @@ export class AddressSwapsController {
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<object>> {
-    await this.groups.get(id);
+    assertMatches(precondition, (await this.groups.get(id)).revision);
     const swap = await this.swaps.find(input.spec?.identities ?? [], newNodeAddress);
     const result = await this.swaps.apply(swap, this.groups.modification(actor, id, input, precondition, terms));
     return this.answers.respond(reply, result, { ...this.describe(swap), waitSeconds });
