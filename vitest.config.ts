@@ -37,7 +37,7 @@ export default defineConfig({
           // The default on two CPUs is one worker, which would often wait for timers.
           maxWorkers: Math.max(2, availableParallelism() - 1),
           include: ['{apps,libs,lab,bench,test}/**/*.spec.ts', 'scripts/**/*.spec.mjs'],
-          exclude: ['**/node_modules/**', '**/*.system.spec.ts', 'test/packages/**'],
+          exclude: ['**/node_modules/**', '**/*.system.spec.{ts,mjs}', 'test/packages/**'],
         },
       },
       {
@@ -51,7 +51,7 @@ export default defineConfig({
           hookTimeout: 120_000,
           // These specs mostly wait for real programs, so more workers than CPUs pay off.
           maxWorkers: 3,
-          include: ['{apps,libs,lab,bench,test}/**/*.system.spec.ts'],
+          include: ['{apps,libs,lab,bench,test}/**/*.system.spec.ts', 'scripts/**/*.system.spec.mjs'],
         },
       },
       {

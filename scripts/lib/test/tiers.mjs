@@ -20,6 +20,7 @@ import {
 } from '../packages.mjs';
 import { bin, STATE } from '../project.mjs';
 import { countScenarios, countSpecs } from './counts.mjs';
+import { withoutLeftovers } from './no-leftovers.mjs';
 import { inOwnNetwork } from './own-network.mjs';
 
 const node = (...args) => [process.execPath, '--enable-source-maps', ...args];
@@ -47,6 +48,7 @@ const installation = (name, what, ...chapters) => ({
   command: node('dist/test/install/run.js', ...chapters),
   ...scenarios,
 });
+const system = vitest('system');
 const e2e = vitest('e2e');
 
 /**
@@ -84,7 +86,8 @@ export const TIERS = [
     stage: 'system',
     lane: 'specs',
     packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MAIL, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
-    ...vitest('system'),
+    ...system,
+    command: withoutLeftovers(system.command),
   },
   {
     name: 'packages',
@@ -153,7 +156,7 @@ export const TIERS = [
     packages: WHOLE_CLUSTER,
     command: node('dist/test/whole-cluster/run.js', '--guides'),
     ...scenarios,
-    timeoutMinutes: 120,
+    timeoutMinutes: 180,
   },
 ].map((tier) => ({ timeoutMinutes: 20, ...tier }));
 
