@@ -112,7 +112,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const partnership = new PartnershipPart({
     voter: arbiter.voter,
     fences,
-    watchdog: new Watchdog(context.watchdogPath, log),
+    watchdog: new Watchdog(context.watchdogPath, log, context.host.modules),
     ping: (address) => ping(context.dialer, address).catch(() => false),
     ownAddresses: context.ownAddresses,
     leaseId: () => roles.leaseId(),

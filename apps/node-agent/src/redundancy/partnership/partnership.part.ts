@@ -34,6 +34,7 @@ export class PartnershipPart implements MachinePart {
     this.document = document;
     fences.configure(section?.fence ?? null);
     void fences.testIfDue();
+    if (section?.routerAddress !== undefined) void this.options.watchdog.provide();
     if (document === null || section === undefined || writerRoles === undefined) {
       this.partnership?.configure(null);
       this.partnership = null;
@@ -68,7 +69,7 @@ export class PartnershipPart implements MachinePart {
     const tieBreaker =
       this.document?.sections?.partnership?.routerAddress === undefined
         ? undefined
-        : { trouble: this.partnership.findTieBreakerTrouble(), hasWatchdog: this.options.watchdog.exists() };
+        : { trouble: this.partnership.findTieBreakerTrouble(), hasWatchdog: this.options.watchdog.isAvailable() };
     return {
       partnership: { hasCastingVote: this.partnership.hasCastingVote(), fenceTrouble, slowFenceSeconds, tieBreaker },
     };

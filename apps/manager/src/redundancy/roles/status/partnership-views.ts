@@ -74,7 +74,7 @@ function tieBreakerWarnings(snapshot: RolesSnapshot): string[] {
       .filter((id) => reportIn(snapshot, id)?.arbiter?.partnership?.tieBreaker?.hasWatchdog === false)
       .map(
         (id) =>
-          `${nodeIn(snapshot, id).name} has no watchdog. If it is cut off, it stops its roles, but does not reset itself. Load the kernel module softdog there.`,
+          `${nodeIn(snapshot, id).name} has no watchdog that its agent can use. If it is cut off, it stops its roles, but does not reset itself. Check that it has the kernel module softdog, and that no other program uses the watchdog.`,
       ),
   ];
 }
