@@ -217,6 +217,10 @@ describe('two servers', { timeout: 600_000 }, () => {
     await expectPairOf(second, fresh);
   });
 
+  it('accept the original command while the second server is the active one', async () => {
+    expect(await enable(`${ADDRESSES} --dry-run`)).toContain('is not copied to server-1');
+  });
+
   it('get a replacement for a dead witness', async () => {
     const fresh = await servers.add('witness-2', '10.77.0.14');
     const replace = `ha replace witness ${fresh.joinKey} --accept-warnings`;

@@ -94,7 +94,10 @@ export class HaPlanner {
     if (member !== undefined && joinKey !== undefined && lost?.roles.join() === 'witness')
       return [member, await this.examine(facts, joinKey, name, ['witness'])];
     const roles = listSharedRoles(facts, first.id, first.id);
-    const second = joinKey === undefined ? member : this.examine(facts, joinKey, name, roles, lost?.id);
+    // After a failover, the key of the original command belongs to the server that is now the active one.
+    const isRepeated =
+      member !== undefined && lost === null && joinKey !== undefined && readNodeId(joinKey) === first.id;
+    const second = joinKey === undefined || isRepeated ? member : this.examine(facts, joinKey, name, roles, lost?.id);
     if (second === undefined || (lost !== null && joinKey === undefined))
       throw invalidInput([
         { pointer: '/joinKey', message: 'is missing', hint: 'Run "directorate-setup --standby" on the new server.' },
@@ -112,8 +115,7 @@ export class HaPlanner {
     roles: readonly MachineRole[],
     replacedId?: string,
   ): Promise<ExaminedHost> {
-    // The key of a member only names that node, so a request can be repeated after the key has expired.
-    const member = findNode(facts, parseJoinKey(joinKey, new Date(0)).nodeId);
+    const member = findNode(facts, readNodeId(joinKey));
     if (member !== undefined) return { ...member, checks: [], joinKey: null };
     const key = parseJoinKey(joinKey, facts.now);
     const { check, node, refusal } = await this.examiner.reach(key, null);
@@ -142,6 +144,9 @@ export class HaPlanner {
     }
   }
 }
+
+/** The key of a member only names that node, so a request can be repeated after the key has expired. */
+const readNodeId = (joinKey: string): string => parseJoinKey(joinKey, new Date(0)).nodeId;
 
 const readRouterAddress = ({ tieBreaker }: StartHaRun): string | null =>
   tieBreaker === undefined ? null : canonicalAddress(tieBreaker.routerAddress);

@@ -75,7 +75,7 @@ export class HaWatch extends BackgroundLoop {
       return this.attempt(run, step, verdict.action);
     }
     const { waitsFor: detail, progress } = verdict;
-    // The time for retries counts only refusals that follow each other.
+    // Only consecutive refusals count towards the time limit for retries.
     const waiting = step.refused === undefined ? { detail } : { detail, refused: undefined };
     return progress === undefined || progress === step.progress
       ? waiting
