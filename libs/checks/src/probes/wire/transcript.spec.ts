@@ -40,6 +40,10 @@ describe(excerpt.name, () => {
     expect(excerpt('  one\ntwo  ')).toBe('one ⏎ two');
     expect(excerpt('x'.repeat(500))).toHaveLength(121);
   });
+
+  it('leaves out binary data that follows a line of text', () => {
+    expect(excerpt('SSH-2.0-mod_sftp\r\n\0\0\u0004')).toBe('SSH-2.0-mod_sftp…');
+  });
 });
 
 describe(mismatch.name, () => {

@@ -11,7 +11,10 @@ export function printable(text: string): string {
 
 /** Shortens text to one line of at most `limit` characters, for use in a reason. */
 export function excerpt(text: string, limit = 120): string {
-  const line = printable(text.trim()).replaceAll('\n', ' ⏎ ');
+  // An SSH server, for example, sends binary data right after its greeting.
+  const binaryAt = text.indexOf('\n\0');
+  const shown = binaryAt > 0 ? `${text.slice(0, binaryAt).trim()}${CUT}` : text.trim();
+  const line = printable(shown).replaceAll('\n', ' ⏎ ');
   return line.length > limit ? `${line.slice(0, limit)}${CUT}` : line;
 }
 
