@@ -68,6 +68,8 @@ describe(linkDown.name, () => {
     expect(linkDown(link('down', 7), false)?.message).toBe(
       'The SMS link provider is down: the password was refused. 7 messages are waiting for it.',
     );
+    const silent = Object.assign(link('down', 2), { reason: 'no answer' });
+    expect(linkDown(silent, false)?.message).toContain('no answer. 2 messages');
   });
 });
 

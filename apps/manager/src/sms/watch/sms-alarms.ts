@@ -62,7 +62,8 @@ export function spoolAtRisk({ id, name, outageWarning }: SmsStatusView['gateways
 /** Returns an alarm if a link is down or degraded. `hasOther` says whether another link is working. */
 export function linkDown({ id, name, state, reason, queued }: SmsLinkStatusView, hasOther: boolean): NewAlarm | null {
   if (state !== 'down' && state !== 'degraded') return null;
-  const waiting = queued === 0 ? '' : ` ${queued} messages are waiting for it.`;
+  const fullStop = reason.endsWith('.') ? '' : '.';
+  const waiting = queued === 0 ? '' : `${fullStop} ${queued} messages are waiting for it.`;
   return {
     code: 'sms-link',
     severity: state === 'down' && !hasOther ? 'error' : 'warning',
