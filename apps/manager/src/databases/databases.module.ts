@@ -11,6 +11,7 @@ import { SiteSnapshots } from '../hosting/documents/site-snapshots.js';
 import { HostingModule } from '../hosting/hosting.module.js';
 import { siteObjectsController } from '../hosting/site-objects/site-objects.js';
 import { SiteObjectsModule } from '../hosting/site-objects/site-objects.module.js';
+import { RedisModule } from '../platform/redis/redis.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
@@ -57,6 +58,7 @@ import { WordpressInstallations } from './wordpress/wordpress.service.js';
     ArbiterModule,
     RoleSourcesModule,
     TypeOrmModule.forFeature([DatabaseServiceEntity]),
+    RedisModule,
   ],
   controllers: [
     kindController(databaseServiceApi, DatabaseServices),

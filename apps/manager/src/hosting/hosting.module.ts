@@ -16,6 +16,7 @@ import { LoadBalancingModule } from '../load-balancing/services/load-balancing.m
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
+import { RedisModule } from '../platform/redis/redis.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { readServedCronJobs } from './cron/cron-job.js';
 import { CronModule } from './cron/cron.module.js';
@@ -93,6 +94,7 @@ import { StorageWatch } from './watch/storage-watch.js';
     LoadBalancingModule,
     CronModule,
     TypeOrmModule.forFeature([StoreEntity, SiteEntity, MailRelayEntity]),
+    RedisModule,
     KindsModule,
   ],
   controllers: [

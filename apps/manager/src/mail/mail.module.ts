@@ -11,6 +11,7 @@ import { MailServiceEntity } from '../hosting/mail-record/mail-service.entity.js
 import { siteObjectsController } from '../hosting/site-objects/site-objects.js';
 import { SiteObjectsModule } from '../hosting/site-objects/site-objects.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
+import { RedisModule } from '../platform/redis/redis.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
@@ -48,6 +49,7 @@ import { MailStatuses } from './objects/mail-statuses.js';
     RoleSourcesModule,
     SecretsModule,
     TypeOrmModule.forFeature([MailServiceEntity]),
+    RedisModule,
   ],
   controllers: [
     kindController(mailServiceApi, MailServices),

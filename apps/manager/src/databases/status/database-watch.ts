@@ -2,11 +2,12 @@ import { Injectable } from '@nestjs/common';
 import { type ReportingNode, Reports } from '../../hosting/reports.js';
 import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
 import { describeMissingBackup } from '../../hosting/watch/storage-alarms.js';
-import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { type DatabaseMeasure, DatabaseMeasures } from './database-measures.js';
@@ -20,7 +21,7 @@ const NEARLY_FULL = 0.9;
 
 /** Keeps the alarms about database services and quotas up to date. A standby that is not ready has the role's alarm. */
 @Injectable()
-export class DatabaseWatch extends BackgroundLoop {
+export class DatabaseWatch extends ReportWatch {
   /** The services that had no writer at the last check. A start or a failover is usually over by the next one. */
   private unservedIds = new Set<string>();
 
@@ -30,14 +31,16 @@ export class DatabaseWatch extends BackgroundLoop {
     private readonly clock: Clock,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    queue: RedisWatchdog,
   ) {
-    super(INTERVAL_MS, FIRST_AFTER_MS);
+    super(queue, INTERVAL_MS, FIRST_AFTER_MS);
   }
 
   async work(): Promise<void> {
     const { services, databases } = await this.measures.read();
-    const settled = services.filter(({ service, writer }) => writer !== null || this.unservedIds.has(service.id));
-    this.unservedIds = new Set(services.filter(({ writer }) => writer === null).map(({ service }) => service.id));
+    const known = services.filter(({ isHolderSilent }) => isHolderSilent !== true);
+    const settled = known.filter(({ service, writer }) => writer !== null || this.unservedIds.has(service.id));
+    this.unservedIds = new Set(known.filter(({ writer }) => writer === null).map(({ service }) => service.id));
     const unsettledIds = services.filter((one) => !settled.includes(one)).map(({ service }) => service.id);
     await this.keepRaised('database-service', settled.flatMap(toServiceAlarm), unsettledIds);
     const unmeasuredIds = databases.filter(({ sizeBytes }) => sizeBytes === null).map(({ siteId }) => siteId);

@@ -16,6 +16,8 @@ export interface ServiceCondition {
   readonly nodes: readonly string[];
   /** Null if no node serves it. */
   readonly writer: { readonly node: ReportingNode; readonly server: ObservedDatabaseServer } | null;
+  /** A node that sends no reports still holds the role, so it may be serving. That node has an alarm of its own. */
+  readonly isHolderSilent?: boolean;
   /** The size in bytes of each database, by name. */
   readonly sizes: ReadonlyMap<string, number>;
 }
@@ -68,7 +70,8 @@ export function judgeService(service: DatabaseServiceEntity, all: readonly Repor
   const silentHolder = members.find(
     ({ node }) => node.report === null && members.some(({ role }) => role?.holderId === node.id),
   );
-  if (silentHolder !== undefined) return { ...common, state: 'unknown', reason: silentHolder.node.silence };
+  if (silentHolder !== undefined)
+    return { ...common, isHolderSilent: true, state: 'unknown', reason: silentHolder.node.silence };
   const isStarting = members.some(({ node, server, role }) =>
     service.spec.address === null
       ? node.report !== null && server?.state !== 'failed'

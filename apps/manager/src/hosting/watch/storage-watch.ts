@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { OBSERVATION_TTL_SECONDS } from '#libs/contracts';
 import type { Alarm, NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
-import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
+import { SETTLING_MS } from '../../fleet/observations/watch/settling.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import { type ReportingNode, Reports } from '../reports.js';
 import { SiteEntity } from '../sites/site.entity.js';
 import { SiteHistory } from '../sites/site-history.js';
@@ -28,11 +29,6 @@ import {
 import { raiseOrUpdateAlarm } from './raise-or-update-alarm.js';
 
 const INTERVAL_MS = 10_000;
-/**
- * How long a newly started manager waits before it raises or clears alarms. Until then, nodes may simply not have
- * reported yet.
- */
-const SETTLING_MS = (OBSERVATION_TTL_SECONDS + 2) * 1000;
 const CODES = ['store-state', 'store-full', 'store-backup', 'store-replica', 'site-quota', 'site-state'] as const;
 type Code = (typeof CODES)[number];
 
@@ -43,7 +39,7 @@ interface Seen {
 
 /** Checks stores and quotas, records their usage history, and raises alarms before they are full. */
 @Injectable()
-export class StorageWatch extends BackgroundLoop {
+export class StorageWatch extends ReportWatch {
   /**
    * The stores whose replica was behind at the last check. A replica also falls behind briefly at each handover, so an
    * alarm needs two consecutive checks.
@@ -62,8 +58,9 @@ export class StorageWatch extends BackgroundLoop {
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    queue: RedisWatchdog,
   ) {
-    super(INTERVAL_MS, SETTLING_MS);
+    super(queue, INTERVAL_MS, SETTLING_MS);
   }
 
   async work(): Promise<void> {

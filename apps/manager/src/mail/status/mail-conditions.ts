@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { ObservedWriterRole } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../hosting/combine-conditions.js';
 import { type MailServiceEntity, readMailService } from '../../hosting/mail-record/mail-service.entity.js';
@@ -11,6 +12,8 @@ export interface MailCondition extends ServerCondition {
   readonly nodes: readonly ReportingNode[];
   /** Null if no node serves mail. */
   readonly holder: ReportingNode | null;
+  /** A node that sends no reports still holds the role, so it may be serving. That node has an alarm of its own. */
+  readonly isHolderSilent?: boolean;
   readonly queuedCount: number | null;
 }
 
@@ -47,7 +50,7 @@ export const noMailService = (): DomainError =>
 
 export function judgeMailService(service: MailServiceEntity, all: readonly ReportingNode[]): MailCondition {
   const nodes = all.filter(({ roles }) => roles.includes('mail'));
-  const roleOn = ({ report }: ReportingNode): { readonly epoch: number; readonly state: string } | undefined =>
+  const roleOn = ({ report }: ReportingNode): ObservedWriterRole | undefined =>
     report?.writerRoles?.find(({ id }) => id === service.id);
   // For a few seconds after a failover, the last report of the previous holder is still recent.
   const [holder = null] = nodes
@@ -60,7 +63,12 @@ export function judgeMailService(service: MailServiceEntity, all: readonly Repor
   if (holder !== null)
     return { ...common, state: troubles.length === 0 ? 'up' : 'degraded', reason: troubles.join(' ') };
   if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
-  if (nodes.every(({ report }) => report === null)) return { ...common, state: 'unknown', reason: troubles.join(' ') };
+  // The mail servers of a holder whose agent is silent keep running until its lease ends.
+  const isHolderSilent = nodes.some(
+    ({ id, report }) => report === null && nodes.some((other) => roleOn(other)?.holderId === id),
+  );
+  if (isHolderSilent || nodes.every(({ report }) => report === null))
+    return { ...common, isHolderSilent, state: 'unknown', reason: troubles.join(' ') };
   return { ...common, state: 'down', reason: ['No node serves mail.', ...troubles].join(' ') };
 }
 

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
-import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { type MailCondition, MailConditions } from './mail-conditions.js';
@@ -14,7 +15,7 @@ const CODE = 'mail-service';
 
 /** Keeps an alarm raised while no node serves mail, or its queue is long. An unready standby has the role's alarm. */
 @Injectable()
-export class MailServiceWatch extends BackgroundLoop {
+export class MailServiceWatch extends ReportWatch {
   /** A failover is usually over by the next check. */
   private wasUnserved = false;
 
@@ -22,13 +23,15 @@ export class MailServiceWatch extends BackgroundLoop {
     private readonly conditions: MailConditions,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    queue: RedisWatchdog,
   ) {
-    super(INTERVAL_MS, FIRST_AFTER_MS);
+    super(queue, INTERVAL_MS, FIRST_AFTER_MS);
   }
 
   async work(): Promise<void> {
     const { alarms, transactor, wasUnserved } = this;
     const condition = await this.conditions.read();
+    if (condition?.isHolderSilent === true) return;
     this.wasUnserved = condition?.holder === null;
     if (this.wasUnserved && !wasUnserved) return;
     const alarm = condition && toAlarm(condition);

@@ -26,6 +26,11 @@ export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplic
 
   protected abstract work(): Promise<unknown>;
 
+  /** No run starts while this is true. */
+  protected isPaused(): boolean {
+    return false;
+  }
+
   onApplicationBootstrap(): void {
     const start = (): void => {
       this.begin();
@@ -49,7 +54,7 @@ export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplic
   }
 
   private begin(): void {
-    if (this.isStopping) return;
+    if (this.isStopping || this.isPaused()) return;
     this.running ??= this.run().finally(() => {
       this.running = null;
     });

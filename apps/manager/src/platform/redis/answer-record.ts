@@ -5,11 +5,13 @@ export const PAUSE_MS = 5000;
 export class AnswerRecord {
   private firstAt: number | null = null;
   private lastAt: number | null = null;
+  private resumedAt = -Infinity;
 
   constructor(private readonly beganAt: number) {}
 
   note(now: number): void {
     if (this.lastAt === null || now - this.lastAt > PAUSE_MS) this.firstAt = now;
+    if (this.lastAt !== null && now - this.lastAt > PAUSE_MS) this.resumedAt = now;
     this.lastAt = now;
   }
 
@@ -17,6 +19,10 @@ export class AnswerRecord {
   answersForMs(now: number): number | null {
     if (this.firstAt === null || this.silentForMs(now) > PAUSE_MS) return null;
     return now - this.firstAt;
+  }
+
+  wasSilentWithin(ms: number, now: number): boolean {
+    return this.silentForMs(now) > PAUSE_MS || now - this.resumedAt < ms;
   }
 
   silentForMs(now: number): number {

@@ -40,7 +40,7 @@ export class RedisWatchdog implements OnApplicationBootstrap, OnApplicationShutd
   private pending: Promise<PingResult> | undefined;
   private newestSlowId = -1;
   private goodPings = 0;
-  private readonly answers = new AnswerRecord(Date.now());
+  private readonly answers = new AnswerRecord(performance.now());
 
   constructor(
     connections: RedisConnections,
@@ -54,12 +54,16 @@ export class RedisWatchdog implements OnApplicationBootstrap, OnApplicationShutd
 
   /** For how long Redis has been replying; null if it is not replying or has never replied. */
   get answersForMs(): number | null {
-    return this.answers.answersForMs(Date.now());
+    return this.answers.answersForMs(performance.now());
   }
 
   /** The time since the last reply from Redis. */
   get silentForMs(): number {
-    return this.answers.silentForMs(Date.now());
+    return this.answers.silentForMs(performance.now());
+  }
+
+  wasSilentWithin(ms: number): boolean {
+    return this.answers.wasSilentWithin(ms, performance.now());
   }
 
   onIncident(handler: IncidentHandler): void {
@@ -76,13 +80,15 @@ export class RedisWatchdog implements OnApplicationBootstrap, OnApplicationShutd
 
   private async watch(): Promise<void> {
     while (!this.stopping.signal.aborted) {
-      const began = Date.now();
+      const began = performance.now();
       try {
         await this.step(await this.ping());
       } catch (error) {
         this.logger.warn(`The Redis watchdog check failed: ${messageOf(error)}`);
       }
-      await sleep(Math.max(0, began + PING_INTERVAL_MS - Date.now()), undefined, this.stopping).catch(() => undefined);
+      await sleep(Math.max(0, began + PING_INTERVAL_MS - performance.now()), undefined, this.stopping).catch(
+        () => undefined,
+      );
     }
   }
 
@@ -104,7 +110,7 @@ export class RedisWatchdog implements OnApplicationBootstrap, OnApplicationShutd
     this.state = state;
     if (action === 'kill-script') await this.endScript();
     if (ping !== 'pong') return;
-    this.answers.note(Date.now());
+    this.answers.note(performance.now());
     if (this.goodPings++ % POLL_CLIENTS_EVERY === 0) await this.pollClients();
   }
 

@@ -9,6 +9,7 @@ import { FailoverModule } from '../../load-balancing/failover/failover.module.js
 import { OutagesModule } from '../../membership/outages/outages.module.js';
 import { ShutdownForecasts } from '../../membership/outages/shutdown-forecasts.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
+import { RedisModule } from '../../platform/redis/redis.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
 import { AuditModule } from '../../records/audit/audit.module.js';
@@ -35,6 +36,7 @@ import { WriterRolesController } from './writer-roles.controller.js';
 @Module({
   imports: [
     DatabaseModule,
+    RedisModule,
     AlarmsModule,
     EventsModule,
     OperationsModule,

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { SETTLING_MS } from '../../../fleet/observations/watch/settling.js';
 import { raiseOrUpdateAlarm } from '../../../hosting/watch/raise-or-update-alarm.js';
-import { BackgroundLoop } from '../../../platform/common/background-loop.js';
+import { ReportWatch } from '../../../fleet/observations/watch/report-watch.js';
 import { Transactor } from '../../../platform/database/transactor.js';
+import { RedisWatchdog } from '../../../platform/redis/redis-watchdog.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
 import { RoleStatus } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
@@ -28,7 +29,7 @@ const CODES = [
 
 /** Raises and clears the alarms of writer roles and shared virtual IPs. */
 @Injectable()
-export class RoleAlarmWatch extends BackgroundLoop {
+export class RoleAlarmWatch extends ReportWatch {
   /** The code and subject of each problem found by the previous check; null before the first check. */
   private amiss: ReadonlySet<string> | null = null;
 
@@ -36,8 +37,9 @@ export class RoleAlarmWatch extends BackgroundLoop {
     private readonly status: RoleStatus,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    queue: RedisWatchdog,
   ) {
-    super(INTERVAL_MS, SETTLING_MS);
+    super(queue, INTERVAL_MS, SETTLING_MS);
   }
 
   async work(): Promise<void> {
