@@ -21,7 +21,12 @@ export { openNetlinkDriver } from './netlink/netlink-driver.js';
 export type { IpvsApplyResult, IpvsCapabilities, IpvsInfo, IpvsPort, IpvsStatistics } from './ipvs/ipvs-port.js';
 export type { MarkingPort } from './marking/marking-port.js';
 export type { ModulePort, NetworkPort, RouteAnswer } from './network/network-port.js';
-export { BackgroundProcesses, type BackgroundProcess, type BackgroundStart } from './processes/background-processes.js';
+export {
+  BackgroundProcesses,
+  type BackgroundProcess,
+  type BackgroundStart,
+  isSuspended,
+} from './processes/background-processes.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
 export type { FilePort } from './files/file-port.js';

@@ -6,6 +6,7 @@ import { DATABASE_RUN_DIRECTORY, type DatabaseSocket, databaseSocketPath } from 
 import { BackgroundProcesses, missingPackagesOf, writeWhole } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
+import { FrozenPrograms } from '../services/frozen-programs.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { type ServiceSupervisorOptions, ServiceSupervisor } from '../services/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
@@ -38,6 +39,7 @@ export class DatabaseSockets {
     this.directory = new StateDirectory(join(config.stateDir, 'database-sockets'));
     this.records = new ServiceRecords(this.directory, bootId);
     this.supervisor = new ServiceSupervisor({
+      frozen: new FrozenPrograms(clock),
       catalogue: { read: () => Promise.resolve({ services: this.definitions, faults: [] }) },
       records: this.records,
       processes: new BackgroundProcesses(),

@@ -6,6 +6,7 @@ import { Backoff } from '../shared/backoff.js';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { Mutex } from '../shared/mutex.js';
+import { FROZEN_LIMIT_SECONDS, type FrozenPrograms } from './frozen-programs.js';
 import type { Catalogue, ServiceCatalogue, ServiceDefinition } from './service-catalogue.js';
 import type { ServiceRecords } from './service-records.js';
 import type { UnitServices } from './unit-services.js';
@@ -33,6 +34,8 @@ export interface ServiceSupervisorOptions {
   readonly units?: UnitServices;
   /** If set, a service's children end with it, also after a crash, and a frozen service is killed early. */
   readonly findTree?: (process: BackgroundProcess) => Promise<ProcessTree>;
+  /** If set, a service that stays frozen is replaced. */
+  readonly frozen?: FrozenPrograms;
   readonly clock: Clock;
   readonly random: () => number;
   /** Keeps the process markers and log files of two agents on one host apart. */
@@ -253,11 +256,13 @@ export class ServiceSupervisor {
       this.setStatus(name, 'failed', "not in this node's catalogue");
       return "it is enabled, but not in this node's catalogue";
     }
-    if (running !== null) {
-      this.setStatus(name, 'running', `pid ${running.pid}`);
-      return null;
+    if (running === null) return this.revive(name, definition);
+    if ((await this.options.frozen?.killIfFrozen(name, running)) === true) {
+      this.setStatus(name, 'failed', `killed after it was frozen for ${FROZEN_LIMIT_SECONDS} s`);
+      return this.revive(name, definition);
     }
-    return this.revive(name, definition);
+    this.setStatus(name, 'running', `pid ${running.pid}`);
+    return null;
   }
 
   /**

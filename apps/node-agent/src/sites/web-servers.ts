@@ -10,6 +10,7 @@ import {
 } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
+import { FrozenPrograms } from '../services/frozen-programs.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../services/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
@@ -74,6 +75,7 @@ export class WebServers {
     this.folder = new StateDirectory(path);
     this.records = new ServiceRecords(this.folder, bootId);
     this.supervisor = new ServiceSupervisor({
+      frozen: new FrozenPrograms(clock),
       records: this.records,
       processes,
       clock,

@@ -6,6 +6,7 @@ import { type ProftpdPlaces, renderProftpd, type UploadLogin } from '#libs/uploa
 import type { RestartOutcome, RunningProgram } from '../programs/running-program.js';
 import { PortConflict } from '../services/port-conflict.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
+import { FrozenPrograms } from '../services/frozen-programs.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { ServiceSupervisor, type ServiceSupervisorOptions } from '../services/service-supervisor.js';
 import { StateDirectory } from '../shared/state-directory.js';
@@ -74,6 +75,7 @@ export class UploadServer {
     const catalogue = { read: () => Promise.resolve({ services, faults: [] }) };
     const stateDir = this.directory.path;
     this.supervisor = new ServiceSupervisor({
+      frozen: new FrozenPrograms(clock),
       records: this.records,
       catalogue,
       stateDir,

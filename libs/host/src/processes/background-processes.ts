@@ -147,6 +147,12 @@ export class BackgroundProcesses {
   }
 }
 
+/** Whether a signal has suspended the process. A process that a debugger has stopped does not count. */
+export async function isSuspended({ pid, startTime }: BackgroundProcess): Promise<boolean> {
+  const stat = await statOf(pid);
+  return stat?.startTime === startTime && stat.state === 'T';
+}
+
 export interface ProcessStat {
   readonly state: string;
   readonly parentPid: number;
