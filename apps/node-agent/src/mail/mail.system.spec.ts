@@ -232,8 +232,12 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
       expect(await receive(to, 'more')).toMatch(/RCPT TO.*\n<\*\* 552 5\.2\.2/);
     await rig.apply(changeMailbox('small@shop.example', { quotaMegabytes: 5 }), [shop, blog]);
     await expect.poll(() => receive('small@shop.example', 'more'), SOON).toMatch(ACCEPTED);
+    // A message that is still on its way when the quota is lowered would stay in the queue for the later tests.
+    await expectIn('small@shop.example', 'more');
     await rig.apply(section, [shop, blog]);
-    await expect.poll(() => receive('small@shop.example', 'too much'), SOON).toMatch(/552 5\.2\.2/);
+    await expect
+      .poll(() => receive('small@shop.example', 'too much', '--quit-after', 'RCPT'), SOON)
+      .toMatch(/552 5\.2\.2/);
   });
 
   it.each([

@@ -6,7 +6,7 @@ import { PROGRAM_TITLES } from './mail-servers.js';
 const CHECK_MS = 5000;
 const ANSWER_MS = 5000;
 /** How long a program may be silent. At its first start, rspamd compiles its rules, which takes minutes on a slow node. */
-const SILENCE_MS = { reported: 15_000, killed: 180_000, killedAtStart: 900_000 };
+const SILENCE_MS = { reported: 10_000, killed: 180_000, killedAtStart: 900_000 };
 /** The first packet of the milter protocol: its length, the command O, version 6, and all actions and steps. */
 const MILTER_OPTIONS = Buffer.from('0000000d4f00000006000001ff001fffff', 'hex');
 
