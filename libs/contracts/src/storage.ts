@@ -158,7 +158,7 @@ export const mountedStore = z.object({
       fsid: z.int().nullable(),
       /** True if the server's address floats between two nodes. */
       isFloating: z.boolean().optional(),
-      /** The addresses that served the same file system before it was replicated. Absent if it never was. */
+      /** Addresses by which the store may still be mounted, from before it was replicated or used a private network. */
       formerServers: z.array(ip).max(64).optional(),
     }),
   ]),

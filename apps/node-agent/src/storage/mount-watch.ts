@@ -4,6 +4,7 @@ import { mountAt, serverOf, usedAt } from '#libs/storage';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
+import { Reconnects } from './reconnects.js';
 import type { UsedStores } from './used-stores.js';
 
 /**
@@ -20,13 +21,18 @@ export interface MountWatchOptions {
   readonly log: Log;
 }
 
+const listFloatingAddresses = (stores: readonly MountedStore[]): string[] =>
+  stores.flatMap(({ source }) => (source.kind === 'nfs' && source.isFloating === true ? source.servers : []));
+
 /** Polls every mounted store to see whether it still answers, without ever blocking on one. */
 export class MountWatch {
   private readonly loop: WakeableLoop;
+  private readonly reconnects: Reconnects;
   private watched: readonly MountedStore[] = [];
 
   constructor(private readonly options: MountWatchOptions) {
-    const { clock, log } = options;
+    const { mounts, clock, log } = options;
+    this.reconnects = new Reconnects(mounts, clock, log);
     const work = (): Promise<void> => this.check();
     this.loop = new WakeableLoop({ name: 'watching the mounts', intervalMs: PAUSE_MS, clock, log, work });
   }
@@ -35,8 +41,9 @@ export class MountWatch {
     this.loop.start();
   }
 
-  stop(): Promise<void> {
-    return this.loop.stop();
+  async stop(): Promise<void> {
+    await this.loop.stop();
+    this.reconnects.setAwaited([]);
   }
 
   /** Sets the stores to watch, which are those currently mounted. */
@@ -53,12 +60,15 @@ export class MountWatch {
 
   async check(): Promise<void> {
     const stores = this.watched;
+    this.reconnects.setAwaited(listFloatingAddresses(stores));
     if (stores.length === 0) return;
     const { mounts, seen } = this.options;
     const answers = await mounts.probe(
       stores.map(({ name }) => usedAt(name)),
       ANSWER_MS,
     );
+    const hung = stores.filter(({ name }) => answers.get(usedAt(name))?.kind === 'hung');
+    this.reconnects.setAwaited(listFloatingAddresses(hung));
     const table = await mounts.list();
     for (const store of stores) {
       const answer = answers.get(usedAt(store.name));

@@ -47,7 +47,7 @@ export class MountsPart implements MachinePart {
 
   constructor(private readonly options: MountsPartOptions) {
     this.nfsServers = new KnownNfsServers(options.mounts, options.folder);
-    this.moving = new MovingServers(options.mounts, options.seen, options.clock);
+    this.moving = new MovingServers(options.mounts);
   }
 
   async load(): Promise<void> {

@@ -80,6 +80,10 @@ export class FakeMounts implements MountPort {
     return Promise.resolve(new Map(targets.map((target) => [target, this.answerOf(target)])));
   }
 
+  async isStalled(server: string): Promise<boolean> {
+    return !(await this.reaches(server));
+  }
+
   reaches(server: string): Promise<boolean> {
     return Promise.resolve(this.servers.has(server));
   }

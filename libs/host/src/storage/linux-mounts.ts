@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { mkdir, readdir, readFile } from 'node:fs/promises';
-import { createConnection } from 'node:net';
+import { createConnection, isIPv6 } from 'node:net';
 import { posix } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError, messageOf } from '#libs/errors';
@@ -19,6 +19,7 @@ import {
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from './installed.js';
+import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 
 const NFS_PORT = 2049;
@@ -110,6 +111,12 @@ export class LinuxMounts implements MountPort {
       socket.once('timeout', () => end(false));
       socket.once('error', () => end(false));
     });
+  }
+
+  async isStalled(server: string): Promise<boolean> {
+    const peer = `${isIPv6(server) ? `[${server}]` : server}:${NFS_PORT}`;
+    const args = ['--tcp', '--numeric', '--info', '--oneline', '--no-header', 'dst', peer];
+    return areAllStalled((await this.runner.run({ program: 'ss', args })).stdout);
   }
 
   async redirect(from: string, to: string): Promise<void> {

@@ -98,6 +98,8 @@ export interface MountPort {
   probe(targets: readonly string[], limitMs: number): Promise<ReadonlyMap<string, MountAnswer>>;
   /** Whether the server accepts connections on the NFS port. */
   reaches(server: string): Promise<boolean>;
+  /** Whether this node has no NFS connection on which the server acknowledges data. */
+  isStalled(server: string): Promise<boolean>;
   /** Reconnects the NFS connections to `from` to the address `to`, which may be the same. Open files stay open. */
   redirect(from: string, to: string): Promise<void>;
   /** Returns the fsid of an export without mounting it, or null if the server does not report it. */

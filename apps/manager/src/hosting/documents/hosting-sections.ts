@@ -241,9 +241,10 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
   const servers = storeNode === undefined ? [] : nearestFirst(storeNode, machine, view.borrowed);
   if (storeNode === undefined || servers.length === 0) return [];
   const privateAddress = findPrivateAddress(storeNode, view.privateIp) ?? '';
-  if (!servers.includes(privateAddress) || !isOnPrivateNetwork(machine, view.privateIp))
+  if (servers.length === 1 || !servers.includes(privateAddress) || !isOnPrivateNetwork(machine, view.privateIp))
     return [{ id, name, source: { ...source, servers, version: '4.2' } }];
-  // With a public address to fall back on, a node would mount by it whenever the server starts between two attempts.
+  // Offer only the private address. A node tries the addresses in turn, and would mount over the public network if the
+  // NFS server came up just after the private attempt had failed.
   const mounted = [...new Set([...servers, ...(source.formerServers ?? [])])].slice(0, SERVERS_MAX);
   return [{ id, name, source: { ...source, servers: [privateAddress], formerServers: mounted, version: '4.2' } }];
 }

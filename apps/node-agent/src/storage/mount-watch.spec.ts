@@ -1,0 +1,74 @@
+import { setImmediate as settle } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import type { MountedStore } from '#libs/contracts';
+import type { MountAnswer, MountPort } from '#libs/host';
+import { usedAt } from '#libs/storage';
+import type { Log } from '../shared/log.js';
+import { FakeClock } from '../testing/fake-clock.js';
+import { MountWatch } from './mount-watch.js';
+import { UsedStores } from './used-stores.js';
+
+const SERVER = '10.0.0.6';
+
+/** Starts a check of a store that does not reply until `answer` is called. */
+function checkSilentStore(isFloating = true) {
+  const clock = new FakeClock();
+  const network = { isReached: false, isStalled: true };
+  let answer: (one: MountAnswer) => void;
+  const redirect = vi.fn(() => Promise.resolve());
+  const mounts: Partial<MountPort> = {
+    list: () => Promise.resolve([]),
+    probe: () =>
+      new Promise((resolve) => {
+        answer = (one) => resolve(new Map([[usedAt('main'), one]]));
+      }),
+    reaches: () => Promise.resolve(network.isReached),
+    isStalled: () => Promise.resolve(network.isStalled),
+    redirect,
+  };
+  const log = { info: vi.fn() } as unknown as Log;
+  const watch = new MountWatch({ mounts: mounts as MountPort, seen: new UsedStores(clock), clock, log });
+  watch.setStores([{ id: '1', name: 'main', source: { kind: 'nfs', servers: [SERVER], isFloating } } as MountedStore]);
+  void watch.check();
+  const pass = async (seconds: number) => {
+    for (let ms = 0; ms < seconds * 1000; ms += 100) {
+      await settle();
+      clock.pass(100);
+    }
+  };
+  return { watch, network, redirect, pass, answer: (one: MountAnswer) => answer(one) };
+}
+
+it('reconnects within a second after the new holder of a store accepts connections', async () => {
+  const { network, redirect, pass } = checkSilentStore();
+  await pass(2);
+  expect(redirect).not.toHaveBeenCalled();
+  network.isReached = true;
+  await pass(1);
+  expect(redirect.mock.calls).toEqual([[SERVER, SERVER]]);
+  await pass(3);
+  expect(redirect).toHaveBeenCalledOnce();
+});
+
+it('leaves a working connection alone while the store hangs, and keeps watching it', async () => {
+  const { network, redirect, pass, answer } = checkSilentStore();
+  Object.assign(network, { isReached: true, isStalled: false });
+  answer({ kind: 'hung' });
+  await pass(30);
+  expect(redirect).not.toHaveBeenCalled();
+  network.isStalled = true;
+  await pass(1);
+  expect(redirect).toHaveBeenCalledOnce();
+});
+
+it.each(['has replied', 'is not replicated', 'is no longer watched'])(
+  'does not reconnect to a store that %s',
+  async (kind) => {
+    const { watch, network, redirect, pass, answer } = checkSilentStore(kind !== 'is not replicated');
+    if (kind === 'has replied') answer({ kind: 'working', room: { totalBytes: 2, freeBytes: 1 } });
+    if (kind === 'is no longer watched') await watch.stop();
+    network.isReached = true;
+    await pass(10);
+    expect(redirect).not.toHaveBeenCalled();
+  },
+);

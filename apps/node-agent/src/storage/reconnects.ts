@@ -1,0 +1,54 @@
+import type { MountPort } from '#libs/host';
+import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
+
+const POLL_MS = 500;
+/** Leaves the kernel time to connect. */
+const REPEAT_MS = 5000;
+
+/**
+ * Reconnects to a replicated store as soon as its new holder accepts connections. Left alone, TCP would wait up to as
+ * long again as the store was down, and could miss the grace period for reclaiming locks.
+ */
+export class Reconnects {
+  private readonly watches = new Map<string, AbortController>();
+
+  constructor(
+    private readonly mounts: Pick<MountPort, 'reaches' | 'isStalled' | 'redirect'>,
+    private readonly clock: Clock,
+    private readonly log: Pick<Log, 'info'>,
+  ) {}
+
+  /** Sets the floating addresses from which a reply is outstanding. */
+  setAwaited(servers: readonly string[]): void {
+    for (const [server, watch] of this.watches) {
+      if (servers.includes(server)) continue;
+      watch.abort();
+      this.watches.delete(server);
+    }
+    for (const server of servers) {
+      if (this.watches.has(server)) continue;
+      const watch = new AbortController();
+      this.watches.set(server, watch);
+      void this.watch(server, watch.signal);
+    }
+  }
+
+  private async watch(server: string, signal: AbortSignal): Promise<void> {
+    await this.clock.sleep(POLL_MS, signal);
+    while (!signal.aborted) {
+      // Reconnecting needs Linux 5.14. On older kernels, the next retransmission finds the new holder.
+      const hasTried = await this.reconnectIfStalled(server).catch(() => true);
+      await this.clock.sleep(hasTried ? REPEAT_MS : POLL_MS, signal);
+    }
+  }
+
+  private async reconnectIfStalled(server: string): Promise<boolean> {
+    const { mounts } = this;
+    // A working connection must stay: the kernel waits 15 s if it repeats a request that the server is still handling.
+    if (!(await mounts.reaches(server)) || !(await mounts.isStalled(server))) return false;
+    await mounts.redirect(server, server);
+    this.log.info('reconnected to the holder of a store', { server });
+    return true;
+  }
+}
