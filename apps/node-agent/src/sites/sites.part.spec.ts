@@ -495,6 +495,16 @@ describe(SitesPart.name, () => {
     }
   });
 
+  it('leaves PHP alone after a failover of its store, because a signal would fail the requests that waited', async () => {
+    await serve(two);
+    stores.see('s1', 'Its server does not answer.', true);
+    await part.reconcile(document);
+    await clock.sleep(40_000);
+    stores.see('s1', null);
+    await part.reconcile(document);
+    expect(processes.asked).not.toContain('/usr/bin/perl SIGUSR2');
+  });
+
   it('restarts a program that was upgraded', async () => {
     await serve(one);
     const [pid = 0] = processes.running.keys();

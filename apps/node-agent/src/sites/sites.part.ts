@@ -286,7 +286,7 @@ export class SitesPart implements MachinePart {
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
     if (wantsVisitors) await this.health.write(withoutPhp, inWords(troubles) || undefined);
     await this.options.waitingRoom.keep(web.waiting);
-    if (this.hasLongTroubleEnded(troubles)) await servers.freePools();
+    if (this.hasLongTroubleEnded(troubles, awaited)) await servers.freePools();
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));
     const writing = new Map([
       ...(await this.endWriters(quiet, this.usersWithout(served))),
@@ -371,10 +371,12 @@ export class SitesPart implements MachinePart {
     await Promise.all(stores.map(refresh));
   }
 
-  private hasLongTroubleEnded(troubles: Troubles): boolean {
+  /** The wait for a failover does not count: the mount stays, and a signal would make PHP's waiting `fopen` calls fail. */
+  private hasLongTroubleEnded(troubles: Troubles, awaited: ReadonlySet<string>): boolean {
     const nowMs = this.options.clock.monotonicMs();
     const former = this.troubledSinceMs;
-    this.troubledSinceMs = new Map([...troubles.keys()].map((store) => [store, former.get(store) ?? nowMs]));
+    const failed = [...troubles.keys()].filter((store) => !awaited.has(store));
+    this.troubledSinceMs = new Map(failed.map((store) => [store, former.get(store) ?? nowMs]));
     return [...former].some(([store, sinceMs]) => !troubles.has(store) && nowMs - sinceMs >= LONG_TROUBLE_MS);
   }
 
