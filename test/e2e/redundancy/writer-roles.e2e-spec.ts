@@ -247,6 +247,8 @@ describe('writer roles', () => {
     standby.trouble = 'its disk is full';
     expect((await endOf(id)).error?.message).toContain('node-2 did not take mail over within 5 min');
     await until('the withdrawal', () => told()?.roles[0]?.handover === null);
+    // Otherwise the standby would still look ready below, and its report of the trouble could reach the next test.
+    await until('the trouble', async () => (await role()).candidates.some(({ isReady }) => !isReady));
     standby.trouble = null;
     await settledOn('node-1');
     expect(await alarms()).toEqual(['role-drill']);
