@@ -5,17 +5,21 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { LocalPrograms, Runner } from '../../lab/src/index.js';
+import { LocalPrograms, mustRun, Runner } from '../../lab/src/index.js';
 import { fetchUserModeLinux } from '../../lab/src/kernel/user-mode-linux.js';
 import { prepare } from '../install/support/grounds.js';
-import { makeSwitch, SWITCH } from '../install/support/machine.js';
+import { makeSwitch, SWITCH, visitor } from '../install/support/machine.js';
 import { INSTALL_STATE } from '../install/support/wishes.js';
+import { VISITOR_NETWORK } from './cluster/layout.js';
+import { fetchWordpress } from './guide/wordpress.js';
 import { readOptions } from './options.js';
 
 const args = process.argv.slice(2);
 const grounds = await prepare({ suite: 'bookworm', packages: readOptions(args).packages }, console.log);
 await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
+await fetchWordpress();
 await makeSwitch();
+await mustRun(visitor, ['ip', 'route', 'add', 'local', VISITOR_NETWORK, 'dev', 'lo']);
 
 const main = [process.execPath, '--enable-source-maps', fileURLToPath(new URL('main.js', import.meta.url))];
 const { status } = spawnSync('nsenter', [`--net=/run/netns/${SWITCH}`, ...main, JSON.stringify(grounds), ...args], {

@@ -46,6 +46,7 @@ export const visitor = new Runner(new LocalPrograms(), (argv) => ['ip', 'netns',
 export class Machine {
   private container: LabProcess | undefined;
   private leader = 0;
+  private hasPower = false;
   private kernel: OwnKernel | undefined;
   private inside = new Runner(new LocalPrograms(), (argv) => [
     'nsenter',
@@ -90,6 +91,15 @@ export class Machine {
   /** False for a container, which shares the clock and the free disk space with the host. */
   get hasOwnKernel(): boolean {
     return this.kernel !== undefined;
+  }
+
+  get isOn(): boolean {
+    return this.hasPower;
+  }
+
+  /** Returns what the machine has written to its console. */
+  readConsole(): Promise<string> {
+    return readFile(join(this.folder, 'console.log'), 'utf8');
   }
 
   /** The name of the machine's port at the switch. */
@@ -166,6 +176,9 @@ export class Machine {
       env: { ...env, GROUPS_OF_MACHINE: makeCgroups(this.name).join(' ') },
       logFile: join(this.folder, 'console.log'),
     });
+    this.hasPower = true;
+    const markOff = (): void => void (this.hasPower = false);
+    void this.container.exited.then(markOff, markOff);
     return this.container;
   }
 
@@ -207,13 +220,17 @@ export class Machine {
   }
 
   /**
-   * Disables the machine's port at the switch for a while. The machine's link stays up. The port is not removed from
-   * the bridge, because it would then still answer for the switch's address.
+   * Drops all frames of the machine at the switch for a while. The machine's link stays up. Disabling the port would not
+   * do, because the bridge enables it again when the machine restarts.
    */
   async unplugDuring(wait: () => Promise<unknown>): Promise<void> {
-    const setState = ['bridge', '-n', SWITCH, 'link', 'set', 'dev', this.port, 'state'];
-    await mustRun(host, [...setState, 'disabled']);
-    await wait().finally(() => mustRun(host, [...setState, 'forwarding']));
+    const table = `table bridge unplug-${this.name}`;
+    const rules = `${table} {
+      chain incoming { type filter hook prerouting priority 0; iifname "${this.port}" drop; }
+      chain outgoing { type filter hook postrouting priority 0; oifname "${this.port}" drop; }
+    }\n`;
+    await mustRun(visitor, ['nft', '--file', '-'], { stdin: rules });
+    await wait().finally(() => mustRun(visitor, ['nft', `delete ${table}`]));
   }
 
   unplugFor(ms: number): Promise<void> {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
+import type { LabMachine } from '../../../lab/src/index.js';
 import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
 import { TOLERANCE_SECONDS } from '../redundancy/group.js';
@@ -11,6 +12,7 @@ import type { ClusterPlace } from '../support/cluster.js';
 import { CLIENT, DIRECTOR, MANAGER, member, virtualIp, type ScenarioMember } from '../support/machines.js';
 import { eventually, expect, PATIENCE_MS, waitUnless } from '../support/scenario.js';
 import { startTestCa, type TestCa } from './test-ca.js';
+import { readWordpressLogin } from './wordpress-login.js';
 
 export const SITES_ADDRESS = virtualIp('ipv4', 79);
 export const DATABASE_PASSWORD = 'a-password-for-the-lab';
@@ -94,7 +96,7 @@ export class HostingCluster {
   async cli(...words: string[]): Promise<string> {
     const options = { env: { NODE_EXTRA_CA_CERTS: this.ca.rootFile }, timeoutMs: PATIENCE_MS };
     const argv = [...this.nodes.cliArgv(MANAGER.quorumIp), ...words];
-    const { exitCode, stdout, stderr } = await this.nodes.machine(CLIENT).exec(argv, options);
+    const { exitCode, stdout, stderr } = await this.client.exec(argv, options);
     expect(exitCode === 0, `directorate ${words.join(' ')}: ${stderr}`);
     return stdout + stderr;
   }
@@ -103,8 +105,11 @@ export class HostingCluster {
   async addWordpress(domain: string, ...flags: string[]): Promise<{ name: string; password: string }> {
     const wordpress = ['--with-wordpress', 'wordpress.tar.gz', '--admin-email', `owner@${domain}`];
     const output = await this.cli('sites', 'add', domain, ...wordpress, ...flags, '--wait');
-    const [, name = '', password = ''] = /WordPress: user (\w+), password (\S+)/.exec(output) ?? [];
-    return { name, password };
+    return readWordpressLogin(output);
+  }
+
+  get client(): LabMachine {
+    return this.nodes.machine(CLIENT);
   }
 
   /** Waits until the standby could take over, and returns the writer, which must not be `former`. */

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
-import type { LabMachine } from '../../../lab/src/index.js';
-import { CLIENT } from '../support/machines.js';
-import { type HostingCluster, SITES_ADDRESS } from './hosting-cluster.js';
+import type { ProgramRunner } from '../../../lab/src/index.js';
+import { SITES_ADDRESS } from './hosting-cluster.js';
 
 export interface Page {
   /** 0 if no server answered. */
@@ -9,18 +8,21 @@ export interface Page {
   readonly text: string;
 }
 
+/** Where a visitor runs curl and keeps its files, and which CA it trusts. */
+interface Surroundings {
+  readonly client: ProgramRunner;
+  readonly directory: string;
+  readonly ca: { readonly rootFile: string };
+}
+
 /** A visitor with a cookie jar, who reaches a site by HTTPS through its virtual IP. */
 export class SiteClient {
-  private readonly machine: LabMachine;
-
   constructor(
-    private readonly cluster: HostingCluster,
+    private readonly cluster: Surroundings,
     private readonly domain: string,
     /** The address of one node, to get past the director. */
     private readonly address = SITES_ADDRESS,
-  ) {
-    this.machine = cluster.nodes.machine(CLIENT);
-  }
+  ) {}
 
   /** The path of one of the client's own files. */
   pathOf(name: string): string {
@@ -34,7 +36,7 @@ export class SiteClient {
     const limits = ['--connect-timeout', '3', '--max-time', '120'];
     const output = ['--silent', '--show-error', '--write-out', '%{http_code}'];
     const url = `https://${this.domain}${path}`;
-    const { stdout, stderr } = await this.machine.exec(
+    const { stdout, stderr } = await this.cluster.client.exec(
       ['curl', ...cookies, ...route, ...limits, ...output, ...options, url],
       { timeoutMs: 150_000 },
     );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Attempt, ClientKind } from '../clients/attempt.js';
-import { compareStored, findTwoWriters, findWrongHealth, measureGapMs } from './observations.js';
+import { compareStored, extendToDelivery, findTwoWriters, findWrongHealth, measureGapMs } from './observations.js';
 
 /** One attempt each second, from second 0 to second 59. */
 const everySecond = (kind: ClientKind, fails: (second: number) => boolean = () => false): Attempt[] =>
@@ -46,6 +46,26 @@ describe('findWrongHealth', () => {
     expect(findWrongHealth([{ atMs: 45_000, state: 'up', reason: '' }], outage)).toEqual([
       expect.stringContaining('not served: row'),
     ]);
+  });
+
+  it('does not count the time before the first request as an outage', () => {
+    const slowStart = everySecond('mail', (second) => second < 30);
+    expect(findWrongHealth([{ atMs: 2000, state: 'up', reason: '' }], slowStart)).toEqual([]);
+    expect(findWrongHealth([{ atMs: 20_000, state: 'up', reason: '' }], slowStart)).toHaveLength(1);
+  });
+
+  it('counts the outage of an infrequent client from the event, not from its last request before it', () => {
+    const mails = everySecond('mail', (second) => second > 20).filter(({ fromMs }) => fromMs % 10_000 === 0);
+    expect(findWrongHealth([{ atMs: 44_000, state: 'up', reason: '' }], mails, 28_000)).toEqual([]);
+    expect(findWrongHealth([{ atMs: 48_000, state: 'up', reason: '' }], mails, 28_000)).toHaveLength(1);
+    expect(findWrongHealth([{ atMs: 44_000, state: 'up', reason: '' }], mails, 35_000)).toHaveLength(1);
+  });
+
+  it('takes SMS that are accepted but not sent as an outage', () => {
+    const accepted = everySecond('sms');
+    const stuck = extendToDelivery(accepted, new Map(accepted.slice(20).map(({ key }) => [key, 70_000])));
+    expect(findWrongHealth([{ atMs: 45_000, state: 'up', reason: '' }], stuck)).toHaveLength(1);
+    expect(findWrongHealth([{ atMs: 45_000, state: 'down', reason: '' }], stuck)).toEqual([]);
   });
 
   it('reports "down" only if every client was served', () => {

@@ -33,6 +33,13 @@ export function measureGapMs(attempts: readonly Attempt[], kind: ClientKind, { f
 export const listFailures = (attempts: readonly Attempt[], kind: ClientKind, period: Period): Attempt[] =>
   attempts.filter((attempt) => attempt.kind === kind && attempt.failure !== null && overlaps(attempt, period));
 
+/** An SMS that waits in the queue has not been served yet, so its attempt lasts until it reaches the provider. */
+export const extendToDelivery = (attempts: readonly Attempt[], deliveredAtMs: ReadonlyMap<string, number>): Attempt[] =>
+  attempts.map((attempt) => {
+    const toMs = deliveredAtMs.get(attempt.key) ?? 0;
+    return attempt.failure === null && toMs > attempt.toMs ? { ...attempt, toMs } : attempt;
+  });
+
 /** Reports each address for which two nodes replied in turn. */
 export function findTwoWriters(replies: readonly ArpReply[]): string[] {
   const violations = new Map<string, string>();
@@ -52,20 +59,26 @@ export function findTwoWriters(replies: readonly ArpReply[]): string[] {
 
 /**
  * Reports the first response of `health` that said `up` in the middle of an outage, and the first that said `down` while
- * every client was served.
+ * every client was served. An outage counts from `eventAtMs` at the earliest, unless an earlier request was affected.
  */
-export function findWrongHealth(samples: readonly HealthSample[], attempts: readonly Attempt[]): string[] {
+export function findWrongHealth(
+  samples: readonly HealthSample[],
+  attempts: readonly Attempt[],
+  eventAtMs = -Infinity,
+): string[] {
   const violations = new Map<string, string>();
   for (const { atMs, state, reason } of samples) {
     if (violations.has(state)) continue;
     const period = { fromMs: atMs - HEALTH_LAG_MS, toMs: atMs + HEALTH_LEAD_MS };
     const near = attempts.filter((attempt) => overlaps(attempt, period));
+    const evidence = near.filter(({ fromMs }) => period.fromMs >= eventAtMs || fromMs < eventAtMs);
     const unserved = CLIENT_KINDS.filter(
       (kind) =>
-        near.some((one) => one.kind === kind) && measureGapMs(near, kind, period) === period.toMs - period.fromMs,
+        evidence.some((one) => one.kind === kind) && measureGapMs(near, kind, period) === period.toMs - period.fromMs,
     );
     const said = `health said ${state} at ${new Date(atMs).toISOString()}`;
-    if (state === 'up' && unserved.length > 0) {
+    const hadClientsStarted = attempts.some(({ fromMs }) => fromMs <= period.fromMs);
+    if (state === 'up' && hadClientsStarted && unserved.length > 0) {
       violations.set(state, `${said}, but these clients were not served: ${unserved.join(', ')}.`);
     }
     const isAllServed =

@@ -9,8 +9,9 @@ import { SWITCH_ADDRESS } from '../../install/support/machine.js';
 import { eventually, sleep } from '../../scenarios/support/scenario.js';
 import { SftpClient } from '../../scenarios/support/sftp-client.js';
 import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
-import { ROLE_ADDRESSES, SMS, VIRTUAL_IP } from '../cluster/layout.js';
+import { SMS, VIRTUAL_IP } from '../cluster/layout.js';
 import { PAGE_TEXT, readUploadAccount, SITE_HOME, UPLOAD_KEY_FILE } from '../cluster/site.js';
+import { watchRoleAddresses } from './arp.js';
 import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
 import { resolveSite } from './dns.js';
 import { fetchOnce } from './http.js';
@@ -38,6 +39,8 @@ export class Clients {
   readonly arpReplies: ArpReply[] = [];
   /** The texts that reached the SMS provider. */
   readonly deliveredTexts: string[] = [];
+  /** When each text first reached the provider. */
+  readonly deliveredAtMs = new Map<string, number>();
   /** The IDs of the accepted SMS, by their texts. */
   readonly messageIds = new Map<string, string>();
   /** Keeps the keys apart from those of an earlier run on the same disks. */
@@ -56,7 +59,7 @@ export class Clients {
     await clients.startProvider();
     await cluster.untilProtected();
     await writeFile(clients.uploadSource, PAGE_TEXT);
-    await clients.watchRoleAddresses();
+    await watchRoleAddresses((reply) => clients.arpReplies.push(reply));
     for (const [kind, client] of clients.describe()) void clients.repeat(kind, client);
     void clients.sampleHealth();
     return clients;
@@ -147,20 +150,12 @@ export class Clients {
   private async startProvider(): Promise<void> {
     const onLine = (line: string, stream: string): void => {
       const entry = stream === 'stdout' ? (JSON.parse(line) as { text?: string }) : { error: line };
-      if ('text' in entry) this.deliveredTexts.push(entry.text);
+      if ('text' in entry) {
+        this.deliveredTexts.push(entry.text);
+        if (!this.deliveredAtMs.has(entry.text)) this.deliveredAtMs.set(entry.text, Date.now());
+      }
       this.log({ kind: 'provider', entry });
     };
     await outside.spawn([process.execPath, PROVIDER, SWITCH_ADDRESS, String(SMS.providerPort)], { onLine });
-  }
-
-  /** Asks by broadcast who has each role's address, so that every node that has it replies. */
-  private async watchRoleAddresses(): Promise<void> {
-    for (const address of Object.values(ROLE_ADDRESSES)) {
-      const onLine = (line: string): void => {
-        const [, mac] = /reply from \S+ \[([\da-f:]+)\]/i.exec(line) ?? [];
-        if (mac !== undefined) this.arpReplies.push({ atMs: Date.now(), address, mac });
-      };
-      await outside.spawn(['arping', '-b', '-I', 'br0', address], { onLine });
-    }
   }
 }

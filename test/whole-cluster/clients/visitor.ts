@@ -1,11 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { waitUnless } from '../../scenarios/support/scenario.js';
-import { SITE, VIRTUAL_IP } from '../cluster/layout.js';
+import { SITE, VIRTUAL_IP, VISITOR_ADDRESSES } from '../cluster/layout.js';
 import { SITE_ROOT_FILE } from '../cluster/site.js';
 import { fetchOnce } from './http.js';
 
 /** As long as a browser waits. */
 const PAGE_TIMEOUT_MS = 120_000;
+/**
+ * The director keeps a visitor on one server, so a single address would never show a fault of the other. An address is
+ * used for this long, and not again until the director has forgotten it.
+ */
+const VISIT_MS = 4000;
 
 /** The keys that the site has stored. */
 interface Stored {
@@ -17,7 +22,8 @@ interface Stored {
 /** Requests a path of the site by HTTPS, and verifies the certificate. */
 function visit(path: string): Promise<string> {
   const [ca, headers] = [readFileSync(SITE_ROOT_FILE, 'utf8'), { host: SITE.domain }];
-  return fetchOnce({ host: VIRTUAL_IP, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
+  const localAddress = VISITOR_ADDRESSES[Math.floor(Date.now() / VISIT_MS) % VISITOR_ADDRESSES.length];
+  return fetchOnce({ host: VIRTUAL_IP, localAddress, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
 }
 
 export async function expectPage(path: string, wanted: string): Promise<void> {

@@ -26,6 +26,9 @@ const STEPS: Readonly<Record<string, (cluster: WholeCluster, say: (line: string)
   'Give the site a DNS zone': addZone,
   'Slow the other health checks down': slowHealthChecks,
   'Give the site a mailbox': addMailbox,
+  // With so few visitors, the connections that a failed server leaves behind would keep wlc away from it for minutes.
+  'Send visitors to the servers in turn': (cluster) =>
+    cluster.cli(`services update web-${VIRTUAL_IP.replaceAll('.', '-')} --scheduler rr ${WAIT}`),
 };
 
 /** Configures the cluster with the commands of the manual. Skips the steps that an earlier run on these disks finished. */

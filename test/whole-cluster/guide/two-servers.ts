@@ -4,15 +4,18 @@ import { Machine } from '../../install/support/machine.js';
 import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
 import { type Examples, guideCommand, listCommands } from '../../scenarios/support/guides.js';
 import { expect, expectEqual } from '../../scenarios/support/scenario.js';
-import { writeDuring } from '../clients/write-during.js';
+import { SITE_WRITERS } from '../clients/write-during.js';
 import { baseOf, RECOVERY_MS, WholeCluster } from '../cluster/cluster.js';
 import { installWitness, removeLastRun, saveCredentials } from '../cluster/install.js';
 import { OUTAGE_TOLERANCE_SECONDS, REPLACEMENT, ROLE_ADDRESSES, SERVERS, VRRP_ADVERT_MS } from '../cluster/layout.js';
 import { readJoinKey } from '../cluster/second-server.js';
 import { slowHealthChecks } from '../cluster/setup.js';
 import { obtainCertificate, publishSite } from '../cluster/site.js';
+import { cutEachPower, pullAllCables, pullEachCable, rebootActive } from './failures.js';
 import { describeMemory } from './memory.js';
-import { cutPowerWithTieBreaker, unplugWithFenceDevices, untilTakenOver } from './without-witness.js';
+import { VisitedPair } from './visited-pair.js';
+import { expectFenced, untilResetByWatchdog, useFenceDevices, useTieBreaker } from './without-witness.js';
+import { hostWordpress } from './wordpress.js';
 
 type Say = (line: string) => void;
 
@@ -53,22 +56,25 @@ async function allowForSlowHosts(cluster: WholeCluster): Promise<void> {
   await slowHealthChecks(cluster);
 }
 
-async function addSecondServer(cluster: WholeCluster, key: string, say: Say): Promise<void> {
+async function addSecondServer(cluster: WholeCluster, key: string): Promise<void> {
   const [first] = cluster.servers;
-  await writeDuring(() => first.run(fromDeployment('directorate ha enable', { KEY: key }), LONG_RUN), say);
+  await first.run(fromDeployment('directorate ha enable', { KEY: key }), LONG_RUN);
   cluster.managerAddress = ROLE_ADDRESSES.manager;
+}
+
+async function reportEffort(cluster: WholeCluster, say: Say): Promise<void> {
   const commands = listCommands('deployment.md').filter(({ section }) => section === 'Two servers that do everything');
   say(`  ${commands.length} commands led from two empty hosts to a pair`);
   for (const server of cluster.servers) say(`  ${await describeMemory(server)}`);
 }
 
-async function addWitness(cluster: WholeCluster, key: string, say: Say): Promise<void> {
+async function addWitness(cluster: WholeCluster, key: string): Promise<void> {
   const [first] = cluster.servers;
   const witnessKey = await readJoinKey(cluster.witness, fromTwoServers('directorate-agent setup'));
   const keys = { "'KEY'": `'${key}'`, 'WITNESS-KEY': witnessKey };
   const plan = await first.run(fromTwoServers(`${ENABLE_WITH_WITNESS} --dry-run`, keys));
   expect(plan.includes('Add witness to the cluster'), `The plan lacks the witness: ${plan}`);
-  await writeDuring(() => first.run(fromTwoServers(`${ENABLE_WITH_WITNESS} --wait`, keys), LONG_RUN), say);
+  await first.run(fromTwoServers(`${ENABLE_WITH_WITNESS} --wait`, keys), LONG_RUN);
   await cluster.untilProtected();
 }
 
@@ -81,13 +87,11 @@ async function resumeCancelledRun(cluster: WholeCluster): Promise<void> {
   await first.run(fromTwoServers('directorate ha resume'), LONG_RUN);
 }
 
-async function replaceFirstServer(cluster: WholeCluster): Promise<void> {
+async function replaceFirstServer(pair: VisitedPair): Promise<void> {
+  const { cluster } = pair;
   const [dead, survivor] = cluster.servers;
   await dead.cutPower();
-  const [replacement] = await Promise.all([
-    installServer(cluster.grounds, REPLACEMENT),
-    untilTakenOver(cluster, survivor),
-  ]);
+  const [replacement] = await Promise.all([installServer(cluster.grounds, REPLACEMENT), pair.untilServedBy(survivor)]);
   const key = await readJoinKey(replacement, fromTwoServers('directorate-setup --standby'));
   const [, ...words] = fromTwoServers('directorate ha replace', { "'KEY'": key }).split(' ');
   await cluster.cli(words);
@@ -104,17 +108,32 @@ export async function followTwoServerGuides(grounds: Grounds, say: Say): Promise
   const cluster = new WholeCluster(grounds, [first, second], witness);
   cluster.managerAddress = first.address;
   for (const step of [publishSite, allowForSlowHosts, obtainCertificate]) await step(cluster);
-  say('Add the second server');
+  say('Install WordPress');
+  const pair = new VisitedPair(cluster, [...SITE_WRITERS, await hostWordpress(first)], say);
   const key = await readJoinKey(second, fromDeployment('directorate-setup --standby'));
-  await addSecondServer(cluster, key, say);
-  say('Cut the power of the first server, with the tie-breaker');
-  await writeDuring(() => cutPowerWithTieBreaker(cluster), say);
-  say('Unplug the second server, with fence devices');
-  await writeDuring(() => unplugWithFenceDevices(cluster), say);
-  say('Add the witness');
-  await addWitness(cluster, key, say);
+  await pair.observe('Add the second server', () => addSecondServer(cluster, key));
+  await reportEffort(cluster, say);
+
+  say('Failures with the tie-breaker');
+  await useTieBreaker(pair);
+  await cutEachPower(pair);
+  await pullEachCable(pair, untilResetByWatchdog);
+  await pullAllCables(pair);
+  await rebootActive(pair);
+
+  say('Failures with fence devices');
+  await useFenceDevices(pair);
+  await cutEachPower(pair);
+  await pullEachCable(pair, expectFenced);
+  await pullAllCables(pair);
+
+  await pair.observe('Add the witness', () => addWitness(cluster, key));
+  say('Failures with the witness');
+  await cutEachPower(pair);
+  await pullEachCable(pair);
+  await pullAllCables(pair);
+
   say('Resume a cancelled run');
   await resumeCancelledRun(cluster);
-  say('Cut the power of the first server, and replace it');
-  await writeDuring(() => replaceFirstServer(cluster), say);
+  await pair.observe('Cut the power of the first server, and replace it', () => replaceFirstServer(pair));
 }

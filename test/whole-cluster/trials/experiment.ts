@@ -1,6 +1,13 @@
 import { eventually, expect, sleep, waitUnless } from '../../scenarios/support/scenario.js';
 import { Audit } from '../checks/audit.js';
-import { findTwoWriters, findWrongHealth, HEALTH_LEAD_MS, listFailures, measureGapMs } from '../checks/observations.js';
+import {
+  extendToDelivery,
+  findTwoWriters,
+  findWrongHealth,
+  HEALTH_LEAD_MS,
+  listFailures,
+  measureGapMs,
+} from '../checks/observations.js';
 import { type Attempt, CLIENT_KINDS, type ClientKind } from '../clients/attempt.js';
 import type { Clients } from '../clients/clients.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
@@ -62,7 +69,7 @@ export class Experiment {
     ]);
     const impact = Object.fromEntries(entries) as Impact;
     this.say(`    longest gaps: ${describeImpact(impact)}`);
-    const violations = [...(await this.audit.findViolations()), ...(await this.judgeObservations())];
+    const violations = [...(await this.audit.findViolations()), ...(await this.judgeObservations(fromMs))];
     expect(violations.length === 0, `${title}:\n${violations.join('\n')}`);
     return impact;
   }
@@ -77,17 +84,18 @@ export class Experiment {
     return `acknowledged so far: ${counts.join(', ')}; ${doubts}`;
   }
 
-  private async judgeObservations(): Promise<string[]> {
+  private async judgeObservations(eventAtMs: number): Promise<string[]> {
     const [fromMs, toMs] = [this.judgedUntilMs, Date.now()];
     await sleep(HEALTH_LEAD_MS);
     this.judgedUntilMs = toMs;
-    const { healthSamples, attempts, arpReplies } = this.clients;
+    const { healthSamples, deliveredAtMs, arpReplies } = this.clients;
+    const attempts = extendToDelivery(this.clients.attempts, deliveredAtMs);
     const samples = healthSamples.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
     expect(
       arpReplies.some(({ atMs }) => atMs >= fromMs),
       'No role address replied to ARP, so two writers would go unseen.',
     );
-    return [...findTwoWriters(arpReplies), ...findWrongHealth(samples, attempts)];
+    return [...findTwoWriters(arpReplies), ...findWrongHealth(samples, attempts, eventAtMs)];
   }
 }
 

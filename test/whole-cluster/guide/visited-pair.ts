@@ -1,0 +1,65 @@
+import type { Schemas } from '#libs/api-client';
+import type { Machine } from '../../install/support/machine.js';
+import { eventually, expect, expectEqual, waitUnless } from '../../scenarios/support/scenario.js';
+import { findTwoWriters } from '../checks/observations.js';
+import { watchRoleAddresses } from '../clients/arp.js';
+import type { ArpReply } from '../clients/attempt.js';
+import { writeDuring, type Writer } from '../clients/write-during.js';
+import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+
+const POLL_MS = 3000;
+
+/** The two servers, and the visitors who write to their sites. */
+export class VisitedPair {
+  private readonly arpReplies: ArpReply[] = [];
+  private arpWatch: Promise<void> | undefined;
+
+  constructor(
+    readonly cluster: WholeCluster,
+    private readonly writers: readonly Writer[],
+    readonly say: (line: string) => void,
+  ) {}
+
+  /** Throws if a write that was confirmed during the event is lost, or if both servers had the address of a role. */
+  async observe(title: string, event: () => Promise<unknown>): Promise<void> {
+    this.say(title);
+    await (this.arpWatch ??= watchRoleAddresses((reply) => this.arpReplies.push(reply)));
+    await writeDuring(event, this.say, this.writers);
+    const replies = this.arpReplies.splice(0);
+    expect(replies.length > 0, 'No role address replied to ARP, so two writers would go unseen.');
+    expectEqual(findTwoWriters(replies), [], 'the addresses that both servers had');
+  }
+
+  /** Returns the server that runs the active manager, and then the other. */
+  async listActiveFirst(): Promise<[Machine, Machine]> {
+    const [first, second] = this.cluster.servers;
+    return (await this.cluster.findHolder('manager')) === first ? [first, second] : [second, first];
+  }
+
+  /** Waits until one server holds every role, and every visitor can write. */
+  async untilServedBy({ name }: Machine): Promise<void> {
+    const isServing = async (): Promise<boolean> => {
+      for (const role of await this.cluster.readRoles())
+        waitUnless(role.state === 'active' && role.holder?.name === name, `${role.name} is not active there`);
+      await this.writeOnce();
+      return true;
+    };
+    await eventually(`${name} to serve alone`, RECOVERY_MS, isServing, POLL_MS);
+  }
+
+  /** Waits until every visitor can write, and the next failure would be survived. */
+  async untilRecovered(): Promise<void> {
+    const isAvailable = async (): Promise<boolean> => {
+      const { status } = await this.cluster.api.get<Schemas['RedundancyView']>('/redundancy');
+      waitUnless(status.reasons.length === 0, status.reasons.join(' '));
+      await this.writeOnce();
+      return true;
+    };
+    await eventually('failover to be available', RECOVERY_MS, isAvailable, POLL_MS);
+    await this.cluster.untilProtected();
+  }
+
+  private async writeOnce(): Promise<void> {
+    for (const writer of this.writers) await writer.write(`probe-${Date.now()}`);
+  }
+}

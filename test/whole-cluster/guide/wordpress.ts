@@ -1,0 +1,38 @@
+import { join } from 'node:path';
+import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
+import type { Machine } from '../../install/support/machine.js';
+import { INSTALL_STATE } from '../../install/support/wishes.js';
+import { Blog } from '../../scenarios/hosting/blog.js';
+import { SiteClient } from '../../scenarios/hosting/site-client.js';
+import { readWordpressLogin } from '../../scenarios/hosting/wordpress-login.js';
+import { eventually, waitUnless } from '../../scenarios/support/scenario.js';
+import type { Writer } from '../clients/write-during.js';
+import { CLUSTER_DIRECTORY, outside, RECOVERY_MS } from '../cluster/cluster.js';
+import { VIRTUAL_IP } from '../cluster/layout.js';
+import { SITE_ROOT_FILE } from '../cluster/site.js';
+
+const DOMAIN = 'blog.example';
+
+export const fetchWordpress = (): Promise<string> => fetchWordpressArchive(join(INSTALL_STATE, '..'));
+
+/** Installs WordPress, and returns a writer of comments. It logs in once, so its session must survive every failure. */
+export async function hostWordpress(server: Machine): Promise<Writer> {
+  await server.receive([await fetchWordpress()]);
+  await server.run('install -D -m 644 -t /srv/imports wordpress.tar.gz');
+  const output = await server.run(
+    `directorate sites add ${DOMAIN} --with-wordpress wordpress.tar.gz --admin-email owner@${DOMAIN} --wait 2>&1`,
+  );
+  const surroundings = { client: outside, directory: CLUSTER_DIRECTORY, ca: { rootFile: SITE_ROOT_FILE } };
+  const blog = new Blog(new SiteClient(surroundings, DOMAIN, VIRTUAL_IP));
+  await eventually('the login', RECOVERY_MS, () => blog.logIn(readWordpressLogin(output)).then(() => true), 3000);
+  return {
+    title: 'WordPress comments',
+    kind: 'row',
+    pauseMs: 4000,
+    async write(key) {
+      const { status, text } = await blog.comment(key);
+      waitUnless(status === 302, `status ${status}: ${text.slice(-200)}`);
+    },
+    listStored: () => blog.readComments(),
+  };
+}
