@@ -105,7 +105,8 @@ function instance(
             ),
           ]
         : []),
-      // Adverts and replies have the port's MAC, so switches would forget where the virtual MAC is.
+      // Repeat the gratuitous ARP, so that switches remember the virtual MAC. VRRP adverts and replies to clients are sent
+      // from the interface's own MAC.
       ...(usesVirtualMac === true ? [line('garp_master_refresh', '10')] : []),
       block(['track_file'], [line('hold'), line('lower'), line(`disabled-${routerId}`)]),
       block(['track_script'], [line('life')]),

@@ -12,7 +12,7 @@ export type VirtualMacPlaces = ReadonlyMap<string, string>;
  * rewrites rp_filter on all devices, which the agent manages too, and sets arp_filter on the port.
  */
 export class VirtualMacs {
-  /** Spares a director without virtual MACs the search for leftovers in every round. */
+  /** Lets a director without virtual MACs skip the search for unused devices. */
   private mayHaveDevices = true;
 
   constructor(

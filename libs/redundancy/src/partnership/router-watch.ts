@@ -8,7 +8,7 @@ const LONGEST_GAP_MS = 4000;
 export class RouterWatch {
   partnerMs = -Infinity;
   routerMs = -Infinity;
-  /** The number of rounds in a row that nobody has answered. Unlike a time, it does not grow while the agent is frozen. */
+  /** Consecutive rounds of pings without any answer. Counting seconds would mistake a frozen agent for a cut cable. */
   silentRounds = 0;
   private routerSinceMs = Infinity;
   private contactSinceMs = Infinity;
