@@ -39,7 +39,7 @@ export class Clients {
   readonly arpReplies: ArpReply[] = [];
   /** The texts that reached the SMS provider. */
   readonly deliveredTexts: string[] = [];
-  /** When each text first reached the provider. */
+  /** When each SMS first reached the provider. */
   readonly deliveredAtMs = new Map<string, number>();
   /** The IDs of the accepted SMS, by their texts. */
   readonly messageIds = new Map<string, string>();

@@ -7,7 +7,7 @@ export const WITNESS = { name: 'witness', address: '10.77.0.13' } as const;
 export const REPLACEMENT = { name: 'server-3', address: '10.77.0.14' } as const;
 
 export const VIRTUAL_IP = '10.77.0.80';
-/** The site's visitors come from these addresses, which all belong to the switch. */
+/** The site's visitors come from these addresses, which are all local to the test's network namespace. */
 export const VISITOR_NETWORK = '10.77.0.128/25';
 export const VISITOR_ADDRESSES = Array.from({ length: 127 }, (_, index) => `10.77.0.${128 + index}`);
 /** The addresses of the writer roles, by the roles' names. */
