@@ -9,3 +9,4 @@ export { FakeFiles, FakeHost } from './fake/fake-host.js';
 export { FakeModules } from './fake/fake-modules.js';
 export { FakeIpvs } from './fake/fake-ipvs.js';
 export { FakeSystem } from './fake/fake-system.js';
+export { suspend } from './suspend.js';

@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DNS_HEALTH, type DnsSection, dnsSection, observedNameServer, type ServedZone } from '#libs/contracts';
 import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
 import { freePort } from '#libs/free-port';
+import { suspend } from '#libs/host-testing';
 import { NameServerRig } from '../testing/name-server-rig.js';
 
 const run = promisify(execFile);
@@ -184,7 +185,7 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
 
   it('are reported and restarted when they hang', async () => {
     const pid = await first.findPid();
-    process.kill(pid, 'SIGSTOP');
+    await suspend(pid);
     await first.reconcile();
     first.passedMs += 20_000;
     expect((await first.reconcile()).nameServer).toMatchObject({

@@ -3,6 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { suspend } from '#libs/host-testing';
 import { LinuxDialer } from './linux-dialer.js';
 
 const isRoot = process.getuid?.() === 0;
@@ -81,7 +82,7 @@ describe(LinuxDialer.name, () => {
     const stopped = spawn(process.execPath, ['-e', script]);
     const [line] = (await once(stopped.stdout, 'data')) as [Buffer];
     const silent = to({ port: Number(line.toString()), timeoutMs: 200 });
-    stopped.kill('SIGSTOP');
+    await suspend(stopped.pid!);
     try {
       const kept = await Promise.all([dialer.tcp(silent), dialer.tcp(silent)]);
       const begun = performance.now();

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, statfsSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DatabaseServer, WriterRole } from '#libs/contracts';
+import { suspend } from '#libs/host-testing';
 import type { Term } from '#libs/redundancy';
 import { withSql } from '../server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';
@@ -195,7 +196,7 @@ describe('a database pair', { timeout: 180_000 }, () => {
 
   it('continues without a standby that stops confirming, but only after recording that', async () => {
     const pid = await pidOf(otherThan(held.node));
-    process.kill(pid, 'SIGSTOP');
+    await suspend(pid);
     const written = insertRow(held.node).then(() => parsePairRecord(arbiter.record)?.standbyRunId);
     try {
       await expect.poll(() => serve().then(() => held.node.report().isProtected), PATIENT).toBe(false);

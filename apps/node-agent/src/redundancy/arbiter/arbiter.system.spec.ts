@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from '#libs/contracts';
 import { VoterPaths } from '#libs/etcd';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
+import { suspend } from '#libs/host-testing';
 import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
 import { readOffset } from '#libs/redundancy';
 import { systemClock } from '../../shared/clock.js';
@@ -94,7 +95,8 @@ class Machine {
   async signal(signal: NodeJS.Signals): Promise<void> {
     const pid = await this.pid();
     if (pid === undefined) throw new Error(`${this.voter.name} runs no etcd`);
-    process.kill(pid, signal);
+    if (signal === 'SIGSTOP') await suspend(pid);
+    else process.kill(pid, signal);
   }
 }
 

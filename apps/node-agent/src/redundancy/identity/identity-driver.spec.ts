@@ -9,6 +9,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { probe } from '#libs/checks';
 import { identityHealth, type WriterRole } from '#libs/contracts';
 import { BackgroundProcesses, createProbeTools, ProcessTree, SpawnRunner } from '#libs/host';
+import { suspend } from '#libs/host-testing';
 import { ServiceCatalogue } from '../../services/service-catalogue.js';
 import { ServiceRecords } from '../../services/service-records.js';
 import { ServiceSupervisor } from '../../services/service-supervisor.js';
@@ -169,7 +170,7 @@ describe(IdentityDriver.name, () => {
   it('kills a frozen service long before its stop timeout, with a child in another session', async () => {
     const role = define('one');
     const pids = await activateWithChild(role, 'setsid sleep 60');
-    process.kill(pids[0], 'SIGSTOP');
+    await suspend(pids[0]);
     await driver.deactivate(role);
     await expect.poll(() => Promise.all(pids.map(commandLineOf)), PATIENCE).toEqual(['', '']);
   });

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { readPairNotice, readPairOrder } from '#libs/config';
 import { findUser, readPostmasterFile } from '#libs/host';
+import { suspend } from '#libs/host-testing';
 import { createCa, createKeyAndCsr, signCsr } from '#libs/pki';
 import type { ArbiterView, Term } from '#libs/redundancy';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
@@ -346,7 +347,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     const { server } = b.machine.database;
     const postmasterPid = (await readPostmasterFile(server.place.dataDir))!.pid;
     const writerPid = Number(await server.query(`SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'`));
-    for (const pid of [postmasterPid, writerPid]) process.kill(pid, 'SIGSTOP');
+    for (const pid of [postmasterPid, writerPid]) await suspend(pid);
     const query = vi.spyOn(server, 'query');
     const check = b.driver.serve(ROLE, term);
     await vi.waitFor(() => expect(query).toHaveBeenCalled(), WAIT);
