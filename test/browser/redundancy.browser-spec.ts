@@ -1,5 +1,6 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { ObservationStore } from '../../apps/manager/src/fleet/observations/observation-store.js';
 import { TestManager } from '../e2e/harness/manager.js';
 import { queueTls } from '../e2e/harness/queue-tls.js';
 import { Stores } from '../e2e/harness/stores.js';
@@ -32,6 +33,12 @@ const choose = async (name: string): Promise<void> => {
   await page.getByRole('button', { name: 'Actions: main' }).press('Enter');
   await page.getByRole('menuitem', { name }).press('Enter');
 };
+
+/** Returns the last reports that the manager has read from the regular node and the standby. */
+const readReports = () =>
+  [regular, standby].map(
+    ({ machine }) => manager.app.get(ObservationStore, { strict: false }).getLatest(machine.id)?.report,
+  );
 
 beforeAll(async () => {
   stores = await Stores.start({ redisTls: queueTls });
@@ -326,6 +333,7 @@ describe('redundancy in the panel', () => {
     await press('Preflight');
     await dialog().getByText('node-2 has no DRBD').waitFor();
     for (const node of [regular, standby]) node.more = { hasDrbd: true };
+    await expect.poll(readReports).toMatchObject([{ hasDrbd: true }, { hasDrbd: true }]);
     await expectFit(page, 'replica-dialog');
     await submit('Add replica');
     await expect.poll(() => regular.state?.sections?.storeReplica, { timeout: PATIENCE_MS }).toBeDefined();
@@ -344,6 +352,7 @@ describe('redundancy in the panel', () => {
     await dialog().getByText('The agent on node-1 is too old for tied roles').waitFor();
     await expectFit(page, 'redundancy-tie-dialog');
     for (const node of [regular, standby]) node.more = { ...node.more, agentVersion: '0.3.0' };
+    await expect.poll(readReports).toMatchObject([{ agentVersion: '0.3.0' }, { agentVersion: '0.3.0' }]);
     await manager.query(`UPDATE machine SET facts = facts || '{"agentVersion":"0.3.0"}' WHERE name <> 'node-3'`);
     await submit('Tie');
     await card().getByText('The role stays with store-main on node-1').waitFor();

@@ -186,6 +186,8 @@ export const observedStore = z.object({
   freeBytes: bytes.nullable(),
   /** Agents before release 0.3 omit it. */
   usedInodesPercent: z.int().min(0).max(100).optional(),
+  /** The state stays `ready`, so that the node keeps serving what can be read. Agents before release 0.3 omit it. */
+  isReadOnly: z.boolean().optional(),
   /** The usage of each directory, as the quota counts it. */
   folders: z.array(z.object({ name: directoryName, usedBytes: bytes, usedFiles: bytes })).max(10_000),
   /** True if `folders` is empty only to keep this report small. The last usage still applies. Needs message version 3. */

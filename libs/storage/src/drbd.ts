@@ -23,6 +23,8 @@ export interface DrbdStatus {
   readonly writtenKib: number;
   /** The number of requests that the local disk has not completed yet. */
   readonly localRequests: number;
+  /** The number of the file system's requests that still wait for either node. */
+  readonly openRequests: number;
 }
 
 export interface DrbdLink {
@@ -60,6 +62,7 @@ export function parseDrbdStatus(text: string): DrbdStatus | null {
     syncPercent: percent === undefined ? null : Number(percent),
     writtenKib: Number(/ dw:(\d+)/.exec(own)?.[1] ?? 0),
     localRequests: Number(/ lo:(\d+)/.exec(own)?.[1] ?? 0),
+    openRequests: Number(/ ap:(\d+)/.exec(own)?.[1] ?? 0),
   };
 }
 

@@ -38,3 +38,8 @@ export const asWeName = (mounts: readonly Mount[], folders: ReadonlyMap<string, 
 /** Returns the mount that is visible at a path, which is the last one if there are several. */
 export const mountAt = (mounts: readonly Mount[], target: string): Mount | undefined =>
   mounts.findLast((mount) => mount.target === target);
+
+/** After an error, newer kernels still list ext4 as `rw`, and add one of the other two options. */
+const READ_ONLY_OPTIONS = new Set(['ro', 'emergency_ro', 'shutdown']);
+
+export const isReadOnly = ({ options }: Mount): boolean => options.some((option) => READ_ONLY_OPTIONS.has(option));

@@ -96,8 +96,7 @@ describe(EmbeddedRedis.name, () => {
       () => 'ended',
       (error: unknown) => String(error),
     );
-    await new Promise((tick) => setTimeout(tick, 700));
-    await expect(manager.ping()).rejects.toThrow(/BUSY/);
+    await expect.poll(() => manager.ping().catch(String)).toMatch(/BUSY/);
     await manager.script('KILL');
     expect(await outcome).toMatch(/killed/i);
     expect(await manager.ping()).toBe('PONG');

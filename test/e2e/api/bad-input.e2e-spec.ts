@@ -305,7 +305,7 @@ describe('users, tokens and sessions', () => {
     refusesAll(
       'post',
       '/tokens',
-      { name: 'new', spec: { scopes: ['nodes:read'], expiresAt: '2026-12-31T00:00:00Z' } },
+      { name: 'new', spec: { scopes: ['nodes:read'], expiresAt: new Date(Date.now() + 86_400_000).toISOString() } },
       [
         ...each('/name', [...NASTY_NAMES, null]),
         ...each('/spec/scopes', [[], ['all'], 'nodes:read', null, ['nodes:read', 'nodes:read']]),

@@ -11,6 +11,7 @@ import type {
   MachineState,
   ObservedRealServer,
 } from '#libs/contracts';
+import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { run } from '../../../apps/cli/src/run.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
@@ -244,7 +245,7 @@ describe('several directors', () => {
     const path = `/addresses/${items[0]?.id ?? ''}`;
     await admin.patch(path, { spec: { preferredDirectorId: second.machine.id } }, { 'if-match': '*' });
     await eventually('the address to move', 5000, () => Promise.resolve(second.state?.addresses.length === 1));
-    expect(first.state?.addresses).toEqual([]);
+    await expect.poll(() => first.state?.addresses).toEqual([]);
     expect((await admin.get(`/virtual-services/${serviceId}`)).body).toMatchObject({
       status: { directorId: second.machine.id },
     });
@@ -267,6 +268,12 @@ describe('several directors', () => {
       .toMatchObject({ spec: { enabled: true }, status: { state: 'down', reason: 'All balancing is stopped.' } });
     await admin.patch('/director-settings', { spec: { isBalancingStopped: false } });
     await expect.poll(counts).toEqual(before);
+    // Later tests must not see a report from the time without services.
+    const reports = manager.app.get(ObservationStore, { strict: false });
+    for (const { machine, state } of [first, second])
+      await expect
+        .poll(() => reports.getLatest(machine.id)?.report.appliedRevision)
+        .toBeGreaterThanOrEqual(state!.revision);
   });
 
   it('each get the cluster-wide settings and their own', async () => {
@@ -280,10 +287,12 @@ describe('several directors', () => {
     await eventually('the settings to arrive', 5000, () =>
       Promise.resolve(second.state?.director?.settings.kernel['drop_entry'] === '3'),
     );
-    expect(first.state?.director?.settings).toMatchObject({
-      timeouts: { tcpSeconds: 600, udpSeconds: null },
-      kernel: { drop_entry: '0' },
-    });
+    await expect
+      .poll(() => first.state?.director?.settings)
+      .toMatchObject({
+        timeouts: { tcpSeconds: 600, udpSeconds: null },
+        kernel: { drop_entry: '0' },
+      });
     expect((await admin.get(own)).body).toMatchObject({
       spec: { kernel: { drop_entry: '3' } },
       status: { effective: { timeouts: { tcpSeconds: 600, udpSeconds: 300 } } },

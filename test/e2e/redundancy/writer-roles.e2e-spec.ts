@@ -85,6 +85,8 @@ async function endOf(id: string): Promise<Operation> {
 /** An alarm is raised only when its cause is seen for the second time. */
 async function alarms(): Promise<string[]> {
   const watch = manager.app.get(RoleAlarmWatch, { strict: false });
+  // Stop the timer, whose runs would overlap with these.
+  await watch.onApplicationShutdown();
   await watch.work();
   await watch.work();
   const sql = `SELECT code FROM alarm WHERE cleared_at IS NULL AND code ~ '^(role|standby|virtual-ip)-' ORDER BY code`;

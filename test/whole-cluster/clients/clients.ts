@@ -45,6 +45,8 @@ export class Clients {
   readonly messageIds = new Map<string, string>();
   /** Keeps the keys apart from those of an earlier run on the same disks. */
   private readonly keyPrefix = `k${Date.now().toString(36)}`;
+  /** The functions that end the current pause of each client. */
+  private readonly wakers = new Map<ClientKind, () => void>();
 
   private constructor(
     private readonly cluster: WholeCluster,
@@ -63,6 +65,11 @@ export class Clients {
     for (const [kind, client] of clients.describe()) void clients.repeat(kind, client);
     void clients.sampleHealth();
     return clients;
+  }
+
+  /** Lets every client make its next attempt now. */
+  wake(): void {
+    for (const wake of this.wakers.values()) wake();
   }
 
   /** Returns the names of the uploaded files that are complete. */
@@ -130,7 +137,7 @@ export class Clients {
         pending += 1;
         void attempt(`${this.keyPrefix}-${kind}-${count}`).finally(() => (pending -= 1));
       }
-      await sleep(client.everyMs);
+      await Promise.race([sleep(client.everyMs), new Promise<void>((wake) => this.wakers.set(kind, wake))]);
     }
   }
 

@@ -45,6 +45,7 @@ export class Experiment {
   /** Waits until each kind of client has begun and completed a request. */
   async untilServed(): Promise<void> {
     const sinceMs = Date.now();
+    this.clients.wake();
     await eventually('every client to be served', RECOVERY_MS, () => {
       const served = this.clients.attempts.filter(({ fromMs, failure }) => fromMs >= sinceMs && failure === null);
       const waiting = CLIENT_KINDS.filter((kind) => !served.some((attempt) => attempt.kind === kind));

@@ -479,11 +479,11 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     expect(lines.map(({ text }) => text).join('\n')).toMatch(
       /sasl_username=ada@shop.example[^]*to=<kept@.*status=deferred/,
     );
-    expect(await rig.commands['mail.change-queue']({ action: 'retry', queueId: null })).toEqual({});
     const dropped = (await listQueue()).messages.find(({ recipients }) =>
       recipients.includes('dropped@remote.example'),
     );
     await rig.commands['mail.change-queue']({ action: 'delete', queueId: dropped?.queueId ?? '' });
+    expect(await rig.commands['mail.change-queue']({ action: 'retry', queueId: null })).toEqual({});
     await rig.remove();
     expect(existsSync(rig.places.data)).toBe(false);
     rig.world.startReceiver();

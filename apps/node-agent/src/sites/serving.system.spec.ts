@@ -342,14 +342,14 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
   it('shows that a site is suspended, and reports an unhealthy store to the directors', async () => {
     await serve({ ...shop, store: 's2' }, { ...plain, state: 'suspended', tls: null });
     await vi.waitFor(async () => expect((await get('plain.example')).status).toBe(503), SOON);
-    expect((await get('plain.example')).body).toContain('suspended');
+    await expect.poll(async () => (await get('plain.example')).body).toContain('suspended');
     expect(await get('192.0.2.1', HEALTH_PATH)).toMatchObject({ status: 200 });
     stores.see('s2', 'Its server does not answer.');
     await serve({ ...shop, store: 's2' }, plain, blog);
     const health = await get('plain.example', HEALTH_PATH);
     expect(health).toMatchObject({ status: 503, body: 's2: Its server does not answer.\n' });
     await vi.waitFor(async () => expect((await get('shop.example')).body).toContain('Back in a moment'), SOON);
-    expect((await get('plain.example', '/', true)).body).toBe('plain');
+    await expect.poll(async () => (await get('plain.example', '/', true)).body).toBe('plain');
     stores.see('s2', null);
   }, 60_000);
 });

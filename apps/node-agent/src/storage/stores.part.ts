@@ -199,6 +199,7 @@ export class StoresPart implements MachinePart {
           totalBytes: room?.totalBytes ?? null,
           freeBytes: room?.freeBytes ?? null,
           usedInodesPercent: room?.usedInodesPercent,
+          isReadOnly: room?.isReadOnly,
           folders: store.folders.flatMap(({ name, uid, state: wanted }) => {
             const use = used.get(uid);
             if (wanted !== 'present' || use === undefined) return [];

@@ -27,6 +27,7 @@ const UNCONNECTED: DrbdStatus = {
   syncPercent: null,
   writtenKib: 0,
   localRequests: 0,
+  openRequests: 0,
 };
 export const IN_SYNC = { connection: 'Connected', disk: 'UpToDate', peerDisk: 'UpToDate' } as const;
 

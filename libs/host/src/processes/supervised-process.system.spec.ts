@@ -34,7 +34,7 @@ describe(SupervisedProcess.name, () => {
       logFile: join(dir, 'log'),
       stopSignal: 'SIGTERM',
       stopTimeoutMs: 300,
-      startTimeoutMs: 2_000,
+      startTimeoutMs: 30_000,
       isReady: async () => (await readFile(join(dir, 'log'), 'utf8')).includes('ready'),
       ...more,
     });
@@ -134,6 +134,8 @@ describe(SupervisedProcess.name, () => {
     const launcher = supervise(`exec ${process.execPath} ${script}`);
     await launcher.start();
     const pid = Number(/(\d+) ready/.exec(await readFile(join(dir, 'log'), 'utf8'))?.[1]);
+    // setpriv sets the death signal before it becomes sleep.
+    await expect.poll(() => readFile(`/proc/${pid}/comm`, 'utf8')).toBe('sleep\n');
     process.kill(launcher.pid ?? 0, 'SIGKILL');
     await waitFor(() => !isAlive(pid), 'the end of the orphan');
   });

@@ -7,6 +7,7 @@ import {
   EXPORT_ROOT,
   exportedPaths,
   EXPORTS_FILE,
+  isReadOnly,
   keptAt,
   KEEPING_PROGRAMS,
   mountAt,
@@ -153,12 +154,14 @@ export class LinuxStoreServer implements StoreServerPort {
   }
 
   async room(store: string): ReturnType<StoreServerPort['room']> {
-    if (mountAt(await readMounts(), keptAt(store)) === undefined) return null;
+    const mount = mountAt(await readMounts(), keptAt(store));
+    if (mount === undefined) return null;
     const { bsize, blocks, bavail, files, ffree } = await statfs(keptAt(store));
     return {
       totalBytes: bsize * blocks,
       freeBytes: bsize * bavail,
       usedInodesPercent: Math.floor(((files - ffree) / files) * 100),
+      isReadOnly: isReadOnly(mount),
     };
   }
 

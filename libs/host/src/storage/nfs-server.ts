@@ -11,14 +11,15 @@ const CONTROL = '/proc/fs/nfsd';
 /** The path that Debian's nfs.conf uses. */
 const PIPES = '/run/rpc_pipefs';
 const DAEMONS = ['rpc.mountd', 'nfsdcld'] as const;
+type Daemon = (typeof DAEMONS)[number];
 const TIMEOUT_MS = 60_000;
 
 const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
 
 /** Runs the kernel's NFS server and its two daemons, through systemd if that is running and directly otherwise. */
 export class NfsServer {
-  /** The last known pid of rpc.mountd, cached because scanning all processes is slow. */
-  private mountDaemon: number | null = null;
+  /** The daemons that have run since the last start. Their pids are cached, because scanning all processes is slow. */
+  private readonly pids = new Map<Daemon, number>();
   private readonly unit: NfsUnit;
 
   constructor(
@@ -32,27 +33,18 @@ export class NfsServer {
   async isServing(): Promise<boolean> {
     const threads = Number.parseInt(await textOf(`${CONTROL}/threads`), 10);
     if (!(threads > 0)) return false;
-    const isKnown = this.mountDaemon !== null && (await isDaemon(String(this.mountDaemon), ['rpc.mountd']));
-    if (!isKnown) this.mountDaemon = (await findDaemons(['rpc.mountd']))[0] ?? null;
-    return this.mountDaemon !== null;
+    const isFirstCheck = this.pids.size === 0;
+    if (!(await this.isRunning('rpc.mountd'))) return false;
+    // A crashed nfsdcld needs a restart, or new clients lose their locks at the next failover. One that never ran may be
+    // disabled on purpose, and restarts would not end.
+    if (isFirstCheck) await this.isRunning('nfsdcld');
+    return !this.pids.has('nfsdcld') || this.isRunning('nfsdcld');
   }
 
   /** Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. */
   async start(name?: string): Promise<void> {
-    if (hasSystemd()) return this.unit.start(name);
-    await this.endByHand();
-    await this.modules.load('nfsd');
-    const mounts = await readMounts();
-    const isMounted = (target: string): boolean => mounts.some((mount) => mount.target === target);
-    if (!isMounted(CONTROL)) await this.run('mount', '-t', 'nfsd', 'nfsd', CONTROL);
-    await mkdir(PIPES, { recursive: true });
-    if (!isMounted(PIPES)) await this.run('mount', '-t', 'rpc_pipefs', 'rpc_pipefs', PIPES);
-    await this.run('exportfs', '-ra');
-    // Without nfsdcld, the server does not know its previous clients, and waits out the whole grace period at every
-    // start.
-    await this.run('nfsdcld');
-    await this.run('rpc.mountd', '-N', '2', '-N', '3');
-    await (name === undefined ? this.run('rpc.nfsd') : this.run('unshare', '--uts', 'sh', '-c', asHost(name)));
+    await (hasSystemd() ? this.unit.start(name) : this.startByHand(name));
+    this.pids.clear();
   }
 
   async stop(): Promise<void> {
@@ -69,6 +61,30 @@ export class NfsServer {
 
   async forgetName(): Promise<void> {
     if (hasSystemd()) await this.unit.forgetName();
+  }
+
+  private async isRunning(daemon: Daemon): Promise<boolean> {
+    const knownPid = this.pids.get(daemon);
+    if (knownPid !== undefined && (await isDaemon(String(knownPid), [daemon]))) return true;
+    const [pid] = await findDaemons([daemon]);
+    if (pid !== undefined) this.pids.set(daemon, pid);
+    return pid !== undefined;
+  }
+
+  private async startByHand(name: string | undefined): Promise<void> {
+    await this.endByHand();
+    await this.modules.load('nfsd');
+    const mounts = await readMounts();
+    const isMounted = (target: string): boolean => mounts.some((mount) => mount.target === target);
+    if (!isMounted(CONTROL)) await this.run('mount', '-t', 'nfsd', 'nfsd', CONTROL);
+    await mkdir(PIPES, { recursive: true });
+    if (!isMounted(PIPES)) await this.run('mount', '-t', 'rpc_pipefs', 'rpc_pipefs', PIPES);
+    await this.run('exportfs', '-ra');
+    // Without nfsdcld, the server does not know its previous clients, and waits out the whole grace period at every
+    // start.
+    await this.run('nfsdcld');
+    await this.run('rpc.mountd', '-N', '2', '-N', '3');
+    await (name === undefined ? this.run('rpc.nfsd') : this.run('unshare', '--uts', 'sh', '-c', asHost(name)));
   }
 
   private async endByHand(): Promise<void> {

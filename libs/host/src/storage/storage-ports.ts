@@ -76,6 +76,7 @@ export interface DiskSpace {
   readonly totalBytes: number;
   readonly freeBytes: number;
   readonly usedInodesPercent?: number;
+  readonly isReadOnly?: boolean;
 }
 
 /** The result of checking a mount. `words` is the error message for a stale one. */

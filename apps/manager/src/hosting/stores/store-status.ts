@@ -54,6 +54,12 @@ function servedCondition(store: Known, machines: readonly ReportingNode[]): Stor
   const observed = storeNode.report?.stores?.find(({ id }) => id === store.id) ?? null;
   const known = { observed, room: spaceOf(observed), mounts };
   if (storeNode.report === null) return { state: 'unknown', reason: storeNode.silence, ...known };
+  if (observed?.isReadOnly === true)
+    return {
+      state: 'failed',
+      reason: `Its file system has become read-only: see dmesg on ${storeNode.name}.`,
+      ...known,
+    };
   if (observed !== null) return { state: observed.state, reason: observed.detail, ...known };
   const reason = supportsSection(storeNode, 'stores')
     ? `${storeNode.name} has not reported on the store yet.`

@@ -111,8 +111,23 @@ describe(judgeSms.name, () => {
     [['serving'], ['down', 'disabled'], null, 'down'],
     [['serving'], ['up'], 90, 'degraded'],
   ])('judges the gateways %j, the links %j and a wait of %s s as %s', (gateways, links, oldestSeconds, expected) => {
-    const listed = (states: string[]): object[] => states.map((state) => ({ name: state, state, reason: '' }));
+    const listed = (states: string[]): object[] =>
+      states.map((state) => ({ name: state, state, reason: '', nodes: [] }));
     const status = { gateways: listed(gateways), links: listed(links), queue: { messages: 1, oldestSeconds } };
     expect(worstOf(judgeSms(status as SmsStatusView)).state).toBe(expected);
   });
+
+  it.each([
+    [['standby', 'standby'], 1, 'degraded'],
+    [['standby', 'connecting'], null, 'degraded'],
+    [['standby', 'standby'], 6, 'down'],
+    [['standby', 'failed'], null, 'down'],
+  ])(
+    'judges an unconnected link that is %j on the gateways, after a wait of %s s, as %s',
+    (states, oldestSeconds, expected) => {
+      const link = { name: 'provider', state: 'down', reason: '', nodes: states.map((state) => ({ state })) };
+      const status = { gateways: [{ state: 'serving' }], links: [link], queue: { messages: 1, oldestSeconds } };
+      expect(worstOf(judgeSms(status as unknown as SmsStatusView)).state).toBe(expected);
+    },
+  );
 });

@@ -1,6 +1,12 @@
 import type { Condition } from '../../fleet/observations/machine-condition.js';
-import type { SmsStatusView } from '../../sms/status/status.dto.js';
+import type { SmsLinkStatusView, SmsStatusView } from '../../sms/status/status.dto.js';
 import { gatewaysDown, linkDown, queueOld } from '../../sms/watch/sms-alarms.js';
+
+/** How long messages may wait for a link that moves to another gateway, before that counts as an outage. */
+const MOVE_SECONDS = 5;
+
+const isMoving = ({ state, nodes }: SmsLinkStatusView): boolean =>
+  state === 'down' && nodes.length > 0 && nodes.every((node) => node.state !== 'failed' && node.state !== 'paused');
 
 /** SMS is down if no gateway accepts messages, or if no link can send them. */
 export function judgeSms({ gateways, links, queue }: SmsStatusView): Condition[] {
@@ -8,7 +14,8 @@ export function judgeSms({ gateways, links, queue }: SmsStatusView): Condition[]
   const refusal = gatewaysDown({ gateways });
   // Without a gateway, every link is down too.
   if (refusal?.severity === 'error') return [{ state: 'down', reason: refusal.message }];
-  const canSend = links.some(({ state }) => state === 'up' || state === 'degraded');
+  const isBriefPause = links.some(isMoving) && (queue.oldestSeconds ?? 0) < MOVE_SECONDS;
+  const canSend = isBriefPause || links.some(({ state }) => state === 'up' || state === 'degraded');
   const linkAlarms = links.flatMap((link) => linkDown(link, canSend) ?? []);
   const backlog = queueOld(queue);
   return [

@@ -63,7 +63,8 @@ export function spoolAtRisk({ id, name, outageWarning }: SmsStatusView['gateways
 export function linkDown({ id, name, state, reason, queued }: SmsLinkStatusView, hasOther: boolean): NewAlarm | null {
   if (state !== 'down' && state !== 'degraded') return null;
   const fullStop = reason.endsWith('.') ? '' : '.';
-  const waiting = queued === 0 ? '' : `${fullStop} ${queued} messages are waiting for it.`;
+  const waiting =
+    queued === 0 ? '' : `${fullStop} ${queued === 1 ? '1 message is' : `${queued} messages are`} waiting for it.`;
   return {
     code: 'sms-link',
     severity: state === 'down' && !hasOther ? 'error' : 'warning',

@@ -272,6 +272,10 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     const frozenMs = clock.monotonicMs();
     const now = vi.spyOn(clock, 'monotonicMs').mockReturnValue(frozenMs);
     expect(await a.driver.serve(ROLE, term)).toBeNull();
+    // The driver recognizes a restart by the WAL writer, which can start a little later than the server.
+    const walWriters = `SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'walwriter'`;
+    await expect.poll(() => a.machine.database.server.query(walWriters), WAIT).toBe('1');
+    expect(await a.driver.serve(ROLE, term)).toBeNull();
     expect(view.record).toBe(record);
     now.mockRestore();
     skippedMs += 11_000;

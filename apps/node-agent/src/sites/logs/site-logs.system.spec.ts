@@ -45,8 +45,8 @@ describe.skipIf(!canServe)('the logs of sites', { timeout: 60_000 }, () => {
 
   beforeAll(async () => {
     rig = await WebRig.create();
-    shop = await rig.createSite('shop', 58_201, PAGES);
-    blog = await rig.createSite('blog', 58_202, PAGES);
+    shop = await rig.createSite('shop', 58_211, PAGES);
+    blog = await rig.createSite('blog', 58_212, PAGES);
     served = [shop, blog];
     const { failures } = await rig.serve(shop, blog);
     if (failures.length > 0) throw new Error(JSON.stringify(failures));

@@ -21,6 +21,7 @@ class World {
         syncPercent: null,
         writtenKib: 0,
         localRequests: 0,
+        openRequests: 0,
         disk: this.disk,
         peerDisk: PEER_DISK[this.link],
         isSuspended: this.link === 'asking',

@@ -1,20 +1,49 @@
+import { messageOf } from '#libs/errors';
 import type { ReplicaPort } from '#libs/host';
+import type { DrbdStatus } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 
 const WRITE_EVERY_MS = 5000;
-/** Longer than DRBD needs to drop a peer whose disk hangs: `ko-count` times `timeout`, which is 17.5 s. */
-export const HUNG_MS = 20_000;
 const POLL_MS = 250;
+/** A full store is not among these errors, because the other node's copy is just as full. */
+const BROKEN_FILE_SYSTEM = /Read-only file system|Input\/output error/;
+
+/** Something that can hold a write up, and for how long it may do so. */
+interface Obstacle {
+  readonly limitMs: number;
+  readonly message: string;
+}
+
+const HUNG_DISK: Obstacle = {
+  // Longer than DRBD needs to drop a peer whose disk hangs: `ko-count` times `timeout`, which is 17.5 s.
+  limitMs: 20_000,
+  message:
+    'The disk of the store has completed no write for 20 s. See dmesg, then repair the disk or restart the node.',
+};
+const FROZEN_FILE_SYSTEM: Obstacle = {
+  limitMs: 8000,
+  message:
+    'The file system of the store has taken no write for 8 s. If a snapshot has left it frozen, thaw it with fsfreeze --unfreeze.',
+};
+
+/** Returns what a waiting write waits for on this node, or null if it waits for the arbiter or the partner. */
+function findObstacle({ isSuspended, localRequests, openRequests }: DrbdStatus): Obstacle | null {
+  if (isSuspended) return null;
+  if (localRequests > 0) return HUNG_DISK;
+  return openRequests === 0 ? FROZEN_FILE_SYSTEM : null;
+}
 
 /**
- * Detects a local disk that has stopped answering, which DRBD itself never notices. The disk is hung if a test write is
- * waiting while the disk has requests and completes no write. So a full store is not hung, because the write fails at
- * once; nor is a busy one, or one that waits for the arbiter or the partner.
+ * Uses test writes to detect what DRBD itself never notices: a hung disk, and a frozen or broken file system. A store
+ * that completes other writes is only busy.
  */
 export class DiskWatch {
+  /** Why the last test write failed. Not every kernel shows in its mount table that a file system has stopped writing. */
+  writeFault: string | null = null;
+  private hang: string | null = null;
   private isWriting = false;
   private nextWriteMs = 0;
-  private stall: { readonly writtenKib: number; readonly sinceMs: number } | null = null;
+  private stall: { readonly obstacle: Obstacle; readonly writtenKib: number; readonly sinceMs: number } | null = null;
 
   constructor(
     private readonly drbd: Pick<ReplicaPort, 'status' | 'testWrite'>,
@@ -23,28 +52,50 @@ export class DiskWatch {
 
   /** Starts a test write if one is due, without waiting for it. */
   writeIfDue(store: string): void {
-    if (this.isWriting || this.clock.monotonicMs() < this.nextWriteMs) return;
-    this.isWriting = true;
-    void Promise.allSettled([this.drbd.testWrite(store)]).then(() => {
-      this.isWriting = false;
-      this.stall = null;
-      this.nextWriteMs = this.clock.monotonicMs() + WRITE_EVERY_MS;
-    });
+    if (!this.isWriting && this.clock.monotonicMs() >= this.nextWriteMs) void this.write(store);
   }
 
-  isHung(): boolean {
-    const [status, nowMs] = [this.isWriting ? this.drbd.status() : null, this.clock.monotonicMs()];
-    if (status === null || status.isSuspended || status.localRequests === 0) this.stall = null;
-    else if (status.writtenKib !== this.stall?.writtenKib)
-      this.stall = { writtenKib: status.writtenKib, sinceMs: nowMs };
-    return this.stall !== null && nowMs - this.stall.sinceMs >= HUNG_MS;
+  /** Returns why the store hangs, or null if it does not. Only the end of the test write ends a hang. */
+  findHang(): string | null {
+    this.hang ??= this.judgeStall();
+    return this.hang;
   }
 
-  /** Waits until the work has ended or the disk is hung, and returns whether the work has ended. Never rejects. */
-  async awaitUnlessHung(work: Promise<unknown>): Promise<boolean> {
+  /** Returns null when the work has ended, or the reason as soon as the store hangs. Never rejects. */
+  async awaitEndOrHang(work: Promise<unknown>): Promise<string | null> {
     const ended = new AbortController();
     void Promise.allSettled([work]).then(() => ended.abort());
-    while (!ended.signal.aborted && !this.isHung()) await this.clock.sleep(POLL_MS, ended.signal);
-    return ended.signal.aborted;
+    while (!ended.signal.aborted) {
+      const hang = this.findHang();
+      if (hang !== null) return hang;
+      await this.clock.sleep(POLL_MS, ended.signal);
+    }
+    return null;
+  }
+
+  private judgeStall(): string | null {
+    const status = this.isWriting ? this.drbd.status() : null;
+    const obstacle = status && findObstacle(status);
+    if (status === null || obstacle === null) {
+      this.stall = null;
+      return null;
+    }
+    const nowMs = this.clock.monotonicMs();
+    if (obstacle !== this.stall?.obstacle || status.writtenKib !== this.stall.writtenKib)
+      this.stall = { obstacle, writtenKib: status.writtenKib, sinceMs: nowMs };
+    return nowMs - this.stall.sinceMs >= obstacle.limitMs ? obstacle.message : null;
+  }
+
+  private async write(store: string): Promise<void> {
+    this.isWriting = true;
+    // A stall counts from now, not from the next check.
+    this.judgeStall();
+    const failure = await this.drbd.testWrite(store).then(() => '', messageOf);
+    const error = BROKEN_FILE_SYSTEM.exec(failure)?.[0];
+    this.writeFault = error === undefined ? null : `Writes to the store fail with "${error}": see dmesg.`;
+    this.isWriting = false;
+    this.stall = null;
+    this.hang = null;
+    this.nextWriteMs = this.clock.monotonicMs() + WRITE_EVERY_MS;
   }
 }

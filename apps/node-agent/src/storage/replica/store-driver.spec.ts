@@ -202,10 +202,23 @@ describe('a holder whose test write does not end', () => {
     expect(await rig.serve(30, () => rig.change({ writtenKib: rig.clock.monotonicMs() }))).toBeNull();
   });
 
-  it('does not blame its disk while that has nothing to do', async () => {
+  it('does not blame its disk while the write waits for the partner', async () => {
     const { rig } = await startStalled();
-    rig.change({ localRequests: 0 });
+    rig.change({ localRequests: 0, openRequests: 1 });
     expect(await rig.serve(30)).toBeNull();
+  });
+
+  it('reports a frozen file system, which passes no write on to DRBD, until it is thawed', async () => {
+    const { rig, recover } = await startStalled();
+    rig.change({ localRequests: 0, openRequests: 0 });
+    expect(await rig.serve(5)).toBeNull();
+    expect(await rig.serve(7)).toContain('frozen');
+    // The kernel still writes a block now and then.
+    rig.change({ writtenKib: 4 });
+    expect(await rig.serve(1)).toContain('frozen');
+    recover();
+    await rig.pass(500);
+    expect(await rig.serve(1)).toBeNull();
   });
 
   it('does not count the time for which DRBD was suspended', async () => {
@@ -223,6 +236,15 @@ it('keeps serving a full store', async () => {
   rig.disk.catch(() => undefined);
   rig.change({ localRequests: 1 });
   expect(await rig.serve(30)).toBeNull();
+});
+
+it.each(['Read-only file system', 'Input/output error'])('reports "%s" until a write succeeds', async (error) => {
+  const rig = await startHolder();
+  rig.disk = Promise.reject(new Error(`dd: failed to open '.write-test': ${error}`));
+  rig.disk.catch(() => undefined);
+  expect(await rig.serve(10)).toContain(error);
+  rig.disk = Promise.resolve();
+  expect(await rig.serve(10)).toBeNull();
 });
 
 describe('a node that shuts down', () => {

@@ -10,7 +10,7 @@ import { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
 import { Chores } from './chores.js';
 import { type CopyRecord, isPromotable, newCopyId, parseRecord, CopyRecordWriter } from './copy-record.js';
-import { DiskWatch, HUNG_MS } from './disk-watch.js';
+import { DiskWatch } from './disk-watch.js';
 import { copyOf, newSecret, OwnCopy, type Replica } from './own-copy.js';
 import { onDrbd, type StoreService } from './store-service.js';
 
@@ -33,7 +33,6 @@ export interface StoreDriverOptions {
 const WATCH_MS = 250;
 /** How long a node that shuts down waits for its partner to become the DRBD primary. */
 const PROMOTION_MS = 10_000;
-const HUNG = `The disk of the store has completed no write for ${HUNG_MS / 1000} s. See dmesg, then repair the disk or restart the node.`;
 const ENDED = 'The store no longer has a replica.';
 
 /** Drives the writer role `store`. Its holder is the DRBD primary and runs the NFS server. */
@@ -43,7 +42,8 @@ export class StoreDriver implements RoleDriver {
   private readonly copy: OwnCopy;
   private readonly disk: DiskWatch;
   private holding: Holding | null = null;
-  private isReleasingHungDisk = false;
+  /** Why a store that this node has given up cannot be unmounted yet. */
+  private releaseHang: string | null = null;
 
   constructor(private readonly options: StoreDriverOptions) {
     this.chores = new Chores(options);
@@ -52,7 +52,7 @@ export class StoreDriver implements RoleDriver {
   }
 
   standBy(role: Role, sight: ArbiterView): Promise<string | null> {
-    if (this.isReleasingHungDisk) return Promise.resolve(HUNG);
+    if (this.releaseHang !== null) return Promise.resolve(this.releaseHang);
     return this.mutex.run(async () => {
       const { drbd } = this.options;
       const replica = this.replica();
@@ -87,6 +87,7 @@ export class StoreDriver implements RoleDriver {
       while (holding.recordWriter.confirmed === null && !term.signal.aborted) await clock.sleep(50);
       term.signal.throwIfAborted();
       holding.isPromoted = true;
+      this.disk.writeFault = null;
       if (term.isResumed === true && (await service.trouble(replica.store.name)) === null) return;
       const { failures } = await service.keep(document(), () => this.kept());
       const trouble = await service.trouble(replica.store.name);
@@ -95,13 +96,14 @@ export class StoreDriver implements RoleDriver {
   }
 
   async serve(role: Role): Promise<string | null> {
-    if (this.disk.isHung()) return HUNG;
+    const hang = this.disk.findHang();
+    if (hang !== null) return hang;
     const check = this.mutex.run(() => this.checkService(role));
-    return (await this.disk.awaitUnlessHung(check)) ? check : HUNG;
+    return (await this.disk.awaitEndOrHang(check)) ?? check;
   }
 
   /**
-   * A store on a hung disk cannot be unmounted, so the role is released without waiting for that. This is safe: the gate
+   * A store that hangs cannot be unmounted, so the role is released without waiting for that. This is safe: the gate
    * is shut, and the next holder disconnects from this node, which suspends its writes.
    */
   async deactivate(role: Role): Promise<void> {
@@ -111,9 +113,9 @@ export class StoreDriver implements RoleDriver {
       const isPrimary = drbd.configuredId() === role.id && drbd.status()?.isPrimary === true;
       if (this.holding !== null || isPrimary) await this.release();
     });
-    if (await this.disk.awaitUnlessHung(release)) return release;
-    this.isReleasingHungDisk = true;
-    void Promise.allSettled([release]).then(() => (this.isReleasingHungDisk = false));
+    this.releaseHang = await this.disk.awaitEndOrHang(release);
+    if (this.releaseHang === null) return release;
+    void Promise.allSettled([release]).then(() => (this.releaseHang = null));
   }
 
   forget(role: Role): Promise<void> {
@@ -191,7 +193,7 @@ export class StoreDriver implements RoleDriver {
     if (status?.isSuspended === true) return 'Writes wait until the arbiter knows that the replica is behind.';
     const trouble = await service.trouble(replica.store.name);
     if (trouble === null && this.kept() !== null) this.disk.writeIfDue(replica.store.name);
-    return trouble;
+    return trouble ?? this.disk.writeFault;
   }
 
   private replica(): Replica | null {

@@ -1,6 +1,6 @@
 import type { KeptStore, MachineState } from '#libs/contracts';
 import type { Host, ReplicaPort } from '#libs/host';
-import { DRBD, EXPORT_ROOT, keptAt, mountAt } from '#libs/storage';
+import { DRBD, EXPORT_ROOT, isReadOnly, keptAt, mountAt } from '#libs/storage';
 import type { PartResult } from '../../machine-state/part.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StoresPart } from '../stores.part.js';
@@ -36,7 +36,7 @@ export class StoreService {
   async trouble(store: string): Promise<string | null> {
     const mount = mountAt(await this.host.mounts.list(), keptAt(store));
     if (mount === undefined) return 'The store is not mounted.';
-    if (mount.options.includes('ro')) return 'Its file system has become read-only: see dmesg.';
+    if (isReadOnly(mount)) return 'Its file system has become read-only: see dmesg.';
     return (await this.host.storeServer.observe([], [])).isServing ? null : 'The NFS server is not running.';
   }
 
