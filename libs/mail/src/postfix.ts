@@ -157,7 +157,7 @@ check unix y - n - 5 smtpd -o syslog_name=check -o smtpd_milters=
 # Nothing is picked up, but "postqueue -f" fails without this service.
 pickup unix n - n - 1 pickup
 cleanup unix n - n - 0 cleanup
-qmgr unix n - n 300 1 qmgr
+qmgr unix n - n 60 1 qmgr
 tlsmgr unix - - n 1000? 1 tlsmgr
 rewrite unix - - n - - trivial-rewrite
 bounce unix - - n - 0 bounce

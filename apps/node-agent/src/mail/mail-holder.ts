@@ -99,6 +99,7 @@ export class MailHolder {
         this.fullSites = await findFullSites(plan, bytesByDomain);
       }),
       queue.hasSpace(plan.service).then((hasSpace) => (this.isQueueFull = !hasSpace)),
+      queue.flushIfPostdated(plan.service),
       servers.endStuckDeliveries(),
     ]);
   }

@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import {
   type CommandPayload,
   MAIL_ANSWER_MAX,
@@ -21,6 +22,8 @@ import type { MailHost } from './mail-directories.js';
 /** The store may be in a failover of its own. */
 const STORE_MS = 120_000;
 const LIST_MS = 25_000;
+/** How far ahead the files of a queue may be dated. Postfix postpones a deferred message by at most 4000 seconds. */
+const AHEAD_MAX_SECONDS = { incoming: 60, deferred: 4060 };
 
 /** Postfix's queue, whose messages are on a store, so that the next holder of the role delivers them. */
 export class MailQueue {
@@ -78,6 +81,22 @@ export class MailQueue {
   async hasSpace({ store, queueUid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<boolean> {
     const [freeBytes = 0] = (await measureFreeBytes(queueUid, [this.homeOn(store)])).values();
     return freeBytes >= MESSAGE_MAX_MEGABYTES * 2 ** 20;
+  }
+
+  /**
+   * Postfix skips a message until the modification time of its file. If the clock of this node or of the store's node
+   * was an hour ahead when a message arrived, the message would wait for an hour.
+   */
+  async flushIfPostdated({ store, queueUid }: Pick<MailSection, 'store' | 'queueUid'>): Promise<void> {
+    for (const [part, seconds] of Object.entries(AHEAD_MAX_SECONDS)) {
+      const tests = ['-ignore_readdir_race', '-type', 'f', '-newermt', `${seconds} seconds`];
+      let found = '';
+      await asSiteUser(queueUid)('/usr/bin/find', [`${this.homeOn(store)}/${part}`, ...tests, '-print', '-quit'], {
+        output: async (stream) => void (found = await text(stream)),
+        signal: AbortSignal.timeout(LIST_MS),
+      });
+      if (found !== '') return this.change({ action: 'retry', queueId: null });
+    }
   }
 
   async change({ action, queueId }: CommandPayload<'mail.change-queue'>): Promise<void> {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -493,6 +493,29 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     await awaitRemote('queued and kept');
     await expect.poll(listQueue, SOON).toMatchObject({ total: 0 });
     expect(await rig.world.findReceived('queued and dropped')).toEqual([]);
+  });
+
+  it.each(['incoming', 'deferred'])('delivers %s mail that a wrong clock has dated in the future', async (part) => {
+    const passMinute = () => ((rig.passedMs += 60_000), rig.serve());
+    const home = `${rig.places.stores}/main/directorate-mail`;
+    const findDeferred = () => execFileSync('find', [`${home}/deferred`, '-type', 'f'], { encoding: 'utf8' }).trim();
+    // This uses up the flushes that follow a start.
+    await passMinute();
+    await passMinute();
+    await rig.world.stopReceiver();
+    expect(await submit('ada@shop.example', 'friend@remote.example', `${part} tomorrow`)).toMatch(ACCEPTED);
+    const tomorrow = new Date(Date.now() + 86_400_000);
+    const postdate = async () => {
+      const file = findDeferred();
+      await utimes(file, tomorrow, tomorrow);
+      if (part === 'incoming') await rename(file, `${home}/incoming/${basename(file)}`);
+      return true;
+    };
+    await expect.poll(postdate, SOON).toBe(true);
+    rig.world.startReceiver();
+    await expect.poll(() => rig.world.runClient(['ss', '-Hltn']), SOON).toContain(`${ADDRESSES.client}:25`);
+    await passMinute();
+    await awaitRemote(`${part} tomorrow`);
   });
 
   it('imports the messages of a cPanel backup beside those that have arrived', async () => {
