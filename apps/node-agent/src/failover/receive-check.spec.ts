@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { ArbiterSection } from '#libs/contracts';
 import { FakeHost } from '#libs/host-testing';
 import { documentOf } from '../testing/machine-rig.js';
 import { sharedIps } from '../testing/shared-ips.js';
@@ -30,6 +31,14 @@ describe(ReceiveCheck.name, () => {
       seen.push(receiveCheck.wasLeftAlone());
     }
     expect(seen).toEqual([true, true, true, true, false, true, false]);
+  });
+
+  it('knows from the witness that it was left alone, in a network without a router', async () => {
+    const arbiter = { voters: [{ addresses: ['10.9.0.4', '10.0.0.4'] }] } as unknown as ArbiterSection;
+    await listen();
+    network.neighbours.set('10.0.0.4', '02:00:00:00:00:04');
+    await receiveCheck.listen(sharedIps(), documentOf(1, { sections: { arbiter } }));
+    expect([receiveCheck.isDeaf(), receiveCheck.wasLeftAlone()]).toEqual([false, true]);
   });
 
   it('reports that it receives nothing when no director or server answers twice in a row', async () => {

@@ -8,8 +8,8 @@ export interface ReceiveCheckOptions {
   readonly ownAddresses: () => readonly OwnAddress[];
 }
 
-/** How many real servers are probed when no other director answers. */
-const SERVERS = 8;
+/** How many voters and real servers are probed when no other director answers. */
+const NEIGHBOURS_MAX = 8;
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. */
 export const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 const DEAF_AFTER = 2;
@@ -47,7 +47,7 @@ export class ReceiveCheck {
     if (group === undefined || own === undefined) return;
     const others = group.others.map(({ address }) => address);
     const hearsOthers = await this.hasAnswer(others, own);
-    const doesHear = hearsOthers || (await this.hasAnswer(await this.more(own, document), own));
+    const doesHear = hearsOthers || (await this.hasAnswer(await this.listNeighbours(own, document), own));
     this.silences = doesHear ? 0 : this.silences + 1;
     if (!doesHear) this.aloneRounds = 0;
     else if (hearsOthers) this.aloneRounds = Math.max(0, this.aloneRounds - 1);
@@ -55,14 +55,18 @@ export class ReceiveCheck {
     else if (this.wasLeftAlone() || !(await this.hasAnswer(others, own))) this.aloneRounds = ALONE_FOR;
   }
 
-  private async more(own: OwnAddress, document: MachineState): Promise<string[]> {
+  /** If the directors are the only real servers and the network has no router, only a witness is left to answer. */
+  private async listNeighbours(own: OwnAddress, document: MachineState): Promise<string[]> {
+    const voters = (document.sections?.arbiter?.voters ?? []).flatMap(({ addresses }) => addresses);
     const servers = (document.director?.virtualServices ?? []).flatMap(({ realServers }) =>
       realServers.map(({ address }) => address),
     );
-    const near = [...new Set(servers)].filter((address) => isInNetwork(address, own.address, own.prefixLength));
+    const near = [...new Set([...voters, ...servers])].filter((address) =>
+      isInNetwork(address, own.address, own.prefixLength),
+    );
     const target = own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4;
     const gateway = (await this.options.network.routeTo(target).catch(() => null))?.via;
-    return [...(typeof gateway === 'string' ? [gateway] : []), ...near.slice(0, SERVERS)];
+    return [...(typeof gateway === 'string' ? [gateway] : []), ...near.slice(0, NEIGHBOURS_MAX)];
   }
 
   /** Resolves at the first answer. */
