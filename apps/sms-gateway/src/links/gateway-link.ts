@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ObservedSmsLink, SmsClass, SmsLink } from '#libs/contracts';
+import { LEASE_UNCONFIRMED, type ObservedSmsLink, type SmsClass, type SmsLink } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { LinkState } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
@@ -220,7 +220,8 @@ export class GatewayLink implements LinkState {
   }
 
   private condition(): Pick<ObservedSmsLink, 'state' | 'detail'> {
-    if (this.withheld !== null && !this.isHeld) return { state: 'failed', detail: oneLine(this.withheld) };
+    if (this.withheld !== null && !this.isHeld)
+      return { state: this.withheld === LEASE_UNCONFIRMED ? 'connecting' : 'failed', detail: oneLine(this.withheld) };
     if (this.transport === null) {
       return {
         state: 'standby',

@@ -88,6 +88,15 @@ describe(GatewayLink.name, () => {
     expect([one.freeSlots('urgent'), one.freeSlots('normal')]).toEqual([2, 0]);
   });
 
+  it.each([
+    ['the arbiter has not confirmed the lease yet', 'connecting'],
+    ['the arbiter is unreachable: timeout', 'failed'],
+  ])('reports a lease that is withheld because %s as %s', (detail, state) => {
+    const one = new GatewayLink(link(), false, 1);
+    one.withheld = detail;
+    expect(one.observed(new Date())).toMatchObject({ state, detail });
+  });
+
   it('does not pause because a single message fails repeatedly', async () => {
     const one = new GatewayLink(link(), false, 1);
     const transport = new FakeTransport();

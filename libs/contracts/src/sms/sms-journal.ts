@@ -16,6 +16,8 @@ import {
 
 /** The journal's answer to a node that was removed. Such a node must not go on alone, as it would in an outage. */
 export const NOT_A_GATEWAY = 'this node is not an SMS gateway of the cluster';
+/** Why a link is withheld for a moment after it was granted. Every other reason is a failure. */
+export const LEASE_UNCONFIRMED = 'the arbiter has not confirmed the lease yet';
 
 const milliseconds = z.int().min(0);
 const epoch = z.int().min(1);

@@ -1,4 +1,5 @@
 import type pg from 'pg';
+import { LEASE_UNCONFIRMED } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Entry, LeaseStore } from '#libs/redundancy';
 
@@ -65,7 +66,7 @@ export class LinkTerms {
     const term = this.terms.get(linkId);
     const forMs = Math.floor((this.lease?.untilMs ?? 0) - performance.now());
     if (term?.machineId === machineId && forMs > 0) return { term: { epoch: term.epoch, forMs } };
-    return { refusal: this.arbiterError ?? this.refusals.get(linkId) ?? 'the arbiter has not confirmed the lease yet' };
+    return { refusal: this.arbiterError ?? this.refusals.get(linkId) ?? LEASE_UNCONFIRMED };
   }
 
   /** Whether a gateway that presents this epoch may claim messages for the link. */
