@@ -26,7 +26,10 @@ const PAGES = {
   'index.html': PAGE_TEXT,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
   'file.php': `<?php ${append('lines', "$_GET['key']")} echo 'done';`,
-  'row.php': `<?php ${CONNECT} $db->execute_query('INSERT INTO entry (name) VALUES (?)', [$_GET['key']]); echo 'done';`,
+  'row.php': `<?php ${CONNECT}
+// WordPress asks this before it writes. MariaDB needs a temporary file for it, so it is the first to fail on a full disk.
+$db->query('SHOW FULL COLUMNS FROM entry');
+$db->execute_query('INSERT INTO entry (name) VALUES (?)', [$_GET['key']]); echo 'done';`,
   'cron.php': `<?php ${append('cron-runs', "getenv('DIRECTORATE_DUE_AT')")}`,
   'stored.php': `<?php ${CONNECT}
 $lines = function ($name) {
