@@ -44,7 +44,7 @@ export class LinuxLayout {
 
   /** Stops and rejects at the first step that fails. */
   async apply(steps: readonly string[]): Promise<void> {
-    // Without the option, loading the module creates a bond0. If the module is missing, the first step says so.
+    // Without max_bonds=0, loading the module creates an unwanted bond0. If the module is missing, `ip` reports that.
     if (steps.some((step) => step.includes(' type bond ')))
       await this.commands.run({ program: 'modprobe', args: ['bonding', 'max_bonds=0'] }).catch(() => undefined);
     await this.commands.run({ program: 'ip', args: ['-batch', '-'], stdin: `${steps.join('\n')}\n` });

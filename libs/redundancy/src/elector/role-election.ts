@@ -172,7 +172,8 @@ export class RoleElection {
     if (own === undefined || this.contested !== null || this.confirmer.mustWaitFor(role, poll.hasFailsafe)) return {};
     const displaced = own.displacedId === null ? undefined : poll.runnerOf(own.displacedId);
     if (displaced !== undefined && displaced.heldMs() < displaced.role.minimumHoldSeconds * 1000) return {};
-    // A former holder seems ready until it has checked the new holder's record.
+    // Accept a handover only after checking the current holder's record. An older check may have passed on data that
+    // is outdated now.
     if (holderId !== null) return { isAccepting: this.runner.mayCampaign() };
     const isEarly = own.cause === 'failure' && lastHolderId !== machineId && poll.reachableMs < GRACE_MS;
     const isBehindOfferedSuccessor = place > 0 && successors[0]?.machineId === snapshot.offer?.machineId;
