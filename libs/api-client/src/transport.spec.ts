@@ -1,9 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createServer, type RequestListener } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
+import { createServer as createTcpServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createCa, issueServerCertificate, managerServerName, nodeServerName } from '#libs/pki';
 import { parseEndpoint } from './endpoint.js';
 import { createTransport } from './transport.js';
@@ -87,6 +88,21 @@ describe(createTransport.name, () => {
     await expect(ask(manager)).rejects.toThrow(/cannot be reached: .*certificate/);
     await expect(ask(manager, foreign.caPem)).rejects.toThrow(/cannot be reached/);
     await expect(ask(node, ca.caPem)).rejects.toThrow(/does not belong to a manager/);
+  });
+
+  it('probes a silent connection, so that it notices when the manager has failed over', async () => {
+    const server = createTcpServer((socket) => socket.resume());
+    const port = await listen(server, { port: 0, host: '127.0.0.1' });
+    const url = `https://127.0.0.1:${port}`;
+    const ending = new AbortController();
+    onTestFinished(() => {
+      ending.abort();
+      server.close();
+    });
+    createTransport({ endpoint: parseEndpoint(url) })(new Request(url, { signal: ending.signal })).catch(() => null);
+    // The columns are the peer, the state (01 is established), the queues and the timer (02 is keepalive).
+    const probed = new RegExp(String.raw`:${port.toString(16).padStart(4, '0')} 01 \S+ 02:`, 'i');
+    await expect.poll(() => readFile('/proc/net/tcp', 'utf8'), { timeout: 10_000 }).toMatch(probed);
   });
 
   it('names the endpoint that it could not reach', async () => {

@@ -20,6 +20,8 @@ export interface TransportOptions {
 }
 
 const SILENCE_MS = 60_000;
+/** A manager that fails over cannot close its connections. The new one resets them when it gets a TCP keepalive probe. */
+const KEEP_ALIVE_MS = 5000;
 const FOREIGN = 'the certificate does not belong to a manager';
 const WITHOUT_BODY = new Set([101, 103, 204, 205, 304]);
 
@@ -55,6 +57,7 @@ function send(request: Request, body: Buffer | null, options: TransportOptions):
     caPem === undefined ? {} : { ca: caPem, checkServerIdentity: refuseOtherThanManager, ...internalName(caPem) };
   return new Promise((resolve, reject) => {
     const call = endpoint.isTls ? httpsRequest({ ...base, ...trust }, resolve) : httpRequest(base, resolve);
+    call.setSocketKeepAlive(true, KEEP_ALIVE_MS);
     call.on('timeout', () => call.destroy(new Error(`no answer within ${silenceMs} ms`)));
     call.on('error', (cause) => reject(unreachable(endpoint, cause)));
     call.end(body ?? undefined);
