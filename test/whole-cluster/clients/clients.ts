@@ -142,6 +142,7 @@ export class Clients {
   }
 
   private async sampleHealth(): Promise<never> {
+    let lastState: string | undefined;
     for (;;) {
       // A manager that does not respond makes no claim that could be wrong.
       const health = await this.cluster.api.get<Schemas['HealthView']>('/health').catch(() => null);
@@ -150,6 +151,9 @@ export class Clients {
         this.healthSamples.push({ atMs: Date.now(), state, reason });
         this.log({ kind: 'health', state, reason });
       }
+      // Put a new claim to the test at once, because some clients would not try again for 15 seconds.
+      if (health?.state !== lastState) this.wake();
+      lastState = health?.state;
       await sleep(HEALTH_EVERY_MS);
     }
   }
