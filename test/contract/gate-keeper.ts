@@ -4,6 +4,7 @@
  * usage: node gate-keeper.js <lifetime in ms> <address/length>…
  */
 import { createInterface } from 'node:readline';
+import { mock } from 'node:test';
 import { KernelGate, LinuxNetwork, SpawnRunner } from '#libs/host';
 
 const [lifetimeMs, ...texts] = process.argv.slice(2);
@@ -25,10 +26,19 @@ async function renewQuietly(): Promise<void> {
   throw new Error('Every renewal made the gate read the network again.');
 }
 
+/** Leaves the gate as a pause of the machine would: its time is over by the wall clock, but not by the kernel's ticks. */
+function openBeforePause(forMs: number): void {
+  const nowMs = Date.now();
+  const clock = mock.method(Date, 'now', () => nowMs - forMs - 1000);
+  gate.open(addresses, forMs);
+  clock.mock.restore();
+}
+
 const ORDERS: Readonly<Record<string, (ms: number) => unknown>> = {
   guard: () => gate.guard(addresses),
   carry: () => gate.carry(addresses),
   open: (ms) => gate.open(addresses, ms),
+  'open-before-pause': openBeforePause,
   shut: () => gate.shut(addresses),
   repair: () => gate.repair(),
   withdraw: () => gate.withdraw(),

@@ -19,11 +19,28 @@ export interface GateDevice {
 }
 
 const versionOf = (address: string): number => (address.includes(':') ? 6 : 4);
-const isShut = (field: string, version: number): string => `${field} @guarded${version} ${field} != @open${version}`;
 
-const SHUT_DESTINATIONS = [isShut('ip daddr', 4), isShut('ip6 daddr', 6)];
-const SHUT_SOURCES = [isShut('ip saddr', 4), isShut('ip6 saddr', 6)];
-const SHUT_ARP = isShut('arp saddr ip', 4);
+/** An address field of a packet, and its IP version. */
+type Field = readonly [expression: string, version: number];
+
+const IPV6_SOURCE: Field = ['ip6 saddr', 6];
+const ARP_SOURCE: Field = ['arp saddr ip', 4];
+const SOURCES: readonly Field[] = [['ip saddr', 4], IPV6_SOURCE];
+const DESTINATIONS: readonly Field[] = [
+  ['ip daddr', 4],
+  ['ip6 daddr', 6],
+];
+
+const isGuarded = ([expression, version]: Field): string => `${expression} @guarded${version}`;
+
+/** Drops the packets that meet the condition if their address is not open, or if the deadline has passed. */
+function dropIfShut(field: Field, condition = ''): string[] {
+  const [expression, version] = field;
+  return [
+    `${isGuarded(field)} ${expression} != @open${version} ${condition} drop`,
+    `${isGuarded(field)} ${condition} jump deadline`,
+  ];
+}
 
 /** Run each on its own: nftables 1.0.6 fetches only one table for all list commands of a batch. */
 export const LIST_TABLES = TABLES.map((table) => `list table ${table}`);
@@ -46,15 +63,15 @@ const OWN_TRAFFIC = [
     INET,
     'input',
     'input priority 0',
-    SHUT_DESTINATIONS.map((shut) => `${shut} iif != lo drop`),
+    DESTINATIONS.flatMap((field) => dropIfShut(field, 'iif != lo')),
   ),
   ...chainLines(
     INET,
     'output',
     'output priority 0',
-    SHUT_SOURCES.flatMap((shut) => [`${shut} oif != lo drop`, `${shut} ${NFS_REPLY} drop`]),
+    SOURCES.flatMap((field) => [...dropIfShut(field, 'oif != lo'), ...dropIfShut(field, NFS_REPLY)]),
   ),
-  ...chainLines(ARP, 'output', 'output priority 0', [`${SHUT_ARP} drop`]),
+  ...chainLines(ARP, 'output', 'output priority 0', dropIfShut(ARP_SOURCE)),
 ];
 
 /**
@@ -69,18 +86,18 @@ const natLines = (devices: readonly GateDevice[]): string[] => [
     INET,
     'prerouting',
     `prerouting priority ${BEFORE_NAT}`,
-    SHUT_DESTINATIONS.flatMap((shut) => [
-      `${shut} meta iiftype ether ether daddr != @macs accept`,
-      `${shut} iif != lo fib daddr type local drop`,
+    DESTINATIONS.flatMap((field) => [
+      `${isGuarded(field)} meta iiftype ether ether daddr != @macs accept`,
+      ...dropIfShut(field, 'iif != lo fib daddr type local'),
     ]),
   ),
   ...chainLines(
     INET,
     'postrouting',
     `postrouting priority ${AFTER_NAT}`,
-    SHUT_SOURCES.flatMap((shut) => [
-      `${shut} oif != lo iif != 0 fib saddr type local drop`,
-      `${shut} oif != lo meta skuid >= 0 drop`,
+    SOURCES.flatMap((field) => [
+      ...dropIfShut(field, 'oif != lo iif != 0 fib saddr type local'),
+      ...dropIfShut(field, 'oif != lo meta skuid >= 0'),
     ]),
   ),
 ];
@@ -88,8 +105,8 @@ const natLines = (devices: readonly GateDevice[]): string[] => [
 /** Announcements are sent through packet sockets, which bypass every hook but the device's own. */
 const announcementLines = ({ name, mac }: GateDevice, index: number): string[] =>
   chainLines(NETDEV, `out${index}`, `egress device "${name}" priority 0`, [
-    `ether saddr ${mac} ${SHUT_ARP} drop`,
-    `ether saddr ${mac} ${isShut('ip6 saddr', 6)} icmpv6 type nd-neighbor-advert drop`,
+    ...dropIfShut(ARP_SOURCE, `ether saddr ${mac}`),
+    ...dropIfShut(IPV6_SOURCE, `ether saddr ${mac} icmpv6 type nd-neighbor-advert`),
   ]);
 
 /** Recreates the tables with every gate closed. This also replaces the single `netdev` table of release 0.2. */
@@ -98,6 +115,7 @@ export function tableLines(addresses: readonly string[], devices: readonly GateD
     ...REMOVE_TABLES,
     ...TABLES.flatMap((table) => [
       `add table ${table}`,
+      `add chain ${table} deadline`,
       ...[4, 6].flatMap((version) => [
         `add set ${table} guarded${version} { type ipv${version}_addr; }`,
         `add set ${table} open${version} { type ipv${version}_addr; flags timeout; }`,
@@ -123,3 +141,16 @@ export const openLines = (address: string, forMs: number): string[] =>
         (table) => `add element ${table} open${versionOf(address)} { ${address} timeout ${Math.floor(forMs)}ms }`,
       )
     : [];
+
+/**
+ * Closes all gates at a time of the wall clock. The timeouts of the sets are not enough, because they count the kernel's
+ * ticks. A virtual machine that resumes from a pause can answer its queued packets before it has counted the lost ticks.
+ */
+export const deadlineLines = (atMs: number): string[] =>
+  TABLES.flatMap((table) => [
+    `flush chain ${table} deadline`,
+    `add rule ${table} deadline meta time >= ${Math.ceil(atMs / 1000)} drop`,
+  ]);
+
+/** Removes the only part of a listing that changes with each renewal. */
+export const withoutDeadline = (listing: string): string => listing.replaceAll(/(?<=meta time ).*/g, '');

@@ -113,6 +113,19 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     expect(await known()).toEqual(ALIASES);
   });
 
+  it('is closed when the machine resumes from a long pause, before the kernel has counted the lost ticks', async () => {
+    await keeper.tell(OPEN);
+    expect(await answering()).toEqual(ALIASES);
+    await keeper.tell('open-before-pause 300000', 'repair');
+    expect(await answering([...ALIASES, '10.97.0.2'])).toEqual(['10.97.0.2']);
+    await ip('-n', beside, 'neigh', 'flush', 'all');
+    await answering();
+    await keeper.tell('insist');
+    expect(await within(beside, 'ip', 'neigh')).not.toMatch(/[.:]50 dev eth0 lladdr/);
+    await keeper.tell(OPEN);
+    await expect.poll(answering, PATIENCE).toEqual(ALIASES);
+  });
+
   it.each([0, 0.5, -5])('treats %d ms as closed, not as open forever', async (ms) => {
     await keeper.tell(OPEN, `open ${ms}`);
     expect(await answering()).toEqual([]);

@@ -1,7 +1,16 @@
 import { canonicalAddress } from '#libs/domain';
 import type { Gate, RoleAddress } from '#libs/redundancy';
 import { CarriedAddresses, type CarriedAddressesOptions } from './carried-addresses.js';
-import { type GateDevice, LIST_TABLES, openLines, REMOVE_TABLES, shutLines, tableLines } from './gate-rules.js';
+import {
+  deadlineLines,
+  type GateDevice,
+  LIST_TABLES,
+  openLines,
+  REMOVE_TABLES,
+  shutLines,
+  tableLines,
+  withoutDeadline,
+} from './gate-rules.js';
 import { type Nftables, openNftables } from './nftables.js';
 
 /**
@@ -134,7 +143,7 @@ export class KernelGate implements Gate {
   private writeTable(): void {
     const [addresses, opened] = [[...this.guarded], this.opened()];
     const times = opened.flatMap((address) => openLines(address, this.remainingMs(address)));
-    this.nft([...tableLines(addresses, this.devices), ...times]);
+    this.nft([...tableLines(addresses, this.devices), ...times, ...deadlineLines(this.deadlineMs())]);
     // Adding and removing hooks is slow, so the timeouts written above are already stale.
     this.writeTimes(opened);
     this.written = { aim: this.aim(), listing: this.listTables() };
@@ -142,7 +151,13 @@ export class KernelGate implements Gate {
 
   private writeTimes(addresses: readonly string[]): void {
     if (addresses.length === 0) return;
-    this.nft(addresses.flatMap((one) => [...shutLines(one), ...openLines(one, this.remainingMs(one))]));
+    const times = addresses.flatMap((one) => [...shutLines(one), ...openLines(one, this.remainingMs(one))]);
+    this.nft([...times, ...deadlineLines(this.deadlineMs())]);
+  }
+
+  /** Returns the time of the wall clock at which the last gate closes. */
+  private deadlineMs(): number {
+    return Date.now() + Math.max(0, ...this.opened().map((address) => this.remainingMs(address)));
   }
 
   private async keepAddresses(): Promise<void> {
@@ -171,7 +186,7 @@ export class KernelGate implements Gate {
   }
 
   private listTables(): string {
-    return LIST_TABLES.map((line) => this.nft([line])).join('');
+    return withoutDeadline(LIST_TABLES.map((line) => this.nft([line])).join(''));
   }
 
   private nft(lines: readonly string[]): string {
