@@ -67,7 +67,10 @@ export class Clients {
     return clients;
   }
 
-  /** Lets every client make its next attempt now. */
+  /**
+   * Lets every client make its next attempt now, even if earlier ones are waiting. After an outage, TCP may not repeat
+   * their packets for another half minute.
+   */
   wake(): void {
     for (const wake of this.wakers.values()) wake();
   }
@@ -132,12 +135,14 @@ export class Clients {
       await sleep(1000);
       await attempt(key);
     };
+    let isWoken = false;
     for (let count = 1; ; count += 1) {
-      if (pending < client.maxPending) {
+      if (isWoken || pending < client.maxPending) {
         pending += 1;
         void attempt(`${this.keyPrefix}-${kind}-${count}`).finally(() => (pending -= 1));
       }
-      await Promise.race([sleep(client.everyMs), new Promise<void>((wake) => this.wakers.set(kind, wake))]);
+      const woken = new Promise<void>((wake) => this.wakers.set(kind, wake));
+      isWoken = await Promise.race([sleep(client.everyMs).then(() => false), woken.then(() => true)]);
     }
   }
 
