@@ -26,3 +26,15 @@ it('does not know the state of a pair whose writer still holds the role but send
 it.each([null, 'b'])('calls a pair starting once its silent writer has lost the role to %s', (holderId) => {
   expect(judgeService(pair, [silent, standbyThatSees(holderId)]).state).toBe('starting');
 });
+
+it('does not call a running standby starting while the writer has no current standby', () => {
+  const writer = {
+    id: 'a',
+    name: 'db-1',
+    report: { databaseServers: [{ id: 'main', state: 'serving', isProtected: false, sizes: [] }] },
+  } as unknown as ReportingNode;
+  expect(judgeService(pair, [writer, standbyThatSees('a')])).toMatchObject({
+    state: 'degraded',
+    reason: 'No standby is current. db-2: It last reported that it was standing by.',
+  });
+});

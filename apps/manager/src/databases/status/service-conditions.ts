@@ -6,6 +6,9 @@ import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../
 
 export const SERVICE_STATES = ['up', 'degraded', 'starting', 'down', 'unknown'] as const;
 
+/** A standby's report can be older than the trouble that the writer has already noticed. */
+const STANDING_BY = 'It last reported that it was standing by.';
+
 /** What the nodes of a database service report. */
 export interface ServiceCondition {
   readonly service: DatabaseServiceEntity;
@@ -54,7 +57,8 @@ export function judgeService(service: DatabaseServiceEntity, all: readonly Repor
     .map(({ node, server, role }) => {
       if (node.report === null) return node.silence;
       const trouble = server?.state === 'failed' ? server.detail : role?.trouble;
-      return `${node.name}: ${trouble ?? (server?.detail || 'It is starting.')}`;
+      const activity = server?.state === 'standby' ? STANDING_BY : 'It is starting.';
+      return `${node.name}: ${trouble ?? (server?.detail || activity)}`;
     });
   const common = {
     service,
