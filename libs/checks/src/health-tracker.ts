@@ -6,6 +6,8 @@ export interface ProbeResult {
   readonly latencyMs: number;
   /** A printable transcript of at most 4 KiB, without secrets. Null if there is nothing to show. */
   readonly raw: string | null;
+  /** The probe failed because an attempt to open a TCP connection got no answer, not even a refusal. */
+  readonly isUnreachable?: boolean;
 }
 
 export interface RiseFall {
@@ -25,6 +27,8 @@ export interface HealthStatus {
   /** The number of consecutive equal results, including the newest. */
   readonly consecutive: number;
   readonly lastLatencyMs: number | null;
+  /** The state is `down`, and the newest probe did not reach the server. */
+  readonly isUnreachable: boolean;
 }
 
 const NOT_PROBED: Readonly<Record<InitialState, string>> = {
@@ -43,6 +47,7 @@ export class HealthTracker {
   private since: Date;
   private consecutive = 0;
   private lastLatencyMs: number | null = null;
+  private isUnreachable = false;
   private lastOk: boolean | null = null;
 
   constructor(
@@ -56,8 +61,8 @@ export class HealthTracker {
   }
 
   get status(): HealthStatus {
-    const { state, reason, since, consecutive, lastLatencyMs } = this;
-    return { state, reason, since, consecutive, lastLatencyMs };
+    const { state, reason, since, consecutive, lastLatencyMs, isUnreachable } = this;
+    return { state, reason, since, consecutive, lastLatencyMs, isUnreachable };
   }
 
   get isUp(): boolean {
@@ -69,7 +74,10 @@ export class HealthTracker {
     this.thresholds = { rise, fall };
   }
 
-  /** Records one result and returns true if the state changed. During warm-up, a failure is shown but not counted. */
+  /**
+   * Records one result, and returns true if the state or `isUnreachable` changed. During warm-up, a failure is shown
+   * but not counted.
+   */
   record(result: ProbeResult, at: Date, isWarmingUp = false): boolean {
     if (isWarmingUp && !result.ok) {
       this.lastOk = null;
@@ -80,9 +88,11 @@ export class HealthTracker {
     this.consecutive = result.ok === this.lastOk ? this.consecutive + 1 : 1;
     this.lastOk = result.ok;
     const state = this.decide(result.ok, this.consecutive);
-    const isChanged = state !== this.state;
+    const isUnreachable = state === 'down' && result.isUnreachable === true;
+    const isChanged = state !== this.state || isUnreachable !== this.isUnreachable;
+    if (state !== this.state) this.since = at;
     this.state = state;
-    if (isChanged) this.since = at;
+    this.isUnreachable = isUnreachable;
     if (result.ok) this.lastLatencyMs = result.latencyMs;
     const reason = this.explain(state, result, this.consecutive);
     // Keep the old string if the text is equal, so that the garbage collector can free the thousands of new copies per

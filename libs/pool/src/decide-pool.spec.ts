@@ -100,6 +100,32 @@ describe(decidePool.name, () => {
     expect(weights(decidePool({ ...input, service, health: new Map() }, null))['10.0.0.1']).toBe(weight);
   });
 
+  describe('in panic, with servers that are unreachable', () => {
+    type Reach = 'up' | 'down' | 'unreachable';
+    function decideWith(reaches: readonly Reach[], pool = policy({})): PoolDecision {
+      const input = inputOf({ servers: reaches.map((_, n) => realServer(n)), pool });
+      const healthOf = (reach: Reach): ServerHealth =>
+        reach === 'unreachable' ? { ...healthIn('down'), isUnreachable: true } : healthIn(reach);
+      return decidePool({ ...input, health: new Map(reaches.map((reach, n) => [idOf(n), healthOf(reach)])) }, null);
+    }
+
+    it('sends visitors only to the servers that can be reached', () => {
+      const decision = decideWith(['unreachable', 'down', 'down']);
+      expect(weights(decision)).toEqual({ '10.0.0.1': 0, '10.0.0.2': 1, '10.0.0.3': 1 });
+      expect(decision.pool.state).toBe('panic');
+      expect(decision.pool.reason).toContain('Every enabled server that can be reached keeps its weight');
+    });
+
+    it('uses all servers if the checks reach none, because a firewall may block only the checks', () => {
+      expect(weights(decideWith(['unreachable', 'unreachable']))).toEqual({ '10.0.0.1': 1, '10.0.0.2': 1 });
+    });
+
+    it('uses all servers if some are healthy, because the others may only be overloaded', () => {
+      const decision = decideWith(['unreachable', 'unreachable', 'up'], policy({ panicPercent: 50 }));
+      expect(weights(decision)).toEqual({ '10.0.0.1': 1, '10.0.0.2': 1, '10.0.0.3': 1 });
+    });
+  });
+
   it('stays in panic across an agent restart, until the checks have results', () => {
     const story = new Story((states) => inputOf({ servers: [realServer(0), realServer(1)], states }));
     expect(story.decide(0, 'down', 'down').pool.state).toBe('panic');

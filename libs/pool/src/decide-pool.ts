@@ -81,6 +81,7 @@ function countOf(members: readonly Member[], sorry: readonly SorryMember[]): Poo
     totalWeight: weigh(eligible),
     healthy: healthy.length,
     healthyWeight: weigh(healthy),
+    unreachable: eligible.filter(({ health }) => health.isUnreachable === true).length,
     sorry: sorry.filter(({ canAnswer }) => canAnswer).length,
   };
 }

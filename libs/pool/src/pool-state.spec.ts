@@ -15,6 +15,7 @@ const counts: fc.Arbitrary<PoolCount> = fc
         totalWeight: weigh(servers),
         healthy: healthy.length,
         healthyWeight: weigh(healthy),
+        unreachable: 0,
         sorry,
       };
     }),
@@ -62,7 +63,7 @@ describe(quorumReached.name, () => {
   });
 
   it('is a weight of 1 without a policy', () => {
-    const count = { total: 2, totalWeight: 2, healthy: 0, healthyWeight: 0, sorry: 0 };
+    const count = { total: 2, totalWeight: 2, healthy: 0, healthyWeight: 0, unreachable: 0, sorry: 0 };
     expect(quorumReached(null, count, true)).toBe(false);
     expect(quorumReached(null, { ...count, healthy: 1, healthyWeight: 1 }, false)).toBe(true);
   });

@@ -8,6 +8,8 @@ export interface PoolCount {
   readonly totalWeight: number;
   readonly healthy: number;
   readonly healthyWeight: number;
+  /** The number of servers that the checks cannot reach. */
+  readonly unreachable: number;
   /** The number of usable sorry servers. */
   readonly sorry: number;
 }
@@ -17,6 +19,8 @@ export interface PoolStateDecision {
   readonly reason: string;
   readonly hasQuorum: boolean;
   readonly isAboveWatermark: boolean;
+  /** Whether panic leaves out the servers that the checks cannot reach. */
+  readonly skipsUnreachable: boolean;
 }
 
 type Before = Pick<PoolMemory, 'hasQuorum' | 'isAboveWatermark'> | null;
@@ -46,11 +50,15 @@ export function aboveWatermark(policy: PoolPolicy['watermarks'], count: PoolCoun
 export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Before): PoolStateDecision {
   const hasQuorum = quorumReached(policy.quorum, count, before?.hasQuorum ?? null);
   const isAboveWatermark = aboveWatermark(policy.watermarks, count, before?.isAboveWatermark ?? null);
+  // Beside healthy servers, an unreachable one may only be overloaded. If none is reachable, a firewall may be
+  // blocking only the checks.
+  const skipsUnreachable = count.healthy === 0 && count.unreachable > 0 && count.unreachable < count.total;
   const decided = (state: ObservedPool['state'], reason: string): PoolStateDecision => ({
     state,
     reason,
     hasQuorum,
     isAboveWatermark,
+    skipsUnreachable,
   });
   const counts = countText(policy, count);
   const isEnough = hasQuorum && isAboveWatermark;
@@ -66,10 +74,8 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
   }
   if (count.sorry === 0 && shareOf(count) < policy.panicPercent) {
     const below = `below the panic threshold of ${policy.panicPercent} %`;
-    return decided(
-      'panic',
-      `Every enabled server keeps its weight: ${counts}, ${below}, and no sorry server is available`,
-    );
+    const who = skipsUnreachable ? 'Every enabled server that can be reached' : 'Every enabled server';
+    return decided('panic', `${who} keeps its weight: ${counts}, ${below}, and no sorry server is available`);
   }
   if (isEnough) return decided('serving', `The pool is serving: ${counts}`);
   if (count.healthy > 0) {

@@ -39,6 +39,9 @@ export function scaleOf({ service }: PoolInput): number {
 export const isServing = (member: Member, { state }: PoolStateDecision): boolean =>
   member.isHealthy && member.isEligible && (state === 'serving' || state === 'panic');
 
+const isUsedInPanic = ({ isEligible, health }: Member, { skipsUnreachable }: PoolStateDecision): boolean =>
+  isEligible && !(skipsUnreachable && health.isUnreachable === true);
+
 /** Computes the weights of the serving servers after slow start and feedback, keyed by real server id. */
 export function sharesOf(
   input: PoolInput,
@@ -48,7 +51,7 @@ export function sharesOf(
   const scale = scaleOf(input);
   const isPanic = poolState.state === 'panic';
   const ramping = members
-    .filter((member) => (isPanic ? member.isEligible : isServing(member, poolState)))
+    .filter((member) => (isPanic ? isUsedInPanic(member, poolState) : isServing(member, poolState)))
     .map((member) => (isPanic ? inFull(member, scale) : ramped(input, member, scale)));
   const feedback = isPanic ? new Map<string, Moved>() : movedShares(input, ramping);
   return new Map(

@@ -11,6 +11,8 @@ export interface ServerHealth {
   readonly since: string;
   /** The results of the individual checks. Empty if there are none. */
   readonly checks: readonly ObservedCheck[];
+  /** No check passes, and one of them got no answer to its attempt to connect. */
+  readonly isUnreachable?: boolean;
 }
 
 /** The temporary ejection of a server by passive checks. */

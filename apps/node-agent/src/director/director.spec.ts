@@ -184,6 +184,21 @@ describe('the director', () => {
     expect(rig.events.find(({ message }) => message.startsWith('up → down'))?.subject).toBe('web 10.0.0.12 port 80');
   });
 
+  it('takes a server out of a pool in panic while it is unreachable', async () => {
+    const weights = async () => (await kernel())?.realServers.map(({ config }) => config.weight);
+    rig.alive.clear();
+    await apply(directing([checked([tcp])]));
+    await vi.waitFor(() => expect(rig.has('pool-changed')?.message).toContain('panic'));
+    expect(await weights()).toEqual([1, 1]);
+    const countHealthEvents = () => rig.events.filter(({ event }) => event === 'health-changed').length;
+    await expect.poll(countHealthEvents).toBe(2);
+    rig.unreachable.add('10.0.0.12');
+    await expect.poll(weights).toEqual([1, 0]);
+    rig.unreachable.clear();
+    await expect.poll(weights).toEqual([1, 1]);
+    expect(countHealthEvents()).toBe(2);
+  });
+
   it('combines several checks, and probes sorry servers when the pool is down', async () => {
     const sorry = { id: ulid(), address: '10.0.0.99', port: 80, forwardingMethod: 'direct-routing' };
     rig.alive.add('10.0.0.99');

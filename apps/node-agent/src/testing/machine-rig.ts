@@ -82,6 +82,8 @@ export class Rig {
   /** The names of the checks that fail on every server. */
   readonly failing = new Set<string>();
   alive = new Set(['10.0.0.11', '10.0.0.12']);
+  /** The failing servers that do not even answer an attempt to connect. */
+  readonly unreachable = new Set<string>();
   isLeaving = false;
   readonly addresses: OwnAddress[] = [{ device: 'eth0', address: '10.0.0.2', prefixLength: 24, mac: null }];
 
@@ -115,7 +117,8 @@ export class Rig {
       probe: (check, target) => {
         const ok = this.alive.has(target.address) && !this.failing.has(check.name);
         this.probed.push({ check, target });
-        return Promise.resolve({ ok, reason: ok ? 'up' : 'no', latencyMs: 1, raw: null });
+        const isUnreachable = this.unreachable.has(target.address);
+        return Promise.resolve({ ok, reason: ok ? 'up' : 'no', latencyMs: 1, raw: null, isUnreachable });
       },
       random: () => 0.5,
       device: () => 'eth0',

@@ -19,7 +19,7 @@ export interface CheckEngineOptions {
   readonly now: () => Date;
   /** 0 ≤ number < 1. */
   readonly random: () => number;
-  /** Called when the state of a task changes. */
+  /** Called when the state of a task changes, or its server becomes reachable or unreachable. */
   readonly onChange: (change: CheckChange) => void;
 }
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { DatagramSocket } from './wire/dialer.js';
-import { codeOf, describeError, ProbeFailure } from './failure.js';
+import { codeOf, describeError, isUnanswered, ProbeFailure } from './failure.js';
 import type { ProbeTarget, ProbeTools } from './probe-target.js';
 import { excerpt, Transcript } from './wire/transcript.js';
 
@@ -18,6 +18,8 @@ export class ProbeRun {
   private after = '';
   private timeoutReason: (() => string) | null = null;
   private isClosed = false;
+  private hasDialled = false;
+  private hasAnswer = false;
   private settled: { readonly result: string; readonly afterMs: number } | null = null;
 
   constructor(
@@ -42,6 +44,11 @@ export class ProbeRun {
 
   get remainingMs(): number {
     return Math.max(1, this.timeoutMs - this.elapsedMs);
+  }
+
+  /** Whether the probe has tried to open a TCP connection, and the server has not answered any attempt. */
+  get isUnreachable(): boolean {
+    return this.hasDialled && !this.hasAnswer;
   }
 
   /** Marks the probe as passed. Nothing that happens later, not even a timeout, changes that result. */
@@ -84,7 +91,12 @@ export class ProbeRun {
 
   /** `port` overrides the target's port, for example after a redirect. */
   async dialTcp(port = this.target.port): Promise<Socket> {
-    const socket = await this.tools.dialer.tcp({ ...this.dialTarget, port });
+    this.hasDialled = true;
+    const socket = await this.tools.dialer.tcp({ ...this.dialTarget, port }).catch((error: unknown) => {
+      this.hasAnswer ||= !isUnanswered(error);
+      throw error;
+    });
+    this.hasAnswer = true;
     // A socket that connects after the deadline is closed immediately.
     this.onEnd(() => destroy(socket));
     socket.on('error', () => undefined);

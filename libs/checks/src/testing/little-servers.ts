@@ -1,7 +1,8 @@
 import { createSocket, type RemoteInfo } from 'node:dgram';
 import { once } from 'node:events';
-import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket, type TlsOptions } from 'node:tls';
+import { Worker } from 'node:worker_threads';
 import { healthCheckSpec } from '#libs/contracts';
 import { createLinuxHost, createProbeTools } from '#libs/host';
 import { createCa, issueServerCertificate } from '#libs/pki';
@@ -57,6 +58,26 @@ async function listening(server: Server): Promise<number> {
 
 /** Starts a server that passes its connections to `serve`, and returns its port. */
 export const streamServer = (serve: (socket: Socket) => void): Promise<number> => listening(createServer(serve));
+
+const NEVER_ACCEPTS = `
+  const server = require('node:net').createServer().listen({ host: '127.0.0.1', port: 0, backlog: 1 }, () => {
+    require('node:worker_threads').parentPort.postMessage(server.address().port);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  });`;
+
+/** Returns a port whose queue of connections is full, so that the kernel answers no further attempt to connect. */
+export async function silentPort(): Promise<number> {
+  const worker = new Worker(NEVER_ACCEPTS, { eval: true });
+  const [port] = (await once(worker, 'message')) as [number];
+  // Linux queues one connection more than the backlog.
+  const queued = [connect(port, '127.0.0.1'), connect(port, '127.0.0.1')];
+  closing.push(() => {
+    for (const socket of queued) socket.destroy();
+    return worker.terminate();
+  });
+  await Promise.all(queued.map((socket) => once(socket, 'connect')));
+  return port;
+}
 
 /** Like `streamServer`, with TLS from the first byte. */
 export const tlsServer = (options: TlsOptions, serve: (socket: TLSSocket) => void): Promise<number> =>

@@ -118,7 +118,7 @@ describe(serviceCondition.name, () => {
     expect(serviceCondition(desired(wanted('1'), wanted('2')), panic, director)).toMatchObject({
       state: 'down',
       reason:
-        'No real server answers. 10.0.0.1 port 80: is down. Traffic is still sent to all of them, in case the checks are wrong.',
+        'No real server answers. 10.0.0.1 port 80: is down. Traffic is still sent to failing servers, in case the checks are wrong.',
     });
   });
 

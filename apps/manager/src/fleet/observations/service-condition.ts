@@ -88,7 +88,7 @@ function sorryWaits(
     .map(({ node }) => `Its sorry server is not ready: ${waitText(node, troubleOf(node))}`);
 }
 
-const PANIC = 'Traffic is still sent to all of them, in case the checks are wrong.';
+const PANIC = 'Traffic is still sent to failing servers, in case the checks are wrong.';
 
 type Judged = Pick<ServerCondition, 'standing' | 'reason'>;
 

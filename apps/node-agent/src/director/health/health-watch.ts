@@ -25,6 +25,8 @@ export interface HealthWatchOptions {
   /** Returns a non-virtual address of this node on the segment, or null if it has none in the target's family. */
   readonly ownAddress: (target: string) => string | null;
   readonly onChange: (change: HealthChange) => void;
+  /** Called when a server has become reachable or unreachable, and its state has stayed the same. */
+  readonly onReachChange: (service: DirectorVirtualService) => void;
 }
 
 interface Watched {
@@ -32,6 +34,7 @@ interface Watched {
   readonly server: ProbedServer;
   readonly tasks: readonly WatchedCheck[];
   state: ServerHealth['state'];
+  isUnreachable: boolean;
 }
 
 interface WatchedCheck {
@@ -46,6 +49,7 @@ const NOT_PROBED: HealthStatus = {
   since: new Date(0),
   consecutive: 0,
   lastLatencyMs: null,
+  isUnreachable: false,
 };
 
 /** Turns the checks in the document into tasks for the check engine, and their results into server health. */
@@ -70,7 +74,8 @@ export class HealthWatch {
         if (own.length === 0) continue;
         const id = pathName(service.id, server.id);
         const checks = own.map(({ key, check }) => ({ key, check, name: check.name }));
-        const watched: Watched = { service, server, tasks: checks, state: former.get(id)?.state ?? 'unknown' };
+        const { state = 'unknown', isUnreachable = false } = former.get(id) ?? {};
+        const watched: Watched = { service, server, tasks: checks, state, isUnreachable };
         this.watched.set(id, watched);
         for (const task of own) this.byTask.set(task.key, watched);
         tasks.push(...own);
@@ -141,16 +146,21 @@ export class HealthWatch {
         lastLatencyMs: status.lastLatencyMs,
       };
     });
-    return combineChecks(checks, server.health.combine, NOT_PROBED.since.toISOString());
+    const health = combineChecks(checks, server.health.combine, NOT_PROBED.since.toISOString());
+    const isUnreachable =
+      checks.every(({ state }) => state === 'down') &&
+      tasks.some(({ key }) => this.engine.status(key)?.isUnreachable === true);
+    return isUnreachable ? { ...health, isUnreachable } : health;
   }
 
   private applyCheckChange({ key }: CheckChange): void {
     const watched = this.byTask.get(key);
     if (watched === undefined) return;
     const health = this.healthOf(watched);
-    const from = watched.state;
-    if (from === health.state) return;
+    const { service, server, state: from, isUnreachable: wasUnreachable } = watched;
     watched.state = health.state;
-    this.options.onChange({ service: watched.service, server: watched.server, from, health });
+    watched.isUnreachable = health.isUnreachable === true;
+    if (from !== watched.state) this.options.onChange({ service, server, from, health });
+    else if (wasUnreachable !== watched.isUnreachable) this.options.onReachChange(service);
   }
 }

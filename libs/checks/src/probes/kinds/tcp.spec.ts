@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { freePort } from '#libs/free-port';
-import { closeServers, probePort, streamServer } from '../../testing/little-servers.js';
+import { closeServers, probePort, silentPort, streamServer } from '../../testing/little-servers.js';
 
 const check = (changes: object = {}) => ({ kind: 'tcp', ...changes });
 
@@ -22,6 +22,24 @@ describe('a TCP check', () => {
       ok: false,
       reason: `connection refused: 127.0.0.1 port ${port}`,
     });
+  });
+
+  describe.each([{}, { expect: 'x' }])('with the settings %j', (changes) => {
+    it('calls a server unreachable if its kernel drops attempts to connect', async () => {
+      const port = await silentPort();
+      const result = await probePort(port, check({ ...changes, timeoutMs: 300 }));
+      expect(result).toMatchObject({ ok: false, isUnreachable: true });
+    });
+
+    it('does not call a server unreachable if it refuses the connection', async () => {
+      expect(await probePort(await freePort(), check(changes))).toMatchObject({ ok: false, isUnreachable: false });
+    });
+  });
+
+  it('does not call a server unreachable if it hangs after accepting the connection', async () => {
+    const port = await streamServer(() => undefined);
+    const result = await probePort(port, check({ expect: 'x', timeoutMs: 1000 }));
+    expect(result).toMatchObject({ ok: false, isUnreachable: false });
   });
 
   it('uses the source address of the check', async () => {
