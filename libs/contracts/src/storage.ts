@@ -134,6 +134,11 @@ export const observedReplica = z.object({
   isHeir: z.boolean(),
   /** Why the copy has not grown to its configured size. */
   growthFault: line(300).optional(),
+  /**
+   * Set while the holder's own disk has failed and DRBD uses the other node's disk. If this is also the trouble of the
+   * store's role, nothing else is wrong, and the store is served.
+   */
+  bypassedDiskFault: line(500).optional(),
   /** Whether this node makes backups while it is the holder. */
   makesBackups: z.boolean().optional(),
 });

@@ -23,6 +23,7 @@ const ON_STORE_HOLDER = {
   'The NFS server is restarted': 'systemctl restart nfs-server',
   'All exports are removed': 'exportfs -ua',
   'DRBD is disconnected': `drbdadm disconnect --force ${DRBD.resource}`,
+  "DRBD detaches the store's disk": `drbdadm detach --force ${DRBD.resource}`,
   "An error makes the store's file system read-only": `mount -o remount,abort ${STORE}`,
 };
 

@@ -1,5 +1,5 @@
 import { setImmediate as yieldToTasks } from 'node:timers/promises';
-import type { KeptStore } from '#libs/contracts';
+import type { KeptStore, ObservedReplica } from '#libs/contracts';
 import type { ReplicaPort } from '#libs/host';
 import type { DrbdStatus } from '#libs/storage';
 import { Log } from '../shared/log.js';
@@ -116,6 +116,10 @@ export class StoreRig {
 
   disconnect(): Promise<void> {
     return this.finish(this.driver.disconnect());
+  }
+
+  report(): ObservedReplica | undefined {
+    return this.driver.report();
   }
 
   async pass(ms: number): Promise<void> {

@@ -47,6 +47,7 @@ const ROLE: WriterRole = {
 interface Node
   extends Partial<ObservedWriterRole>, Partial<Pick<ObservedArbiter, 'hasQuorum' | 'heartbeats' | 'partnership'>> {
   readonly ageMs?: number;
+  readonly bypassedDiskFault?: string;
   readonly isInMaintenance?: boolean;
 }
 interface Given extends Partial<Record<(typeof NODES)[number], Node>> {
@@ -60,7 +61,7 @@ interface Given extends Partial<Record<(typeof NODES)[number], Node>> {
 /** Builds a healthy cluster in which `a` holds the role, and applies the given overrides. */
 function sceneOf(given: Given): RolesSnapshot {
   const observe = (id: (typeof NODES)[number]) => {
-    const { ageMs = 0, hasQuorum = true, heartbeats = [], partnership, ...own } = given[id] ?? {};
+    const { ageMs = 0, hasQuorum = true, heartbeats = [], partnership, bypassedDiskFault, ...own } = given[id] ?? {};
     const roleReport: ObservedWriterRole = {
       id: 'mail',
       state: id === 'a' ? 'active' : 'standby',
@@ -76,6 +77,7 @@ function sceneOf(given: Given): RolesSnapshot {
     const report = {
       addresses: [],
       writerRoles: [roleReport],
+      storeReplica: { id: 'mail', bypassedDiskFault },
       arbiter: { hasQuorum, heartbeats, partnership, voter: 'follower', trouble: null },
     };
     return { report: report as unknown as MachineReport, observedAt: new Date(NOW.getTime() - ageMs) };
@@ -136,6 +138,25 @@ describe(roleViews.name, () => {
   ])('reports the state of a role when %s', (_what, given, ...expected) => {
     const [role] = roleViews(sceneOf(given));
     expect([role?.state, role?.holder?.name, role?.isProtected]).toEqual(expected);
+  });
+});
+
+describe('a store whose holder has lost its disk', () => {
+  const fault = '/dev/sdb has failed: see dmesg.';
+
+  it("is served, but not protected, while the holder uses its partner's disk", () => {
+    const snapshot = sceneOf({ kind: 'store', a: { trouble: fault, bypassedDiskFault: fault } });
+    const roles = roleViews(snapshot);
+    expect(roles).toMatchObject([
+      { state: 'active', unprotectedReasons: [`a serves mail from the other node's disk, because ${fault}`] },
+    ]);
+    expect(roleAlarms(snapshot, roles).map(({ code }) => code)).not.toContain('role-unserved');
+    expect(forecastRoles(snapshot, 'b').hazards).toEqual([expect.stringContaining('b has the last current copy')]);
+  });
+
+  it('is failing if the holder has other trouble too', () => {
+    const snapshot = sceneOf({ kind: 'store', a: { trouble: 'The port is down.', bypassedDiskFault: fault } });
+    expect(roleViews(snapshot)).toMatchObject([{ state: 'failing' }]);
   });
 });
 

@@ -247,6 +247,32 @@ it.each(['Read-only file system', 'Input/output error'])('reports "%s" until a w
   expect(await rig.serve(10)).toBeNull();
 });
 
+describe('a holder whose disk has failed', () => {
+  it("reports that it serves from its partner's disk, and still wants to give the role up", async () => {
+    const rig = await startHolder();
+    expect(rig.report()?.bypassedDiskFault).toBeUndefined();
+    rig.change({ disk: 'Diskless' });
+    const trouble = await rig.serve(1);
+    expect(trouble).toContain('has failed');
+    expect(rig.report()?.bypassedDiskFault).toBe(trouble);
+  });
+
+  it("does not report that if the partner's disk is out of reach too", async () => {
+    const rig = await startHolder();
+    rig.change({ disk: 'Diskless', peerDisk: 'DUnknown' });
+    expect(await rig.serve(1)).toContain('has failed');
+    expect(rig.report()?.bypassedDiskFault).toBeUndefined();
+  });
+
+  it('reports failing writes rather than the disk', async () => {
+    const rig = await startHolder();
+    rig.change({ disk: 'Diskless' });
+    rig.disk = Promise.reject(new Error('Input/output error'));
+    rig.disk.catch(() => undefined);
+    expect(await rig.serve(10)).toContain('Writes to the store fail');
+  });
+});
+
 describe('a node that shuts down', () => {
   const standby = async (): Promise<StoreRig> => {
     const rig = new StoreRig(filesWith('a1'), BOTH);

@@ -3,7 +3,7 @@ import type { KeptStore, MachineState, ObservedReplica, WriterRole } from '#libs
 import { messageOf } from '#libs/errors';
 import type { ReplicaPort } from '#libs/host';
 import type { RoleDriver, ArbiterView, Term } from '#libs/redundancy';
-import { DRBD, sourceOf } from '#libs/storage';
+import { DRBD, type DrbdStatus, sourceOf } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
@@ -34,6 +34,12 @@ const WATCH_MS = 250;
 /** How long a node that shuts down waits for its partner to become the DRBD primary. */
 const PROMOTION_MS = 10_000;
 const ENDED = 'The store no longer has a replica.';
+
+const describeDiskFault = ({ store }: Replica): string => `${sourceOf(store)} has failed: see dmesg.`;
+
+/** A DRBD primary without a usable disk reads and writes over the replication link. */
+const usesPartnerDisk = (status: DrbdStatus | null): boolean =>
+  status?.isPrimary === true && !isPromotable(status) && status.peerDisk === 'UpToDate';
 
 /** Drives the writer role `store`. Its holder is the DRBD primary and runs the NFS server. */
 export class StoreDriver implements RoleDriver {
@@ -177,6 +183,7 @@ export class StoreDriver implements RoleDriver {
       isInSync: record?.currentIds.length === 2,
       syncPercent: status?.syncPercent ?? null,
       isHeir: replica.isEnding && (record?.isFinal ?? this.isPlain(replica)),
+      ...(usesPartnerDisk(status) ? { bypassedDiskFault: describeDiskFault(replica) } : {}),
       ...(this.copy.growthFault === null ? {} : { growthFault: oneLine(this.copy.growthFault, 300) }),
     };
   }
@@ -189,11 +196,12 @@ export class StoreDriver implements RoleDriver {
     // behind.
     if (record !== null) await this.copy.keepLink(replica, record).catch(() => undefined);
     const status = drbd.status();
-    if (!isPromotable(status)) return `${sourceOf(replica.store)} has failed: see dmesg.`;
+    const diskFault = isPromotable(status) ? null : describeDiskFault(replica);
+    if (diskFault !== null && !usesPartnerDisk(status)) return diskFault;
     if (status?.isSuspended === true) return 'Writes wait until the arbiter knows that the replica is behind.';
     const trouble = await service.trouble(replica.store.name);
     if (trouble === null && this.kept() !== null) this.disk.writeIfDue(replica.store.name);
-    return trouble ?? this.disk.writeFault;
+    return trouble ?? this.disk.writeFault ?? diskFault;
   }
 
   private replica(): Replica | null {

@@ -88,6 +88,7 @@ export function disabledText({ settings, now }: Pick<RolesSnapshot, 'settings' |
 
 function whyUnprotected(snapshot: RolesSnapshot, role: BaseRoleView, fates: Fates): string[] {
   const fate = fates.find(({ roleId }) => roleId === role.id);
+  if (role.state === 'active' && isOnPartnerDisk(snapshot, role.holder?.nodeId ?? '', role.id)) return [role.reason];
   if (role.state === 'active' && fate?.outcome === 'moves') return snapshot.shortfalls(role.id, fate.toMachineId ?? '');
   const reasons = new Set([
     ...(role.state === 'active' ? [] : [role.reason]),
@@ -139,7 +140,18 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
   if (own.state !== 'active' || own.epoch < roleReport.epoch)
     return { state: 'moving', reason: `${name} is starting ${role.name}.` };
   if (own.trouble === null) return { state: 'active', reason: own.reason };
+  if (isOnPartnerDisk(snapshot, roleReport.holderId, role.id))
+    return {
+      state: 'active',
+      reason: `${name} serves ${role.name} from the other node's disk, because ${own.trouble}`,
+    };
   return { state: 'failing', reason: troubleText(name, role, own.trouble) };
+}
+
+/** Whether the only trouble of a store's holder is a failed disk that DRBD works around. */
+function isOnPartnerDisk(snapshot: RolesSnapshot, holderId: string, roleId: string): boolean {
+  const copy = reportIn(snapshot, holderId)?.storeReplica;
+  return copy?.id === roleId && copy.bypassedDiskFault === (roleReportIn(snapshot, holderId, roleId)?.trouble ?? null);
 }
 
 const troubleText = (node: string, { name }: WriterRole, trouble: string): string =>
