@@ -19,6 +19,17 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
+/**
+ * Most code in a spec runs only a few hundred times, so V8's optimizing compiler costs more than it saves. These flags
+ * save about a seventh of the CPU time. Later versions of Node.js reject `--interrupt-budget`.
+ */
+const execArgv = [
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=2000000'] : []),
+  '--min-semi-space-size=16',
+  '--max-semi-space-size=64',
+  '--no-flush-bytecode',
+];
+
 /** Isolation is off, so spec files in one worker share loaded modules, which halves the time. Modules must keep no state between files. */
 export default defineConfig({
   ...shared,
@@ -31,6 +42,7 @@ export default defineConfig({
           name: 'unit',
           sequence: { groupOrder: 1 },
           isolate: false,
+          execArgv,
           testTimeout: 60_000,
           hookTimeout: 120_000,
           setupFiles: [...patient.setupFiles, 'test/no-real-programs.ts'],
@@ -47,6 +59,7 @@ export default defineConfig({
           name: 'system',
           sequence: { groupOrder: 2 },
           isolate: false,
+          execArgv,
           testTimeout: 60_000,
           hookTimeout: 120_000,
           // These specs mostly wait for real programs, so more workers than CPUs pay off.
@@ -72,6 +85,7 @@ export default defineConfig({
           name: 'e2e',
           sequence: { groupOrder: 4 },
           isolate: false,
+          execArgv,
           include: ['test/e2e/**/*.e2e-spec.ts', 'test/browser/**/*.browser-spec.ts'],
           globalSetup: ['test/e2e/global-setup.ts'],
           testTimeout: 180_000,
