@@ -1,4 +1,4 @@
-// A few patterns are enough for files that prettier has formatted, and are much faster than its Markdown parser.
+// A few patterns are enough for formatted files, and are much faster than a Markdown parser.
 import { posix } from 'node:path';
 
 const EXTERNAL = /^[a-z][a-z0-9+.-]*:|^\/\//i;

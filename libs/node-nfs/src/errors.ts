@@ -1,6 +1,13 @@
 /** The error that a server returned, named as in RFC 5531, or the reason why there was no reply. */
 export type RpcErrorCode =
-  'UNREACHABLE' | 'NO_LOW_PORT' | 'TIMEOUT' | 'CLOSED' | 'MALFORMED' | 'TOO_LARGE' | RejectCode | AcceptCode;
+  | 'UNREACHABLE'
+  | 'NO_LOW_PORT'
+  | 'TIMEOUT'
+  | 'CLOSED'
+  | 'MALFORMED'
+  | 'TOO_LARGE'
+  | RejectCode
+  | AcceptCode;
 
 type AcceptCode = 'PROG_UNAVAIL' | 'PROG_MISMATCH' | 'PROC_UNAVAIL' | 'GARBAGE_ARGS' | 'SYSTEM_ERR';
 type RejectCode = 'RPC_MISMATCH' | AuthCode;

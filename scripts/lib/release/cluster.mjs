@@ -98,8 +98,7 @@ export class ReleaseCluster {
    * this computer.
    */
   async insertNode(id, name, role, address) {
-    await this
-      .sql(`INSERT INTO machine (id, revision, name, roles, state, hostname, addresses, agent_port, joined_at, facts)
+    await this.sql(`INSERT INTO machine (id, revision, name, roles, state, hostname, addresses, agent_port, joined_at, facts)
       SELECT '${id}', 1, '${name}', '{${role}}', 'member', '${name}', '[{"address": "${address}", "prefixLength": 24}]', 7480, now(), facts
       FROM machine WHERE name = 'node-1'`);
   }

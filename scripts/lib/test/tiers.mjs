@@ -62,7 +62,7 @@ const e2e = vitest('e2e');
  */
 export const TIERS = [
   check('lint', 'lint rules and types (oxlint)', [bin('oxlint'), '--type-check']),
-  check('format', 'formatting (prettier)', [bin('prettier'), '--check', '--cache', '--log-level=warn', '.']),
+  check('format', 'formatting (oxfmt)', [bin('oxfmt'), '--check']),
   check('words', 'no retired word in docs, messages or comments', node('scripts/check-words.mjs')),
   check('api-breaks', 'clients of earlier releases keep working', node('scripts/api-breaks.mjs')),
   check(

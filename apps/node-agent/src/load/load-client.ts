@@ -4,7 +4,8 @@ import { type AgentTarget, askAgent } from '../identity/ask-agent.js';
 import type { Membership } from '../identity/identity.js';
 
 export type LoadAnswer =
-  { readonly ok: true; readonly load: NodeLoad } | { readonly ok: false; readonly reason: string };
+  | { readonly ok: true; readonly load: NodeLoad }
+  | { readonly ok: false; readonly reason: string };
 
 /** Requests the load of another node. */
 export class LoadClient {

@@ -9,7 +9,14 @@ export interface Receipt {
    */
   readonly textId?: string;
   readonly state:
-    'delivered' | 'expired' | 'deleted' | 'undeliverable' | 'accepted' | 'rejected' | 'unknown' | 'enroute';
+    | 'delivered'
+    | 'expired'
+    | 'deleted'
+    | 'undeliverable'
+    | 'accepted'
+    | 'rejected'
+    | 'unknown'
+    | 'enroute';
   /** The provider's own error code, or null if it gives none. */
   readonly error: string | null;
 }

@@ -19,7 +19,8 @@ const SECONDARIES_MS = 30_000;
 
 /** The zone in which the challenge for a wildcard can be published, or why there is none. */
 type WildcardZone =
-  { readonly domain: string; readonly nameServers: readonly string[] } | { readonly obstacle: string };
+  | { readonly domain: string; readonly nameServers: readonly string[] }
+  | { readonly obstacle: string };
 
 /** Publishes the TXT records by which a CA validates wildcard domains (DNS-01). */
 @Injectable()

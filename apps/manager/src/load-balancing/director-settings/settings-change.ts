@@ -29,7 +29,9 @@ export interface SettingsChange {
   readonly sync?: readonly SyncDaemon[] | null | undefined;
   readonly kernel?: Readonly<Record<string, string | null>> | null | undefined;
   readonly failover?:
-    { readonly [K in keyof FailoverSettings]?: FailoverSettings[K] | null | undefined } | null | undefined;
+    | { readonly [K in keyof FailoverSettings]?: FailoverSettings[K] | null | undefined }
+    | null
+    | undefined;
 }
 
 function merged<T extends object>(present: T | undefined, change: object | null | undefined): T | undefined {
