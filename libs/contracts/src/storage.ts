@@ -193,6 +193,8 @@ export const observedStore = z.object({
   usedInodesPercent: z.int().min(0).max(100).optional(),
   /** The state stays `ready`, so that the node keeps serving what can be read. Agents before release 0.3 omit it. */
   isReadOnly: z.boolean().optional(),
+  /** Why test writes to a store without a replica fail or hang. The state stays `ready` in this case too. */
+  writeFault: line(300).optional(),
   /** The usage of each directory, as the quota counts it. */
   folders: z.array(z.object({ name: directoryName, usedBytes: bytes, usedFiles: bytes })).max(10_000),
   /** True if `folders` is empty only to keep this report small. The last usage still applies. Needs message version 3. */

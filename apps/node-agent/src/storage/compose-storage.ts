@@ -1,4 +1,4 @@
-import type { MachineReport, MachineState } from '#libs/contracts';
+import type { MachineReport, MachineState, ObservedStore } from '#libs/contracts';
 import { type Host, LinuxReplica } from '#libs/host';
 import type { RoleDriver } from '#libs/redundancy';
 import { keptAt } from '#libs/storage';
@@ -24,6 +24,7 @@ import { StoreService } from './replica/store-service.js';
 import type { StoreStates } from './store-states.js';
 import { UsedStores, type UsedStore } from './used-stores.js';
 import { StoresPart } from './stores.part.js';
+import { WriteWatch } from './write-watch.js';
 
 const CHECK_EVERY_MS = 10_000;
 
@@ -90,6 +91,13 @@ export function composeStorage(context: StorageContext): Storage {
     checkEveryMs: CHECK_EVERY_MS,
     onChange: wakeReporter,
   });
+  const writes = new WriteWatch({
+    storeServer: host.storeServer,
+    stores: () => stores.ready().filter(({ id }) => id !== context.document()?.sections?.storeReplica?.storeId),
+    clock,
+    log,
+    onChange: wakeReporter,
+  });
   const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const service = new StoreService(stores, host, drbd);
   const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
@@ -105,6 +113,11 @@ export function composeStorage(context: StorageContext): Storage {
   });
   const quotas = new ExternalQuotaLoop(context);
   const mounts = new MountsPart({ mounts: host.mounts, folder, seen, watch, clock });
+  const completeReport = (store: ObservedStore): ObservedStore => ({
+    ...store,
+    writeFault: writes.faultOf(store.id),
+    ...(backups === null ? {} : { backup: backups.statusOf(store.id) }),
+  });
   return {
     parts: [
       new PatientPart(copies, clock, wakeReconciler),
@@ -120,11 +133,12 @@ export function composeStorage(context: StorageContext): Storage {
     },
     start: () => {
       watch.start();
+      writes.start();
       quotas.start();
       backups?.start();
     },
     stop: async () => {
-      await Promise.all([watch.stop(), quotas.stop(), copies.stop(), backups?.stop()]);
+      await Promise.all([watch.stop(), writes.stop(), quotas.stop(), copies.stop(), backups?.stop()]);
     },
     disconnectReplica: () => driver.disconnect(),
     waitForFailovers: () => watch.waitForFailovers(),
@@ -140,9 +154,7 @@ export function composeStorage(context: StorageContext): Storage {
       })),
     ],
     report: () => {
-      const kept = stores
-        .report()
-        .map((store) => (backups === null ? store : { ...store, backup: backups.statusOf(store.id) }));
+      const kept = stores.report().map(completeReport);
       kept.push(...quotas.report());
       const [copied, used, storeReplica] = [copies.report(), seen.report(), driver.report()];
       return {

@@ -202,6 +202,48 @@ describe(composeStorage.name, () => {
     expect(storage.states.troubleWith('s2')).toBeNull();
   });
 
+  describe('with a store that has no replica', () => {
+    const writeFault = (): string | undefined => storage.report().stores?.[0]?.writeFault;
+    async function pass(seconds: number): Promise<void> {
+      for (let passed = 0; passed < seconds; passed += 2) await beat();
+    }
+
+    beforeEach(async () => {
+      await reconcile(documentWith([kept], []));
+      storage.start();
+    });
+
+    it('reports a write that keeps waiting, starts no second one, and takes the report back afterwards', async () => {
+      const waiting: (() => void)[] = [];
+      host.storeServer.testWrite = () => new Promise((resolve) => waiting.push(resolve));
+      await pass(20);
+      expect(writeFault()).toBeUndefined();
+      await pass(40);
+      expect(writeFault()).toContain('fsfreeze --unfreeze');
+      expect([waiting.length, storage.report().stores?.[0]?.state]).toEqual([1, 'ready']);
+      waiting[0]?.();
+      await turn();
+      expect(writeFault()).toBeUndefined();
+    });
+
+    it('does not blame the disk for a pause of the whole machine', async () => {
+      host.storeServer.testWrite = () => new Promise(() => undefined);
+      await pass(12);
+      clock.pass(600_000);
+      await turn();
+      expect(writeFault()).toBeUndefined();
+    });
+
+    it.each([
+      ['Input/output error', 'Writes to the store fail with "Input/output error": see dmesg.'],
+      ['No space left on device', undefined],
+    ])('judges a write that fails with "%s"', async (error, expected) => {
+      host.storeServer.testWrite = () => Promise.reject(new Error(`dd: error writing: ${error}`));
+      await pass(12);
+      expect(writeFault()).toBe(expected);
+    });
+  });
+
   it('says that a mount hangs, and that it works again when the server is back', async () => {
     host.mounts.servers.add('10.0.0.5');
     await reconcile(documentWith([], [remote]));

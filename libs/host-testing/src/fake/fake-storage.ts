@@ -181,6 +181,10 @@ export class FakeKeeper implements StoreServerPort {
     );
   }
 
+  testWrite(): Promise<void> {
+    return Promise.resolve();
+  }
+
   private applyStep(step: StoreServerStep): void {
     switch (step.kind) {
       case 'make-root':

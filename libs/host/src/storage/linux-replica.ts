@@ -33,11 +33,10 @@ import { readMounts } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
 import type { ReplicaCopy, ReplicaPort } from './storage-ports.js';
 import { deviceBytes, readBacking } from './store-backing.js';
+import { testWrite } from './test-write.js';
 
 const STATUS = '/proc/drbd';
 const TIMEOUT_MS = 60_000;
-/** Long, because the caller decides when a waiting write means a hung disk. */
-const TEST_WRITE_MS = 3_600_000;
 const UNMOUNT_TRIES = 20;
 
 /** Whether drbd-utils is installed. The kernel calls drbdadm by this exact path. */
@@ -213,16 +212,8 @@ export class LinuxReplica implements ReplicaPort {
     else rmSync(path, { force: true });
   }
 
-  async testWrite(store: string): Promise<void> {
-    const args = [
-      'if=/dev/zero',
-      `of=${keptAt(store)}/.write-test`,
-      'bs=4096',
-      'count=1',
-      'conv=notrunc,fsync',
-      'oflag=nofollow',
-    ];
-    await this.runner.run({ program: 'dd', args, timeoutMs: TEST_WRITE_MS });
+  testWrite(store: string): Promise<void> {
+    return testWrite(this.runner, store);
   }
 
   endUsers(store: string): void {

@@ -34,6 +34,7 @@ import { NfsServer } from './nfs-server.js';
 import { makeSiteDirectory } from './site-directory.js';
 import { readBacking } from './store-backing.js';
 import type { StoreServerPort } from './storage-ports.js';
+import { testWrite } from './test-write.js';
 
 const EXPORTS = '/etc/exports';
 /** The table in which exportfs(8) lists the active exports. */
@@ -163,6 +164,10 @@ export class LinuxStoreServer implements StoreServerPort {
       usedInodesPercent: Math.floor(((files - ffree) / files) * 100),
       isReadOnly: isReadOnly(mount),
     };
+  }
+
+  async testWrite(store: string): Promise<void> {
+    if (mountAt(await readMounts(), keptAt(store)) !== undefined) await testWrite(this.runner, store);
   }
 
   private async readFileSystem(store: KeptStore, mounts: readonly Mount[]): Promise<ObservedFileSystem> {

@@ -10,6 +10,8 @@ export interface StoreServerPort {
   apply(step: StoreServerStep): Promise<void>;
   /** Returns the size and free space of a store, or null if it is not mounted. */
   room(store: string): Promise<DiskSpace | null>;
+  /** Writes and syncs a small file in a store, if it is mounted. Stays pending while the disk hangs. */
+  testWrite(store: string): Promise<void>;
 }
 
 /** This node's copy of a replicated store. */

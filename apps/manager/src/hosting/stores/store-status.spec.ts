@@ -13,3 +13,12 @@ it.each([
     state,
   );
 });
+
+it('calls a store failed if its node cannot write to it', () => {
+  const report = { stores: [{ id: 'main', state: 'ready', detail: '', writeFault: 'A write is waiting.' }] };
+  const node = { id: 'a', name: 'node-1', roles: ['storage'], report } as unknown as ReportingNode;
+  expect(conditionOf({ id: 'main', name: 'main', kind: 'machine', nodeId: 'a', replica: null }, [node])).toMatchObject({
+    state: 'failed',
+    reason: 'node-1: A write is waiting.',
+  });
+});

@@ -60,6 +60,8 @@ function servedCondition(store: Known, machines: readonly ReportingNode[]): Stor
       reason: `Its file system has become read-only: see dmesg on ${storeNode.name}.`,
       ...known,
     };
+  if (observed?.writeFault !== undefined)
+    return { state: 'failed', reason: `${storeNode.name}: ${observed.writeFault}`, ...known };
   if (observed !== null) return { state: observed.state, reason: observed.detail, ...known };
   const reason = supportsSection(storeNode, 'stores')
     ? `${storeNode.name} has not reported on the store yet.`

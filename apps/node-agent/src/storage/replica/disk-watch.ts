@@ -1,12 +1,10 @@
-import { messageOf } from '#libs/errors';
 import type { ReplicaPort } from '#libs/host';
 import type { DrbdStatus } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
+import { findWriteFault } from '../write-fault.js';
 
 const WRITE_EVERY_MS = 5000;
 const POLL_MS = 250;
-/** A full store is not among these errors, because the other node's copy is just as full. */
-const BROKEN_FILE_SYSTEM = /Read-only file system|Input\/output error/;
 
 /** Something that can hold a write up, and for how long it may do so. */
 interface Obstacle {
@@ -90,9 +88,7 @@ export class DiskWatch {
     this.isWriting = true;
     // A stall counts from now, not from the next check.
     this.judgeStall();
-    const failure = await this.drbd.testWrite(store).then(() => '', messageOf);
-    const error = BROKEN_FILE_SYSTEM.exec(failure)?.[0];
-    this.writeFault = error === undefined ? null : `Writes to the store fail with "${error}": see dmesg.`;
+    this.writeFault = await findWriteFault(this.drbd.testWrite(store));
     this.isWriting = false;
     this.stall = null;
     this.hang = null;

@@ -27,6 +27,7 @@ it('does not restart the NFS server if the store is given up during a check', as
   let [isHolder, isShuttingDown] = [true, false];
   const applied: string[] = [];
   const storeServer: StoreServerPort = {
+    testWrite: () => Promise.resolve(),
     observe: async (stores, others) => {
       const observed = await host.storeServer.observe(stores, others);
       isHolder = !isShuttingDown;
