@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { preparedRows } from '../../platform/database/prepared.js';
+import { isWriteRefusal } from '../../platform/database/sql-state.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { GrantedResource, Scope, UserRole } from '../../platform/actor/scopes.js';
 import type { SessionKind } from './session.entity.js';
@@ -58,11 +59,20 @@ export class CredentialRepository {
     return row ?? null;
   }
 
-  async touchSession(id: string, now: Date): Promise<void> {
-    await this.transactor.reader.query('UPDATE session SET last_used_at = $1 WHERE id = $2', [now, id]);
+  touchSession(id: string, now: Date): Promise<void> {
+    return this.touch('session', id, now);
   }
 
-  async touchToken(id: string, now: Date): Promise<void> {
-    await this.transactor.reader.query('UPDATE api_token SET last_used_at = $1 WHERE id = $2', [now, id]);
+  touchToken(id: string, now: Date): Promise<void> {
+    return this.touch('api_token', id, now);
+  }
+
+  /** Admins and monitoring must still be able to read the cluster's state while the database accepts no writes. */
+  private async touch(table: 'session' | 'api_token', id: string, now: Date): Promise<void> {
+    try {
+      await this.transactor.reader.query(`UPDATE ${table} SET last_used_at = $1 WHERE id = $2`, [now, id]);
+    } catch (error) {
+      if (!isWriteRefusal(error)) throw error;
+    }
   }
 }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
-import { sqlStateOf } from '../../platform/database/sql-state.js';
+import { isWriteRefusal } from '../../platform/database/sql-state.js';
 import { Transactor } from '../../platform/database/transactor.js';
 
 const EVERY_MS = 5000;
@@ -13,13 +13,6 @@ const HUNG_MS = 20_000;
  */
 const TEST_WRITE = `SET LOCAL synchronous_commit = local;
   CREATE TEMPORARY TABLE write_probe ON COMMIT DROP AS SELECT generate_series(1, 4000)`;
-
-/**
- * The SQLSTATEs disk_full, io_error and read_only_sql_transaction. A read-only file system has no code of its own: it
- * shares insufficient_privilege with a user who may not create temporary tables, which is no fault.
- */
-const isRefusal = (error: unknown): boolean =>
-  ['53100', '58030', '25006'].includes(sqlStateOf(error)) || messageOf(error).includes('Read-only file system');
 
 /** Tests whether the database accepts writes. PostgreSQL keeps answering reads when its disk is full. */
 @Injectable()
@@ -43,7 +36,7 @@ export class WriteProbe extends BackgroundLoop {
       await this.transactor.reader.query(TEST_WRITE);
       this.lastRefusal = null;
     } catch (error) {
-      if (isRefusal(error)) this.lastRefusal = messageOf(error);
+      if (isWriteRefusal(error)) this.lastRefusal = messageOf(error);
       throw error;
     } finally {
       this.runningSinceMs = null;
