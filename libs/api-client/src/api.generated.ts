@@ -12595,7 +12595,8 @@ export interface components {
             reason: string;
             /**
              * @description The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
-             *     `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part.
+             *     `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part,
+             *     and `changes` while changes of the configuration are slow or impossible.
              */
             parts: components["schemas"]["PartView"][];
             /** @description Everything that is not `up`, worst first. At most 100 problems are listed. */

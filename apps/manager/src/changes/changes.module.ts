@@ -16,6 +16,7 @@ import { ChangeControlRepository } from './control/change-control.repository.js'
 import { HealthBefore } from './control/health-before.js';
 import { ImpactReader } from './impact-reader.js';
 import { ConfigurationKinds } from './kinds/configuration-kinds.js';
+import { RunningChanges } from './running-changes.js';
 
 @Module({
   imports: [
@@ -38,7 +39,8 @@ import { ConfigurationKinds } from './kinds/configuration-kinds.js';
     ChangeControl,
     ChangeControlRepository,
     HealthBefore,
+    RunningChanges,
   ],
-  exports: [ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl],
+  exports: [ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl, RunningChanges],
 })
 export class ChangesModule {}

@@ -10,6 +10,7 @@ import type { OperationSubject } from '../records/operations/operation.js';
 import type { Change, ChangeBatch, Changed } from './change.js';
 import { type ChangeFrame, ChangePropagator, type Propagated } from './change-propagator.js';
 import { dryRun } from '../platform/database/dry-run.js';
+import { RunningChanges } from './running-changes.js';
 
 export interface ChangeResult<T> extends Propagated {
   readonly object: T;
@@ -60,6 +61,7 @@ export class ChangesService {
     private readonly audit: AuditService,
     private readonly idempotency: IdempotencyService,
     private readonly segment: SegmentQuestions,
+    private readonly running: RunningChanges,
   ) {}
 
   /** Makes a change that nodes have to apply. An operation tracks their progress. */
@@ -117,7 +119,9 @@ export class ChangesService {
     };
     for (let left = DEADLOCK_RETRIES; ; left -= 1) {
       try {
-        return await (frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make));
+        return await this.running.track(() =>
+          frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make),
+        );
       } catch (error) {
         if (left === 0 || sqlStateOf(error) !== DEADLOCK) throw error;
       }

@@ -69,7 +69,8 @@ export class HealthView {
 
   /**
    * The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
-   * `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part.
+   * `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part,
+   * and `changes` while changes of the configuration are slow or impossible.
    */
   @ApiProperty({ type: [PartView] })
   parts!: PartView[];

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ChangesModule } from '../../changes/changes.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
@@ -9,6 +10,7 @@ import { SiteMailModule } from '../../mail/mail.module.js';
 import { HostingModule } from '../../hosting/hosting.module.js';
 import { RoleStatusModule } from '../../redundancy/roles/status/role-status.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
+import { ProbesModule } from '../probes/probes.module.js';
 import { HealthController } from './health.controller.js';
 import { HealthService } from './health.service.js';
 import { WatchGaps } from './watch-gaps.js';
@@ -25,6 +27,8 @@ import { WatchGaps } from './watch-gaps.js';
     SiteMailModule,
     SmsModule,
     RoleStatusModule,
+    ChangesModule,
+    ProbesModule,
   ],
   controllers: [HealthController],
   providers: [HealthService, WatchGaps],

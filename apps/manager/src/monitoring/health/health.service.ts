@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MachineReport } from '#libs/contracts';
+import { RunningChanges } from '../../changes/running-changes.js';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { AlarmRepository } from '../../records/alarms/alarm.repository.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -17,6 +18,8 @@ import { roleViews } from '../../redundancy/roles/status/role-views.js';
 import { voterTroubles } from '../../redundancy/roles/status/voter-views.js';
 import { isGateway } from '../../sms/configuration/documents/sms-section.js';
 import { SmsStatus } from '../../sms/status/sms-status.js';
+import { WriteProbe } from '../probes/write-probe.js';
+import { judgeChanges } from './change-conditions.js';
 import type { HealthView } from './health.dto.js';
 import {
   ignoreAppServersInMaintenance,
@@ -46,6 +49,8 @@ export class HealthService {
     private readonly runs: RedisRuns,
     private readonly watchdog: RedisWatchdog,
     private readonly watch: WatchGaps,
+    private readonly changes: RunningChanges,
+    private readonly writeProbe: WriteProbe,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {}
@@ -64,6 +69,7 @@ export class HealthService {
       nodes: weighSilentNodes(nodes),
       services: [...findUnheldVirtualIps(this.reports.readFor(machines)), ...settled],
       ...features,
+      changes: judgeChanges(this.writeProbe.refusal(), this.changes.longestMs()),
     };
     return {
       ...rollUp(queuePart(this.runs.isReady, this.watchdog.silentForMs), addOutageAlarms(conditions, alarms.oldest)),
