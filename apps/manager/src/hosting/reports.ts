@@ -71,3 +71,9 @@ export class Reports {
 /** Whether the node's agent has reported that it supports this section of its configuration document. */
 export const supportsSection = ({ report }: ReportingNode, section: string): boolean =>
   report?.sections?.includes(section) === true;
+
+/** Returns the node that sends no reports although another of these nodes says that it holds the writer role. */
+export function findSilentHolder(nodes: readonly ReportingNode[], roleId: string): ReportingNode | undefined {
+  const holderIds = nodes.map(({ report }) => report?.writerRoles?.find(({ id }) => id === roleId)?.holderId);
+  return nodes.find(({ id, report }) => report === null && holderIds.includes(id));
+}

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ObservedDatabaseServer } from '#libs/contracts';
-import { type ReportingNode, Reports } from '../../hosting/reports.js';
+import { findSilentHolder, type ReportingNode, Reports } from '../../hosting/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../record/database-service.entity.js';
 
@@ -71,11 +71,12 @@ export function judgeService(service: DatabaseServiceEntity, all: readonly Repor
     return { ...common, state: 'degraded', reason: ['No standby is current.', ...reasons].join(' ') };
   }
   if (members.length === 0) return { ...common, state: 'down', reason: 'Its node has left the cluster.' };
-  const silentHolder = members.find(
-    ({ node }) => node.report === null && members.some(({ role }) => role?.holderId === node.id),
+  const silentHolder = findSilentHolder(
+    members.map(({ node }) => node),
+    service.id,
   );
   if (silentHolder !== undefined)
-    return { ...common, isHolderSilent: true, state: 'unknown', reason: silentHolder.node.silence };
+    return { ...common, isHolderSilent: true, state: 'unknown', reason: silentHolder.silence };
   const isStarting = members.some(({ node, server, role }) =>
     service.spec.address === null
       ? node.report !== null && server?.state !== 'failed'

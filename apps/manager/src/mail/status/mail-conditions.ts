@@ -3,7 +3,7 @@ import type { ObservedWriterRole } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../hosting/combine-conditions.js';
 import { type MailServiceEntity, readMailService } from '../../hosting/mail-record/mail-service.entity.js';
-import { type ReportingNode, Reports, supportsSection } from '../../hosting/reports.js';
+import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../hosting/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 
 export interface MailCondition extends ServerCondition {
@@ -64,9 +64,7 @@ export function judgeMailService(service: MailServiceEntity, all: readonly Repor
     return { ...common, state: troubles.length === 0 ? 'up' : 'degraded', reason: troubles.join(' ') };
   if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
   // The mail servers of a holder whose agent is silent keep running until its lease ends.
-  const isHolderSilent = nodes.some(
-    ({ id, report }) => report === null && nodes.some((other) => roleOn(other)?.holderId === id),
-  );
+  const isHolderSilent = findSilentHolder(nodes, service.id) !== undefined;
   if (isHolderSilent || nodes.every(({ report }) => report === null))
     return { ...common, isHolderSilent, state: 'unknown', reason: troubles.join(' ') };
   return { ...common, state: 'down', reason: ['No node serves mail.', ...troubles].join(' ') };
