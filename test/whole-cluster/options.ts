@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [OPTIONS]
-       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--only KIND,…] [OPTIONS]
+       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials
   --packages DIR   use packages that are already built
@@ -27,6 +27,8 @@ export interface ChaosOptions {
   readonly minutes: number;
   readonly faults: number;
   readonly seed: number;
+  /** The number of the first fault in the seed's sequence. */
+  readonly from: number;
   /** The kinds of fault to choose from. An empty list means all. */
   readonly kinds: readonly string[];
 }
@@ -48,6 +50,7 @@ export function readOptions(args: readonly string[]): Options {
       minutes: text,
       faults: text,
       seed: text,
+      from: text,
       only: text,
     },
   });
@@ -64,6 +67,7 @@ export function readOptions(args: readonly string[]): Options {
       minutes: readWholeNumber('minutes', values.minutes) ?? (faults === undefined ? DEFAULT_MINUTES : Infinity),
       faults: faults ?? Infinity,
       seed: readWholeNumber('seed', values.seed) ?? randomInt(1_000_000),
+      from: readWholeNumber('from', values.from) ?? 1,
       kinds: values.only?.split(',') ?? [],
     },
   };

@@ -18,20 +18,21 @@ export function createPick(seed: number, faultNumber: number): Pick {
 export const chaos: Trial = {
   name: 'chaos',
   about: 'random faults, one at a time',
-  async run(experiment, { chaos: { seed, minutes, faults, kinds } }) {
+  async run(experiment, { chaos: { seed, from, minutes, faults, kinds } }) {
     const chosen = Object.entries(FAULTS).filter(([kind]) => kinds.length === 0 || kinds.includes(kind));
     const endMs = Date.now() + minutes * 60_000;
     experiment.say(`  seed ${seed}`);
     let count = 0;
     while (count < faults && Date.now() < endMs) {
+      const number = from + count;
       count += 1;
-      const pick = createPick(seed, count);
+      const pick = createPick(seed, number);
       const [, describeFault] = pick(chosen);
       try {
         const fault = await describeFault(experiment.cluster, pick);
-        await experiment.observe(`${count}. ${fault.title}`, () => fault.inject());
+        await experiment.observe(`${number}. ${fault.title}`, () => fault.inject());
       } catch (error) {
-        throw new Error(`fault ${count} of --seed ${seed}: ${messageOf(error)}`, { cause: error });
+        throw new Error(`fault ${number} of --seed ${seed}: ${messageOf(error)}`, { cause: error });
       }
     }
     experiment.say(`  ${count} faults and no violation; ${experiment.summarize()}`);
