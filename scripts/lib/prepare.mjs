@@ -61,13 +61,20 @@ export async function prepare(steps, packages = []) {
     makeStateFolder();
     return found;
   });
-  if (missing.length > 0) {
-    await steps.step(
-      'Install Debian packages',
-      () => installPackages(missing),
-      () => missing.join(' '),
-    );
+  // The build needs no Debian package, so apt works in the background meanwhile.
+  const installing = missing.length > 0 ? installPackages(missing) : null;
+  const installed = Promise.allSettled([installing]);
+  try {
+    if (needsDependencies) await steps.step('Install npm dependencies', installDependencies);
+    if (!isBuilt()) await steps.step('Build', build);
+    if (installing !== null)
+      await steps.step(
+        'Install Debian packages',
+        () => installing,
+        () => missing.join(' '),
+      );
+  } finally {
+    // An interrupted dpkg would need a repair by hand.
+    await installed;
   }
-  if (needsDependencies) await steps.step('Install npm dependencies', installDependencies);
-  if (!isBuilt()) await steps.step('Build', build);
 }
