@@ -63,7 +63,7 @@ export default defineConfig({
           testTimeout: 60_000,
           hookTimeout: 120_000,
           // These specs mostly wait for real programs, so more workers than CPUs pay off.
-          maxWorkers: 3,
+          maxWorkers: 4,
           include: ['{apps,libs,lab,bench,test}/**/*.system.spec.ts', 'scripts/**/*.system.spec.mjs'],
         },
       },

@@ -8,11 +8,19 @@ import { EXAMPLES } from './examples.js';
 const commands = allCommands(commandTree(buildCli(QUIET_WORLD)));
 const leaves = commands.filter(({ children }) => children.length === 0);
 
-/** Splits an example with a real shell, so that wrong quoting fails too. */
-function splitArguments(example: string): string[] {
-  const script = `directorate() { for word; do printf '%s\\n' "$word"; done; }\n${example}`;
-  return execFileSync('sh', ['-fc', script], { encoding: 'utf8' }).split('\n').slice(0, -1);
+/** Splits examples with a real shell, so that wrong quoting fails too. One shell does all, because a start is slow. */
+function splitArguments(examples: readonly string[]): string[][] {
+  const script = `directorate() { for word; do printf '%s\\n' "$word"; done; }
+    for example; do (eval "$example") || exit; printf '\\0'; done`;
+  const output = execFileSync('sh', ['-fc', script, 'sh', ...examples], { encoding: 'utf8' });
+  return output
+    .split('\0')
+    .slice(0, -1)
+    .map((words) => words.split('\n').slice(0, -1));
 }
+
+const allExamples = leaves.flatMap(({ examples }) => examples);
+const argumentsByExample = new Map(splitArguments(allExamples).map((words, index) => [allExamples[index], words]));
 
 describe('examples', () => {
   it.each(commands.map((command) => [command.path.join(' '), command] as const))(
@@ -22,7 +30,7 @@ describe('examples', () => {
       expect(await printHelp(path.slice(1))).toContain(['Examples:', ...examples].join('\n  '));
       // A group only repeats examples of its subcommands.
       for (const example of children.length === 0 ? examples : []) {
-        expect(parseCommandLine(splitArguments(example)).path).toEqual(path);
+        expect(parseCommandLine(argumentsByExample.get(example) ?? []).path).toEqual(path);
       }
     },
   );
@@ -39,7 +47,7 @@ describe('examples', () => {
     ['directorate sites add shop.example --quota much', 'Expected a size'],
     ['directorate sms messages send +447700900123 Test message', 'too many arguments'],
   ])('would be rejected if written as: %s', (example, error) => {
-    expect(() => parseCommandLine(splitArguments(example))).toThrow(error);
+    expect(() => parseCommandLine(splitArguments([example]).flat())).toThrow(error);
   });
 });
 
