@@ -38,7 +38,10 @@ export class WriteWatch {
 
   constructor(private readonly options: WriteWatchOptions) {
     const { clock, log } = options;
-    const work = (): Promise<void> => Promise.resolve(this.checkStores());
+    const work = (): Promise<void> => {
+      this.checkStores();
+      return Promise.resolve();
+    };
     this.loop = new WakeableLoop({ name: 'testing writes to the stores', intervalMs: ROUND_MS, clock, log, work });
   }
 
