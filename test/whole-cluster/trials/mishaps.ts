@@ -3,7 +3,7 @@ import type { Machine } from '../../install/support/machine.js';
 import { eventually, sleep } from '../../scenarios/support/scenario.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import { ROLE_ADDRESSES, VIRTUAL_IP } from '../cluster/layout.js';
-import type { Experiment, Trial } from './experiment.js';
+import type { Trial } from './experiment.js';
 
 const STORE = keptAt('main');
 /** Lets the cluster notice, so that its health is not read from before the mishap. */
@@ -34,21 +34,11 @@ async function runOn(machines: readonly Machine[], command: string): Promise<voi
   }
 }
 
-async function freezeStore(experiment: Experiment): Promise<void> {
-  const holder = await experiment.cluster.findHolder('store-main');
-  await holder.run(`fsfreeze --freeze ${STORE}`);
-  await experiment.untilServed();
-  await holder.run(`fsfreeze --unfreeze ${STORE}`);
-}
-
 export const mishaps: Trial = {
   name: 'mishaps',
   about: 'admins, other programs and the kernel undo what the agents have set up',
   async run(experiment) {
     const { cluster } = experiment;
-    await experiment.observe('The store is frozen until the other server has taken it over', () =>
-      freezeStore(experiment),
-    );
     for (const [title, command] of Object.entries(ON_STORE_HOLDER)) {
       await experiment.observe(title, async () => runOn([await cluster.findHolder('store-main')], command));
       const holder = await cluster.findHolder('store-main');

@@ -1,9 +1,11 @@
 import { readlinkSync } from 'node:fs';
 import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { release } from 'node:os';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 import type { ModulePort } from '../network/network-port.js';
 import { hasSystemd, isSystemStopping } from '../systemd/system-state.js';
+import { preventWriteDelegations } from './delegations.js';
 import { readMounts } from './linux-mounts.js';
 import { asHost, NfsUnit } from './nfs-unit.js';
 
@@ -41,8 +43,12 @@ export class NfsServer {
     return !this.pids.has('nfsdcld') || this.isRunning('nfsdcld');
   }
 
-  /** Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. */
+  /**
+   * Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. Only the
+   * server of a replicated store has a `name`.
+   */
   async start(name?: string): Promise<void> {
+    if (name !== undefined) await preventWriteDelegations(release());
     await (hasSystemd() ? this.unit.start(name) : this.startByHand(name));
     this.pids.clear();
   }
