@@ -6,7 +6,7 @@ export interface ProbeResult {
   readonly latencyMs: number;
   /** A printable transcript of at most 4 KiB, without secrets. Null if there is nothing to show. */
   readonly raw: string | null;
-  /** The probe failed because an attempt to open a TCP connection got no answer, not even a refusal. */
+  /** The probe failed because the server refused its TCP connection, or did not answer the attempt to open one. */
   readonly isUnreachable?: boolean;
 }
 

@@ -82,7 +82,7 @@ export class Rig {
   /** The names of the checks that fail on every server. */
   readonly failing = new Set<string>();
   alive = new Set(['10.0.0.11', '10.0.0.12']);
-  /** The failing servers that do not even answer an attempt to connect. */
+  /** The failing servers that do not even accept a connection. */
   readonly unreachable = new Set<string>();
   isLeaving = false;
   readonly addresses: OwnAddress[] = [{ device: 'eth0', address: '10.0.0.2', prefixLength: 24, mac: null }];

@@ -43,10 +43,10 @@ const TLS: Readonly<Record<string, string>> = {
 export const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 
-const NO_ANSWER = new Set(['ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH']);
+const NOT_ACCEPTED = new Set(['ECONNREFUSED', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH']);
 
-/** Whether an attempt to connect failed without any answer from the server. */
-export const isUnanswered = (error: unknown): boolean => NO_ANSWER.has(codeOf(error));
+/** Whether an attempt to connect failed because of the server or the way to it, and not because of the director. */
+export const isNotAccepted = (error: unknown): boolean => NOT_ACCEPTED.has(codeOf(error));
 
 /** Explains a Node.js TLS error code. Returns null for other codes. */
 export const tlsProblem = (code: string): string | null => TLS[code] ?? null;

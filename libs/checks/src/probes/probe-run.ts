@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { DatagramSocket } from './wire/dialer.js';
-import { codeOf, describeError, isUnanswered, ProbeFailure } from './failure.js';
+import { codeOf, describeError, isNotAccepted, ProbeFailure } from './failure.js';
 import type { ProbeTarget, ProbeTools } from './probe-target.js';
 import { excerpt, Transcript } from './wire/transcript.js';
 
@@ -18,8 +18,8 @@ export class ProbeRun {
   private after = '';
   private timeoutReason: (() => string) | null = null;
   private isClosed = false;
-  private hasDialled = false;
-  private hasAnswer = false;
+  /** The outcome of the probe's first TCP connection. One that is still being opened counts as not accepted. */
+  private firstConnection: 'untried' | 'not-accepted' | 'accepted' | 'own-fault' = 'untried';
   private settled: { readonly result: string; readonly afterMs: number } | null = null;
 
   constructor(
@@ -46,9 +46,9 @@ export class ProbeRun {
     return Math.max(1, this.timeoutMs - this.elapsedMs);
   }
 
-  /** Whether the probe has tried to open a TCP connection, and the server has not answered any attempt. */
+  /** Whether the probe has tried to open a TCP connection, and the server has not accepted it. */
   get isUnreachable(): boolean {
-    return this.hasDialled && !this.hasAnswer;
+    return this.firstConnection === 'not-accepted';
   }
 
   /** Marks the probe as passed. Nothing that happens later, not even a timeout, changes that result. */
@@ -91,12 +91,13 @@ export class ProbeRun {
 
   /** `port` overrides the target's port, for example after a redirect. */
   async dialTcp(port = this.target.port): Promise<Socket> {
-    this.hasDialled = true;
+    const isFirst = this.firstConnection === 'untried';
+    if (isFirst) this.firstConnection = 'not-accepted';
     const socket = await this.tools.dialer.tcp({ ...this.dialTarget, port }).catch((error: unknown) => {
-      this.hasAnswer ||= !isUnanswered(error);
+      if (isFirst && !isNotAccepted(error)) this.firstConnection = 'own-fault';
       throw error;
     });
-    this.hasAnswer = true;
+    this.firstConnection = 'accepted';
     // A socket that connects after the deadline is closed immediately.
     this.onEnd(() => destroy(socket));
     socket.on('error', () => undefined);

@@ -1,6 +1,6 @@
 import type { HealthCheckSpec } from '#libs/contracts';
 import type { ProbeResult } from '../health-tracker.js';
-import { codeOf, describeError, isUnanswered } from './failure.js';
+import { codeOf, describeError, isNotAccepted } from './failure.js';
 import type { ProbeTarget, ProbeTools } from './probe-target.js';
 import { ProbeRun } from './probe-run.js';
 import { isPlainConnect } from './kinds/tcp.js';
@@ -40,7 +40,7 @@ async function probeConnect(target: ProbeTarget, timeoutMs: number, tools: Probe
     const latencyMs = performance.now() - begunMs;
     const isTimeout = codeOf(error) === 'ETIMEDOUT';
     const reason = isTimeout ? `no answer from ${where} in ${timeoutMs} ms` : describeError(error, where);
-    return { ok: false, reason, latencyMs, raw: null, isUnreachable: isUnanswered(error) };
+    return { ok: false, reason, latencyMs, raw: null, isUnreachable: isNotAccepted(error) };
   }
 }
 

@@ -31,8 +31,13 @@ describe('a TCP check', () => {
       expect(result).toMatchObject({ ok: false, isUnreachable: true });
     });
 
-    it('does not call a server unreachable if it refuses the connection', async () => {
-      expect(await probePort(await freePort(), check(changes))).toMatchObject({ ok: false, isUnreachable: false });
+    it('calls a server unreachable if it refuses the connection', async () => {
+      expect(await probePort(await freePort(), check(changes))).toMatchObject({ ok: false, isUnreachable: true });
+    });
+
+    it("does not call a server unreachable because of the director's own fault", async () => {
+      const result = await probePort(1, check({ ...changes, sourceAddress: '192.0.2.1' }));
+      expect(result).toMatchObject({ ok: false, isUnreachable: false });
     });
   });
 
