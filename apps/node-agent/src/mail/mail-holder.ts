@@ -16,6 +16,8 @@ const START_SECONDS = 60;
  */
 const FLUSH_AFTER_MS = [0, 30_000];
 const COUNT_MS = 60_000;
+/** A shorter step back of the clock is waited out, because a reload of Dovecot ends the open sessions. */
+const TOLERATED_CLOCK_STEP_MS = 3000;
 
 export interface MailHolderParts {
   readonly servers: MailServers;
@@ -36,6 +38,8 @@ export class MailHolder {
   fullSites: readonly string[] = [];
   private flushesAtMs: number[] = [];
   private countAtMs = 0;
+  /** The time of day minus the monotonic time, which changes only when the clock is set. Null on a standby. */
+  private clockOffsetMs: number | null = null;
 
   constructor(private readonly parts: MailHolderParts) {}
 
@@ -57,6 +61,7 @@ export class MailHolder {
   /** Returns why mail is not being served, or null. */
   async serve(plan: MailPlan): Promise<string | null> {
     const trouble = await this.keepRunning(plan.service);
+    await this.reloadAfterClockStep();
     const [silence] = PROGRAMS.flatMap((program) => this.parts.checks.check(program) ?? []);
     this.startUpkeep(plan);
     return trouble ?? silence?.reason ?? null;
@@ -65,6 +70,7 @@ export class MailHolder {
   async deactivate(): Promise<void> {
     [this.isActive, this.isQueueFull, this.queuedCount, this.countAtMs] = [false, false, null, 0];
     this.fullSites = [];
+    this.clockOffsetMs = null;
     for (const program of PROGRAMS) this.parts.checks.forget(program);
     await this.parts.servers.stopServing();
   }
@@ -81,6 +87,15 @@ export class MailHolder {
       await replaceFile(record, placement);
     }
     return servers.serve(service);
+  }
+
+  /** After the clock was set back, Dovecot starts no process for as long, up to three minutes, unless it is reloaded. */
+  private async reloadAfterClockStep(): Promise<void> {
+    const { servers, clock } = this.parts;
+    const offsetMs = clock.now().getTime() - clock.monotonicMs();
+    const stepBackMs = (this.clockOffsetMs ?? offsetMs) - offsetMs;
+    this.clockOffsetMs = offsetMs;
+    if (stepBackMs > TOLERATED_CLOCK_STEP_MS) await servers.reload('dovecot');
   }
 
   /** Flushes and measures the queue, and ends stuck deliveries, in the background. A failure waits for the next turn. */

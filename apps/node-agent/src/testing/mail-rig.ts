@@ -59,7 +59,11 @@ export class MailRig {
   /** How far the agent's clock is ahead. */
   passedMs = 0;
   private document = documentOf(0);
-  private readonly clock = { ...systemClock, monotonicMs: () => performance.now() + this.passedMs };
+  private readonly clock = {
+    ...systemClock,
+    now: () => new Date(Date.now() + this.passedMs),
+    monotonicMs: () => performance.now() + this.passedMs,
+  };
 
   private constructor(readonly root: string) {
     this.world = new MailWorld(root);

@@ -1,0 +1,60 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { MailPlan } from '#libs/mail';
+import { FakeClock } from '../testing/fake-clock.js';
+import { MailHolder, type MailHolderParts } from './mail-holder.js';
+
+const PLAN = { service: { address: '192.0.2.8', store: { name: 'main' }, hostName: 'mail.example' } } as MailPlan;
+
+/** A clock whose time of day can be set, as an admin or NTP does. */
+class SteppedClock extends FakeClock {
+  errorMs = 0;
+
+  override now(): Date {
+    return new Date(super.now().getTime() + this.errorMs);
+  }
+}
+
+async function createHolder() {
+  const run = await mkdtemp(`${tmpdir()}/directorate-mail-holder-`);
+  onTestFinished(() => rm(run, { recursive: true }));
+  const succeed = () => Promise.resolve(null);
+  const reload = vi.fn(succeed);
+  const clock = new SteppedClock();
+  const holder = new MailHolder({
+    servers: { reload, serve: succeed, stopServing: succeed, isRunning: succeed, endStuckDeliveries: succeed },
+    checks: { check: () => null, forget: () => undefined },
+    queue: { attach: succeed, measure: succeed, hasSpace: succeed, flushIfPostdated: succeed },
+    places: { run },
+    clock,
+  } as unknown as MailHolderParts);
+  await holder.serve(PLAN);
+  return { holder, clock, reload };
+}
+
+describe(MailHolder.name, () => {
+  it('reloads Dovecot once after the clock was set back', async () => {
+    const { holder, clock, reload } = await createHolder();
+    clock.errorMs = -40_000;
+    await holder.serve(PLAN);
+    clock.pass(60_000);
+    await holder.serve(PLAN);
+    expect(reload.mock.calls).toEqual([['dovecot']]);
+  });
+
+  it.each([-2000, 3_600_000])('keeps the sessions open after a clock step of %d ms', async (stepMs) => {
+    const { holder, clock, reload } = await createHolder();
+    clock.errorMs = stepMs;
+    await holder.serve(PLAN);
+    expect(reload).not.toHaveBeenCalled();
+  });
+
+  it('ignores a step that happened while another node held the role', async () => {
+    const { holder, clock, reload } = await createHolder();
+    await holder.deactivate();
+    clock.errorMs = -40_000;
+    await holder.serve(PLAN);
+    expect(reload).not.toHaveBeenCalled();
+  });
+});
