@@ -47,6 +47,13 @@ describe(BackgroundProcesses.name, () => {
     expect(await readFile(join(folder, 'log'), 'utf8')).toBe('seen\n');
   });
 
+  it('does not end a program with a reload while it is still starting', async () => {
+    const made = await start(`${folder}/slow`, 'sleep 0.3; trap "echo reloaded" HUP; while :; do sleep 0.05; done');
+    await processes.signalLeader(made, 'SIGHUP');
+    await expect.poll(() => readFile(join(folder, 'log'), 'utf8'), { timeout: 4000 }).toBe('reloaded\n');
+    expect(await processes.isAlive(made)).toBe(true);
+  });
+
   it('rejects what cannot be executed', async () => {
     const missing = {
       program: '/nowhere/program',

@@ -5,6 +5,7 @@ import { atOnce } from '../files/at-once.js';
 import { ProgramUnits, type UnitOptions } from './program-units.js';
 import { isOutdated } from './outdated.js';
 import { openLog } from './process-log.js';
+import { waitForSignalHandler } from './signal-handlers.js';
 
 /**
  * A process that keeps running when the current process exits. Its start time distinguishes it from a later process
@@ -102,6 +103,7 @@ export class BackgroundProcesses {
 
   /** Signals only the process, not its children, to reload its configuration or to stop gracefully. */
   async signalLeader(target: BackgroundProcess, signal: 'SIGHUP' | 'SIGUSR2' | 'SIGQUIT'): Promise<void> {
+    if (await this.isAlive(target)) await waitForSignalHandler(target.pid, signal);
     if (await this.isAlive(target)) process.kill(target.pid, signal);
   }
 
