@@ -531,6 +531,19 @@ describe(SitesPart.name, () => {
     expect([clock.monotonicMs(), host.sites.shared.size]).toEqual([0, 0]);
   });
 
+  it('reports its sites as served soon after nginx is back', async () => {
+    await serve(one);
+    // nginx dies after the supervisor's last look at it in this run, so the run has no failure.
+    const isRunning = vi.spyOn(WebServers.prototype, 'isRunning').mockResolvedValue(false);
+    await clock.sleep(60_000);
+    expect(await part.reconcile(document)).toMatchObject({ failures: [] });
+    expect(part.report().sites).toMatchObject([{ state: 'failed' }]);
+    isRunning.mockRestore();
+    await clock.sleep(10_000);
+    await part.reconcile(document);
+    expect(part.report().sites).toMatchObject([{ state: 'serving' }]);
+  });
+
   it('restarts a server that has exited', async () => {
     await serve(one);
     await part.reconcile(document);

@@ -114,6 +114,8 @@ export class SitesPart implements MachinePart {
   private listHash: string | undefined;
   private challenges: DocumentSections['challenges'];
   private last: LastCheck | null = null;
+  /** Whether nginx or the PHP launcher was not running at the end of the last full check. */
+  private wasServerMissing = false;
   private preparedAtMs = Number.NEGATIVE_INFINITY;
   /** When each unavailable store became unavailable, by store name. */
   private troubledSinceMs: ReadonlyMap<string, number> = new Map();
@@ -200,7 +202,7 @@ export class SitesPart implements MachinePart {
     // A step counts as a repair of drift unless the aim has changed, and a new .htaccess file is no drift.
     const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${htaccessRevision} ${told}`;
     const { last } = this;
-    const patienceMs = last?.failures.length === 0 ? CHECK_MS : RETRY_MS;
+    const patienceMs = last?.failures.length === 0 && !this.wasServerMissing ? CHECK_MS : RETRY_MS;
     const isSame = last?.sites === sites && last.troubles === told && last.htaccessRevision === htaccessRevision;
     if (isSame && clock.monotonicMs() - last.atMs < patienceMs) {
       this.htaccess.searchInBackground();
@@ -283,6 +285,7 @@ export class SitesPart implements MachinePart {
       gid: web.apaches.find((one) => one.user === user)?.uid ?? 0,
     }));
     const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps, this.challenges);
+    this.wasServerMissing = withoutNginx !== null || withoutPhp !== null;
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
     if (wantsVisitors) await this.health.write(withoutPhp, inWords(troubles) || undefined);
     await this.options.waitingRoom.keep(web.waiting);
