@@ -2,6 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { ModulePort } from './network-port.js';
 
+/** A large module such as nfsd can take more than the usual ten seconds on a busy host, and each retry starts over. */
+const LOAD_TIMEOUT_MS = 60_000;
+
 /** Kernel modules through /proc, /sys and modprobe(8). */
 export class LinuxModules implements ModulePort {
   constructor(private readonly runner: CommandRunner) {}
@@ -18,7 +21,7 @@ export class LinuxModules implements ModulePort {
   }
 
   async load(module: string): Promise<void> {
-    await this.runner.run({ program: 'modprobe', args: [module] });
+    await this.runner.run({ program: 'modprobe', args: [module], timeoutMs: LOAD_TIMEOUT_MS });
   }
 }
 
