@@ -28,6 +28,12 @@ describe(toResult.name, () => {
     });
   });
 
+  it('meets a target of no failures only if there are none', () => {
+    const failures = { ...comparison, peer: [0], maxRatio: 0 };
+    expect(toResult({ ...failures, ours: [0] })).toMatchObject({ ratio: 0, met: true });
+    expect(toResult({ ...failures, ours: [1] }).met).toBe(false);
+  });
+
   it('reports a missed target', () => {
     expect(toResult({ ...comparison, maxRatio: 0.19 }).met).toBe(false);
   });

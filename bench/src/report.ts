@@ -23,7 +23,7 @@ const spread = (values: readonly number[]): [number, number] => [
 
 export function toResult({ name, unit, ours, peer, peerName, maxRatio }: Comparison): BenchResult {
   const [oursMedian, peerMedian] = [median(ours), median(peer)];
-  const ratio = oursMedian / peerMedian;
+  const ratio = oursMedian === 0 ? 0 : oursMedian / peerMedian;
   return {
     name,
     unit,
