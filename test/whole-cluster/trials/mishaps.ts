@@ -22,8 +22,8 @@ const ON_STORE_HOLDER = {
   'rpc.mountd crashes': 'systemctl kill --signal KILL nfs-mountd',
   'The NFS server is restarted': 'systemctl restart nfs-server',
   'All exports are removed': 'exportfs -ua',
-  'DRBD is disconnected': `drbdadm disconnect --force ${DRBD.resource}`,
-  "DRBD detaches the store's disk": `drbdadm detach --force ${DRBD.resource}`,
+  'DRBD is disconnected': `drbdadm disconnect ${DRBD.resource}`,
+  "DRBD detaches the store's disk": `drbdadm detach ${DRBD.resource}`,
   "An error makes the store's file system read-only": `mount -o remount,abort ${STORE}`,
 };
 
