@@ -15,7 +15,7 @@ import { watchRoleAddresses } from './arp.js';
 import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
 import { resolveSite } from './dns.js';
 import { fetchOnce } from './http.js';
-import { deliverMail } from './mail.js';
+import { deliverMail, openInbox } from './mail.js';
 import { expectPage } from './visitor.js';
 
 const PROVIDER = fileURLToPath(new URL('../../scenarios/programs/sms-provider.js', import.meta.url));
@@ -106,6 +106,7 @@ export class Clients {
       ['sms', { everyMs: 2000, maxPending: 1, isRetried: true, send: (key) => this.sendSms(key) }],
       ['dns', { everyMs: 1000, maxPending: 4, send: resolveSite }],
       ['mail', { everyMs: 10_000, maxPending: 3, send: deliverMail }],
+      ['inbox', { everyMs: 10_000, maxPending: 3, send: openInbox }],
       ['change', { everyMs: 15_000, maxPending: 1, isRetried: true, send: change }],
     ];
   }
