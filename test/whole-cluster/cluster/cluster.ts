@@ -89,7 +89,7 @@ export class WholeCluster {
       waitUnless(health.state === 'up', `health is ${health.state}: ${health.reason}`);
       return (await this.readRoles()).every((role) => role.isProtected);
     };
-    await eventually('the cluster to be protected', RECOVERY_MS, isProtected, 5000);
+    await eventually('the cluster to be protected', RECOVERY_MS, isProtected, 2000);
   }
 
   /** Copies the journal of every machine that responds into the cluster's directory. */

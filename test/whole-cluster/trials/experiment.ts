@@ -70,7 +70,7 @@ export class Experiment {
     ]);
     const impact = Object.fromEntries(entries) as Impact;
     this.say(`    longest gaps: ${describeImpact(impact)}`);
-    const violations = [...(await this.audit.findViolations()), ...(await this.judgeObservations(fromMs))];
+    const violations = (await Promise.all([this.audit.findViolations(), this.judgeObservations(fromMs)])).flat();
     expect(violations.length === 0, `${title}:\n${violations.join('\n')}`);
     return impact;
   }
