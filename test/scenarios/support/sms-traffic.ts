@@ -4,7 +4,7 @@ import { SMS_PORTS } from '#libs/contracts';
 import type { ClusterApi } from '../../../lab/src/cluster/api.js';
 import type { LabMachine, LabProcess } from '../../../lab/src/index.js';
 import { CLIENT, type ScenarioMember } from './machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS } from './scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from './scenario.js';
 
 const PROVIDER_PORT = 2776;
 const PASSWORD = 'a-secret';
@@ -81,9 +81,11 @@ export class SmsTraffic {
   async untilMerged(): Promise<void> {
     await eventually('the spools to be merged', PATIENCE_MS, async () => {
       const { gateways } = await this.api.get<Schemas['SmsStatusView']>('/sms/status');
-      return gateways.every(
+      const isMerged = gateways.every(
         ({ state, spooled, outageWarning }) => state === 'serving' && spooled === 0 && outageWarning === null,
       );
+      waitUnless(isMerged, `the gateways are ${JSON.stringify(gateways)}`);
+      return true;
     });
   }
 
