@@ -3,6 +3,7 @@ import { release } from 'node:os';
 import { PERSISTENCE_ENGINES, SCHEDULERS } from '#libs/domain';
 import { modulesFor, type IpvsStep } from '#libs/ipvs';
 import type { CommandRunner } from '../command/command-runner.js';
+import { modprobeCommand } from '../command/modprobe.js';
 import type { IpvsCapabilities } from './ipvs-port.js';
 import { ipvsProc } from './ipvs-proc.js';
 
@@ -18,11 +19,7 @@ export class IpvsModules {
   /** Returns false if the kernel has no such module. The result is not cached. */
   async load(module: string): Promise<boolean> {
     if (await isLoaded(module)) return true;
-    const { exitCode } = await this.runner.run({
-      program: 'modprobe',
-      args: ['-q', module],
-      expectedExitCodes: [0, 1],
-    });
+    const { exitCode } = await this.runner.run({ ...modprobeCommand('-q', module), expectedExitCodes: [0, 1] });
     return exitCode === 0;
   }
 

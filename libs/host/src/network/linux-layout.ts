@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { type Layout, parseLayout } from '#libs/net';
 import type { CommandRunner } from '../command/command-runner.js';
+import { modprobeCommand } from '../command/modprobe.js';
 import { deviceIndexOf } from './own-devices.js';
 
 /**
@@ -46,7 +47,7 @@ export class LinuxLayout {
   async apply(steps: readonly string[]): Promise<void> {
     // Without max_bonds=0, loading the module creates an unwanted bond0. If the module is missing, `ip` reports that.
     if (steps.some((step) => step.includes(' type bond ')))
-      await this.commands.run({ program: 'modprobe', args: ['bonding', 'max_bonds=0'] }).catch(() => undefined);
+      await this.commands.run(modprobeCommand('bonding', 'max_bonds=0')).catch(() => undefined);
     await this.commands.run({ program: 'ip', args: ['-batch', '-'], stdin: `${steps.join('\n')}\n` });
   }
 

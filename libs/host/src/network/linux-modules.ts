@@ -1,9 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { CommandRunner } from '../command/command-runner.js';
+import { modprobeCommand } from '../command/modprobe.js';
 import type { ModulePort } from './network-port.js';
-
-/** A large module such as nfsd can take more than the usual ten seconds on a busy host, and each retry starts over. */
-const LOAD_TIMEOUT_MS = 60_000;
 
 /** Kernel modules through /proc, /sys and modprobe(8). */
 export class LinuxModules implements ModulePort {
@@ -21,7 +19,7 @@ export class LinuxModules implements ModulePort {
   }
 
   async load(module: string): Promise<void> {
-    await this.runner.run({ program: 'modprobe', args: [module], timeoutMs: LOAD_TIMEOUT_MS });
+    await this.runner.run(modprobeCommand(module));
   }
 }
 
