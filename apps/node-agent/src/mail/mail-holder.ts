@@ -16,7 +16,7 @@ const START_SECONDS = 60;
  */
 const FLUSH_AFTER_MS = [0, 30_000];
 const COUNT_MS = 60_000;
-/** A shorter step back of the clock is waited out, because a reload of Dovecot ends the open sessions. */
+/** Smaller steps cause no reload of Dovecot, because a reload ends open IMAP sessions. */
 const TOLERATED_CLOCK_STEP_MS = 3000;
 
 export interface MailHolderParts {
@@ -89,7 +89,10 @@ export class MailHolder {
     return servers.serve(service);
   }
 
-  /** After the clock was set back, Dovecot starts no process for as long, up to three minutes, unless it is reloaded. */
+  /**
+   * When the clock is set back, Dovecot starts no new process until the lost time has passed, for at most three
+   * minutes. A reload ends that wait.
+   */
   private async reloadAfterClockStep(): Promise<void> {
     const { servers, clock } = this.parts;
     const offsetMs = clock.now().getTime() - clock.monotonicMs();

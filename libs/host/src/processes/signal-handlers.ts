@@ -6,8 +6,8 @@ const PATIENCE_MS = 5000;
 const POLL_MS = 20;
 
 /**
- * Waits until a process handles a signal, which would end it before then. Gives up after five seconds, and returns at
- * once if the process has ended.
+ * Waits until the process has a handler for the signal. Without one, the signal would kill it. Gives up after five
+ * seconds, and returns at once if the process has ended.
  */
 export async function waitForSignalHandler(pid: number, signal: NodeJS.Signals): Promise<void> {
   const endMs = performance.now() + PATIENCE_MS;
