@@ -43,4 +43,12 @@ export {
   type MountStep,
 } from './plan-mounts.js';
 export { parseQuotas, quotaOf, renderQuotas, type ProjectQuota, type ProjectUse } from './quotas.js';
-export { EXPORTS_FILE, exportedPaths, parseExportTable, serverNameOf, SETTINGS_FILE } from './server-files.js';
+export {
+  EXPORTS_FILE,
+  exportedPaths,
+  LEASE_SECONDS,
+  NFS_PORT,
+  parseExportTable,
+  serverNameOf,
+  SETTINGS_FILE,
+} from './server-files.js';

@@ -6,6 +6,10 @@ export const SETTINGS_FILE = '/etc/nfs.conf.d/directorate.conf';
 // released-wording: any change to the settings file restarts the NFS server.
 const HEAD = "# Written by Directorate's node agent, and written anew when somebody changes it.\n";
 
+export const NFS_PORT = 2049;
+/** A client that can reach the server renews its lease within this time. */
+export const LEASE_SECONDS = 15;
+
 /**
  * The settings of the NFS server (nfs.conf(5)). `rootdir` is set because a node's root file system may not be
  * exportable, and then nothing under it could be mounted. Serving only version 4 needs no additional ports.
@@ -20,7 +24,7 @@ vers4.1=y
 vers4.2=y
 threads=16
 grace-time=15
-lease-time=15
+lease-time=${LEASE_SECONDS}
 `;
 
 /**

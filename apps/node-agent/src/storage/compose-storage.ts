@@ -21,6 +21,7 @@ import { PatientPart } from './patient-part.js';
 import { ReplicatedStoresPart } from './replica/replicated-stores.part.js';
 import { StoreDriver } from './replica/store-driver.js';
 import { StoreService } from './replica/store-service.js';
+import { createSilentClientsLoop } from './silent-clients.js';
 import type { StoreStates } from './store-states.js';
 import { UsedStores, type UsedStore } from './used-stores.js';
 import { StoresPart } from './stores.part.js';
@@ -98,6 +99,12 @@ export function composeStorage(context: StorageContext): Storage {
     log,
     onChange: wakeReporter,
   });
+  const silentClients = createSilentClientsLoop({
+    storeServer: host.storeServer,
+    isServing: () => stores.ready().length > 0,
+    clock,
+    log,
+  });
   const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const service = new StoreService(stores, host, drbd);
   const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
@@ -134,11 +141,19 @@ export function composeStorage(context: StorageContext): Storage {
     start: () => {
       watch.start();
       writes.start();
+      silentClients.start();
       quotas.start();
       backups?.start();
     },
     stop: async () => {
-      await Promise.all([watch.stop(), writes.stop(), quotas.stop(), copies.stop(), backups?.stop()]);
+      await Promise.all([
+        watch.stop(),
+        writes.stop(),
+        silentClients.stop(),
+        quotas.stop(),
+        copies.stop(),
+        backups?.stop(),
+      ]);
     },
     disconnectReplica: () => driver.disconnect(),
     waitForFailovers: () => watch.waitForFailovers(),

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeptStore, MachineState, MountedStore } from '#libs/contracts';
 import { FakeHost } from '#libs/host-testing';
 import { usedAt } from '#libs/storage';
@@ -82,6 +82,16 @@ describe(composeStorage.name, () => {
     host.storeServer.observe = () => Promise.reject(new Error('not to be asked'));
     expect((await reconcile(documentOf(1))).flatMap(({ steps }) => steps)).toEqual([]);
     expect(storage.report()).toEqual({});
+  });
+
+  it('closes silent NFS connections only while it hosts a store', async () => {
+    const close = vi.spyOn(host.storeServer, 'closeSilentConnections');
+    storage.start();
+    for (let count = 0; count < 3; count += 1) await beat();
+    expect(close).not.toHaveBeenCalled();
+    await reconcile(documentWith([kept], []));
+    for (let count = 0; count < 3; count += 1) await beat();
+    expect(close).toHaveBeenCalled();
   });
 
   it('does not scan a file system merely because a site may be copied to it', async () => {

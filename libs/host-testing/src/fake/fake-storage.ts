@@ -185,6 +185,10 @@ export class FakeKeeper implements StoreServerPort {
     return Promise.resolve();
   }
 
+  closeSilentConnections(): Promise<readonly string[]> {
+    return Promise.resolve([]);
+  }
+
   private applyStep(step: StoreServerStep): void {
     switch (step.kind) {
       case 'make-root':

@@ -8,6 +8,7 @@ import {
   asWeName,
   EXPORT_ROOT,
   mountAt,
+  NFS_PORT,
   nfsOptions,
   nfsSource,
   parseMounts,
@@ -22,7 +23,6 @@ import { missingPackagesOf } from './installed.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 
-const NFS_PORT = 2049;
 const TRANSPORTS = '/sys/kernel/sunrpc/xprt-switches';
 const REACH_MS = 2000;
 const QUESTIONS_MS = 5000;

@@ -10,7 +10,9 @@ import {
   isReadOnly,
   keptAt,
   KEEPING_PROGRAMS,
+  LEASE_SECONDS,
   mountAt,
+  NFS_PORT,
   parseExportTable,
   parseQuotas,
   renderQuotas,
@@ -31,6 +33,7 @@ import { sizeImage } from './image-file.js';
 import { missingPackagesOf } from './installed.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
+import { closeSilentConnections } from './silent-connections.js';
 import { makeSiteDirectory } from './site-directory.js';
 import { readBacking } from './store-backing.js';
 import type { StoreServerPort } from './storage-ports.js';
@@ -168,6 +171,10 @@ export class LinuxStoreServer implements StoreServerPort {
 
   async testWrite(store: string): Promise<void> {
     if (mountAt(await readMounts(), keptAt(store)) !== undefined) await testWrite(this.runner, store);
+  }
+
+  closeSilentConnections(): Promise<readonly string[]> {
+    return closeSilentConnections(this.runner, NFS_PORT, LEASE_SECONDS * 1000);
   }
 
   private async readFileSystem(store: KeptStore, mounts: readonly Mount[]): Promise<ObservedFileSystem> {

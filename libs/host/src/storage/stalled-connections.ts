@@ -4,7 +4,8 @@ const STALLED_BACKOFF = 2;
 const STALLED_SILENCE_MS = 10_000;
 
 /** ss leaves out the fields that are zero. */
-const readField = (line: string, name: string): number => Number(new RegExp(`\\b${name}:(\\d+)`).exec(line)?.[1] ?? 0);
+export const readField = (line: string, name: string): number =>
+  Number(new RegExp(`\\b${name}:(\\d+)`).exec(line)?.[1] ?? 0);
 
 /** Whether no connection in the output of `ss --tcp --info --oneline --no-header` has a peer that acknowledges data. */
 export const areAllStalled = (listing: string): boolean =>

@@ -12,6 +12,8 @@ export interface StoreServerPort {
   room(store: string): Promise<DiskSpace | null>;
   /** Writes and syncs a small file in a store, if it is mounted. Stays pending while the disk hangs. */
   testWrite(store: string): Promise<void>;
+  /** Closes the NFS connections that have been silent for as long as a lease lasts, and returns their peers. */
+  closeSilentConnections(): Promise<readonly string[]>;
 }
 
 /** This node's copy of a replicated store. */

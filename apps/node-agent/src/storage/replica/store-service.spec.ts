@@ -28,6 +28,7 @@ it('does not restart the NFS server if the store is given up during a check', as
   const applied: string[] = [];
   const storeServer: StoreServerPort = {
     testWrite: () => Promise.resolve(),
+    closeSilentConnections: () => Promise.resolve([]),
     observe: async (stores, others) => {
       const observed = await host.storeServer.observe(stores, others);
       isHolder = !isShuttingDown;

@@ -1,0 +1,26 @@
+import type { StoreServerPort } from '#libs/host';
+import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
+import { WakeableLoop } from '../shared/wakeable-loop.js';
+
+const INTERVAL_MS = 3000;
+
+export interface SilentClientsOptions {
+  readonly storeServer: Pick<StoreServerPort, 'closeSilentConnections'>;
+  readonly isServing: () => boolean;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * Returns a loop that closes the NFS connections of clients that were cut off. Such a client returns with a new
+ * connection, but the server would keep the old one for minutes, and announce on it that a lock has become free. The
+ * program that waits for that lock would then get it only after 30 seconds.
+ */
+export function createSilentClientsLoop({ storeServer, isServing, clock, log }: SilentClientsOptions): WakeableLoop {
+  const work = async (): Promise<void> => {
+    if (!isServing()) return;
+    for (const peer of await storeServer.closeSilentConnections()) log.info('closed a silent NFS connection', { peer });
+  };
+  return new WakeableLoop({ name: 'closing silent NFS connections', intervalMs: INTERVAL_MS, clock, log, work });
+}

@@ -1,0 +1,44 @@
+import { usedAt } from '#libs/storage';
+import type { Machine } from '../../install/support/machine.js';
+import { expect, sleep } from '../../scenarios/support/scenario.js';
+import { OUTAGE_TOLERANCE_SECONDS, SITE } from '../cluster/layout.js';
+import type { Trial } from './experiment.js';
+
+const SITE_DIRECTORY = `${usedAt('main')}/${SITE.name}`;
+const HOLD_SECONDS = 4;
+/** A waiter that the NFS server cannot notify tries again after 30 seconds. */
+const LONGEST_WAIT_MS = 20_000;
+/** Whether the server notices the end of the old connection by itself depends on timing. */
+const ROUNDS = 3;
+
+const holdLock = (server: Machine, seconds: number): Promise<string> =>
+  server.run(`uid=$(stat -c %u ${SITE_DIRECTORY})
+    setpriv --reuid $uid --regid $uid --clear-groups flock ${SITE_DIRECTORY}/data/lock sleep ${seconds}`);
+
+async function measureWaitMs(first: Machine, waiter: Machine): Promise<number> {
+  const holding = holdLock(first, HOLD_SECONDS);
+  await sleep((HOLD_SECONDS * 1000) / 2);
+  const fromMs = Date.now();
+  await Promise.all([holding, holdLock(waiter, 0)]);
+  return Date.now() - fromMs;
+}
+
+export const locks: Trial = {
+  name: 'locks',
+  about: 'a server that was cut off from the store gets a file lock as soon as it is free',
+  async run(experiment) {
+    const { cluster } = experiment;
+    for (let round = 1; round <= ROUNDS; round += 1) {
+      const holder = await cluster.findHolder('store-main');
+      for (const server of cluster.servers.filter((one) => one !== holder)) {
+        await experiment.observe(`${server.name} is unplugged, and then waits for a lock`, async () => {
+          await server.unplugFor((OUTAGE_TOLERANCE_SECONDS - 4) * 1000);
+          // This returns when the server has reconnected to the store.
+          await holdLock(server, 0);
+          const waitMs = await measureWaitMs(holder, server);
+          expect(waitMs < LONGEST_WAIT_MS, `${server.name} waited ${waitMs} ms for a lock.`);
+        });
+      }
+    }
+  },
+};
