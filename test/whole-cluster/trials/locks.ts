@@ -8,7 +8,7 @@ const SITE_DIRECTORY = `${usedAt('main')}/${SITE.name}`;
 const HOLD_SECONDS = 4;
 /** A waiter that the NFS server cannot notify tries again after 30 seconds. */
 const LONGEST_WAIT_MS = 20_000;
-/** Whether the server notices the end of the old connection by itself depends on timing. */
+/** The old connection does not always remain on the NFS server, so one round could miss the fault. */
 const ROUNDS = 3;
 
 const holdLock = (server: Machine, seconds: number): Promise<string> =>
