@@ -18,7 +18,7 @@ export interface ReplicaStatus {
   readonly isApplying: boolean;
   /** The GTID position up to which transactions have been received completely. */
   readonly receivedPosition: string;
-  /** Set if the data cannot be brought up to date from the writer's binary log. */
+  /** The error with which replication has stopped, if it can mean that the data differs from the writer's. */
   readonly divergence: string | null;
   readonly connectionError: string;
 }
@@ -27,7 +27,8 @@ export interface ReplicaStatus {
 const UNKNOWN_POSITION = '1236';
 /** After this many starts without an answer, the data counts as damaged. */
 const MOST_STARTS = 3;
-const FULL_BELOW_BYTES = 2 ** 20;
+/** InnoDB extends its files by up to this much, so a statement can fail although some space is left. */
+const FULL_BELOW_BYTES = 64 * 2 ** 20;
 const RETRY_MS = { first: 2000, longest: 300_000 };
 
 /** Null if replication has not been set up since the server started. */
@@ -54,6 +55,9 @@ export class Follower {
   private copied: Promise<void> = Promise.resolve();
   private needsCopy = false;
   private starts = 0;
+  private wasDiskFull = false;
+  /** The GTID position at which replication last stopped with an error. */
+  private failedPosition: string | null = null;
   private retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
 
   constructor(private readonly server: MariadbServer) {}
@@ -62,8 +66,12 @@ export class Follower {
   async step(wanted: DatabaseServer, source: Source): Promise<string> {
     const { server } = this;
     // MariaDB only waits on a full disk, which would look as if it were catching up.
-    if (((await server.directory.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES)
+    if (((await server.directory.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES) {
+      [this.wasDiskFull, this.failedPosition] = [true, null];
       return 'Its disk is full. It catches up when you have freed some space.';
+    }
+    // Without a restart, MariaDB would notice the free space only after up to a minute.
+    if (this.wasDiskFull) return this.restart();
     if (this.copying !== null || this.needsCopy || !(await server.directory.hasData()))
       return this.copy(wanted, source);
     if ((await server.findProcess()) === null) return this.launch(wanted);
@@ -73,6 +81,7 @@ export class Follower {
     const replica = await server.query(readReplicaStatus);
     if (replica === null) await this.follow(wanted, source);
     else if (replica.divergence !== null) {
+      if ((await this.recordFailure()) === 'first') return this.restart();
       this.needsCopy = true;
       return `Its data cannot be brought up to date, and will be copied again: ${replica.divergence}`;
     } else if (!replica.isReceiving || !replica.isApplying || replica.sourceAddress !== source.address) {
@@ -83,6 +92,7 @@ export class Follower {
 
   /** Call this when the node is a current standby. */
   resetRetries(): void {
+    this.wasDiskFull = false;
     this.retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
   }
 
@@ -91,6 +101,25 @@ export class Follower {
     this.copying?.abort();
     await this.copied;
     this.needsCopy = false;
+  }
+
+  /** An error can have a passing cause, such as a full disk. It proves a divergence only if it returns after a restart. */
+  private async recordFailure(): Promise<'first' | 'repeated'> {
+    const [row] = await this.server.query((sql) => sql('SELECT @@gtid_binlog_pos AS position'));
+    const former = this.failedPosition;
+    this.failedPosition = row?.['position'] ?? '';
+    return this.failedPosition === former ? 'repeated' : 'first';
+  }
+
+  /** Kills the server, because a shutdown would wait for the disk too. The next step starts it. */
+  private async restart(): Promise<string> {
+    const { server } = this;
+    // Without a checkpoint, crash recovery brings back the file of a table that could not be created, and that file
+    // makes the statement fail again. Older versions of MariaDB lack this setting, and then need a new copy.
+    await server.query((sql) => sql('SET GLOBAL innodb_log_checkpoint_now = ON')).catch(() => undefined);
+    await server.kill();
+    this.wasDiskFull = false;
+    return 'MariaDB is restarting to resume replication.';
   }
 
   private async launch(wanted: DatabaseServer): Promise<string> {

@@ -97,6 +97,13 @@ async function expectNothingLost(): Promise<void> {
   await expect.poll(() => readRows(otherThan(held.node)), PATIENT).toEqual(await readRows(held.node));
 }
 
+async function withFullDisk(freeBytes: number, during: () => Promise<void>): Promise<void> {
+  const resize = (bytes: number) => execFileSync('mount', ['-o', `remount,size=${bytes}`, diskOf(two)]);
+  const { blocks, bfree, bsize } = statfsSync(diskOf(two));
+  resize((blocks - bfree) * bsize + freeBytes);
+  await during().finally(() => resize(DISK_BYTES));
+}
+
 const pidOf = async ({ service }: DatabaseNode): Promise<number> => (await service.server.findProcess())?.pid ?? NaN;
 
 beforeAll(async () => {
@@ -126,11 +133,21 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await expect(insertRow(two)).rejects.toThrow(/read.only/);
   });
 
+  it('needs no new copy after a statement has failed on the full disk of the standby', async () => {
+    // This is enough space to receive the statement, but not to create the table.
+    await withFullDisk(2 ** 15, async () => {
+      await one.asRoot('CREATE TABLE shop.small (id int)');
+      await expect.poll(() => two.asRoot('SHOW SLAVE STATUS'), PATIENT).toMatchObject([{ Slave_SQL_Running: 'No' }]);
+    });
+    await expect.poll(() => standBy(two)).toContain('Replication has stopped');
+    await waitUntilProtected();
+    await expectNothingLost();
+    expect(await two.asRoot('SELECT * FROM shop.small')).toEqual([]);
+    expect(hasCopied(two)).toBe(false);
+  });
+
   it('continues while the disk of the standby is full, and says so', async () => {
-    const resize = (bytes: number) => execFileSync('mount', ['-o', `remount,size=${bytes}`, diskOf(two)]);
-    const { blocks, bfree, bsize } = statfsSync(diskOf(two));
-    resize((blocks - bfree) * bsize + 2 ** 19);
-    try {
+    await withFullDisk(2 ** 19, async () => {
       const create = `CREATE TABLE shop.large AS SELECT repeat('x', 2000000) AS text`;
       const written = withSql(one.service.access(), (sql) => sql(create), PATIENT.timeout);
       await Promise.all([
@@ -139,10 +156,9 @@ describe('a database pair', { timeout: 180_000 }, () => {
       ]);
       await insertRow(one);
       await expect.poll(() => standBy(two)).toContain('disk is full');
-    } finally {
-      resize(DISK_BYTES);
-    }
+    });
     await expectNothingLost();
+    expect(hasCopied(two)).toBe(false);
   });
 
   it.each([1, 2])('loses no confirmed row when the writer is killed, and the loser rejoins (round %i)', async () => {
