@@ -67,6 +67,7 @@ describe.runIf(process.getuid?.() === 0)(
     let directory: string;
     let changes: NetworkChanges;
     let before: string;
+    let beforeBatch: () => Promise<void>;
 
     async function startAgent(bootId = 'first'): Promise<void> {
       const { network } = new FakeHost();
@@ -76,9 +77,13 @@ describe.runIf(process.getuid?.() === 0)(
         timers.push(timer);
         return timer;
       };
+      const run = async (command: HostCommand) => {
+        if (command.args[0] === '-batch') await beforeBatch();
+        return new SpawnRunner().run(inside(command));
+      };
       changes = new NetworkChanges({
         files: new SettingsFiles(new StateDirectory(directory), { start }),
-        layout: new LinuxLayout({ run: (command) => new SpawnRunner().run(inside(command)) }),
+        layout: new LinuxLayout({ run }),
         network,
         bootId,
         clock,
@@ -116,6 +121,7 @@ describe.runIf(process.getuid?.() === 0)(
 
     beforeEach(async () => {
       directory = await mkdtemp(join(tmpdir(), 'directorate-network-'));
+      beforeBatch = () => Promise.resolve();
       await boot();
       before = await readRoutes();
       await startAgent();
@@ -150,6 +156,13 @@ describe.runIf(process.getuid?.() === 0)(
       await order(REPLACEMENT, { confirmWithinSeconds: 1 });
       await untilAsBefore();
       await expect(changes.confirm()).rejects.toThrow('No network change is pending');
+    });
+
+    it('rolls back a change that was so slow that the timer ran out before it', async () => {
+      const areTimersAlive = () => Promise.all(timers.map((timer) => processes.isAlive(timer)));
+      beforeBatch = () => expect.poll(areTimersAlive, { timeout: 60_000 }).toEqual([false]);
+      await expect(order(REPLACEMENT, { confirmWithinSeconds: 1 })).rejects.toThrow('failed and was rolled back');
+      expect(await readRoutes()).toBe(before);
     });
 
     it('keeps a change pending across a restart of the agent, and accepts no second one', async () => {

@@ -105,7 +105,7 @@ export class NetworkChanges {
       this.pending = pending;
       try {
         await files.begin(pending, seconds);
-        await this.noticeLostAddresses(() => layout.apply(steps));
+        await this.noticeLostAddresses(() => layout.apply(steps).finally(() => this.undoIfOvertaken(pending)));
       } catch (error) {
         await this.rollBack(pending);
         throw new CommandFailed('apply-failed', `The change failed and was rolled back: ${messageOf(error)}`, null);
@@ -177,6 +177,14 @@ export class NetworkChanges {
     const names = new Set([...observed.links, ...this.confirmed.bonds].map(({ name }) => name));
     const homeless = this.confirmed.addresses.find(({ device }) => !names.has(device));
     if (homeless !== undefined) throw new Error(`there is no interface ${homeless.device} for ${homeless.address}`);
+  }
+
+  /** A timer that ran out during a slow change has undone only the steps before that moment, and will not run again. */
+  private async undoIfOvertaken(change: StoredChange): Promise<void> {
+    const { files, layout } = this.options;
+    if (await files.isPending(change)) return;
+    await layout.undo(change.undo);
+    throw new Error('it took longer than the time for its confirmation. Repeat it, and allow more time.');
   }
 
   private async rollBack(change: StoredChange): Promise<void> {

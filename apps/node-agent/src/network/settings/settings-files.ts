@@ -62,6 +62,10 @@ export class SettingsFiles {
     });
   }
 
+  async isPending(change: StoredChange): Promise<boolean> {
+    return (await this.read(pendingFile(change))) !== null;
+  }
+
   /** Returns false if the rollback has already begun. */
   confirm(change: StoredChange): Promise<boolean> {
     return this.rename(change, CONFIRMED);
