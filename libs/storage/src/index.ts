@@ -46,7 +46,7 @@ export { parseQuotas, quotaOf, renderQuotas, type ProjectQuota, type ProjectUse 
 export {
   EXPORTS_FILE,
   exportedPaths,
-  LEASE_SECONDS,
+  NFS_LEASE_SECONDS,
   NFS_PORT,
   parseExportTable,
   serverNameOf,

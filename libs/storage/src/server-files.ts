@@ -8,7 +8,7 @@ const HEAD = "# Written by Directorate's node agent, and written anew when someb
 
 export const NFS_PORT = 2049;
 /** A client that can reach the server renews its lease within this time. */
-export const LEASE_SECONDS = 15;
+export const NFS_LEASE_SECONDS = 15;
 
 /**
  * The settings of the NFS server (nfs.conf(5)). `rootdir` is set because a node's root file system may not be
@@ -24,7 +24,7 @@ vers4.1=y
 vers4.2=y
 threads=16
 grace-time=15
-lease-time=${LEASE_SECONDS}
+lease-time=${NFS_LEASE_SECONDS}
 `;
 
 /**

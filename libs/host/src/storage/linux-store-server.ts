@@ -10,7 +10,7 @@ import {
   isReadOnly,
   keptAt,
   KEEPING_PROGRAMS,
-  LEASE_SECONDS,
+  NFS_LEASE_SECONDS,
   mountAt,
   NFS_PORT,
   parseExportTable,
@@ -174,7 +174,7 @@ export class LinuxStoreServer implements StoreServerPort {
   }
 
   closeSilentConnections(): Promise<readonly string[]> {
-    return closeSilentConnections(this.runner, NFS_PORT, LEASE_SECONDS * 1000);
+    return closeSilentConnections(this.runner, NFS_PORT, NFS_LEASE_SECONDS * 1000);
   }
 
   private async readFileSystem(store: KeptStore, mounts: readonly Mount[]): Promise<ObservedFileSystem> {

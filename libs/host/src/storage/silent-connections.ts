@@ -1,5 +1,5 @@
 import type { CommandRunner } from '../command/command-runner.js';
-import { readField } from './stalled-connections.js';
+import { readField } from './socket-fields.js';
 
 /**
  * Returns the peers that have sent nothing for `silenceMs`, from the output of `ss --tcp --numeric --info --oneline
@@ -12,7 +12,7 @@ export function findSilentPeers(listing: string, silenceMs: number): string[] {
   });
 }
 
-/** Resets the silent TCP connections to a local port, and returns their peers. A kernel that cannot do so resets none. */
+/** Resets the silent TCP connections to a local port, and returns their peers. Needs CONFIG_INET_DIAG_DESTROY. */
 export async function closeSilentConnections(
   runner: CommandRunner,
   port: number,

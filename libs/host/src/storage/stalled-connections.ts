@@ -1,11 +1,9 @@
+import { readField } from './socket-fields.js';
+
 /** After this many retransmissions in a row, TCP waits most of a second for the next, and twice as long each time. */
 const STALLED_BACKOFF = 2;
 /** A server that is only slow still acknowledges the mount checks, which come every few seconds. */
 const STALLED_SILENCE_MS = 10_000;
-
-/** ss leaves out the fields that are zero. */
-export const readField = (line: string, name: string): number =>
-  Number(new RegExp(`\\b${name}:(\\d+)`).exec(line)?.[1] ?? 0);
 
 /** Whether no connection in the output of `ss --tcp --info --oneline --no-header` has a peer that acknowledges data. */
 export const areAllStalled = (listing: string): boolean =>

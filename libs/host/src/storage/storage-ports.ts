@@ -12,7 +12,7 @@ export interface StoreServerPort {
   room(store: string): Promise<DiskSpace | null>;
   /** Writes and syncs a small file in a store, if it is mounted. Stays pending while the disk hangs. */
   testWrite(store: string): Promise<void>;
-  /** Closes the NFS connections that have been silent for as long as a lease lasts, and returns their peers. */
+  /** Closes the NFS connections on which the client has sent nothing for a whole NFS lease. Returns those clients. */
   closeSilentConnections(): Promise<readonly string[]>;
 }
 
