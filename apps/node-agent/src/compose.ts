@@ -227,6 +227,7 @@ export async function composeAgent({ config, host, clock, log, random }: AgentCo
   };
   const failover = composeFailover({
     host,
+    dialer: tools.dialer,
     folder: directory,
     bootId: machine.bootId,
     documents,

@@ -6,11 +6,12 @@ import { type ClusterPlace, ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, member, type ScenarioMember, virtualIp } from '../support/machines.js';
 import { eventually, expect, waitUnless } from '../support/scenario.js';
 import { untilUp } from '../support/service.js';
+import { echo } from '../support/traffic.js';
 
 type Certificate = Schemas['RoleSwitchView'];
 
 const SECOND = member('director-2', 21, 'director', 'guest');
-const SERVERS = [member('node-a', 31, 'app-server', 'host'), member('node-b', 32, 'app-server', 'host')];
+export const SERVERS = [member('node-a', 31, 'app-server', 'host'), member('node-b', 32, 'app-server', 'host')];
 export const VIRTUAL_IPS = {
   ipv4: virtualIp('ipv4', 70),
   ipv6: virtualIp('ipv6', 70),
@@ -118,6 +119,11 @@ export class DirectorPair {
    */
   async reconnect(director: ScenarioMember): Promise<void> {
     await this.run(director, `ip addr replace ${director.ipv6}/64 dev eth0 nodad; ip link set eth0 up`);
+  }
+
+  async proveBothFamilies(): Promise<void> {
+    await echo(this.cluster, VIRTUAL_IPS.ipv4, RESPONDER_PORT);
+    await echo(this.cluster, VIRTUAL_IPS.ipv6, RESPONDER_PORT);
   }
 
   async carries(director: ScenarioMember): Promise<boolean> {

@@ -1,21 +1,15 @@
 import type { Schemas } from '#libs/api-client';
-import { RESPONDER_PORT } from '../support/agent.js';
 import { DIRECTOR_FAILOVER } from '../support/covered.js';
 import { eventually, expect, expectEqual, expectInTime, type Measure, sleep, type Suite } from '../support/scenario.js';
-import { echo } from '../support/traffic.js';
 import { connectionsSurvive } from './connections-survive.js';
-import { ADVERT_MS, DirectorPair, VIRTUAL_IPS } from './director-pair.js';
+import { ADVERT_MS, DirectorPair } from './director-pair.js';
+import { isolatedDirector } from './isolated-director.js';
 
 /**
  * The limit is generous because an emulated machine is slow. `npm run bench -- takeover` measures the real failover
  * times.
  */
 const DEATH_LIMIT_MS = 5000;
-
-async function proveBothFamilies({ cluster }: DirectorPair): Promise<void> {
-  await echo(cluster, VIRTUAL_IPS.ipv4, RESPONDER_PORT);
-  await echo(cluster, VIRTUAL_IPS.ipv6, RESPONDER_PORT);
-}
 
 /** Cuts the active director's link. When that director returns, the addresses must stay with the other director. */
 async function proveDeath(pair: DirectorPair, measure: Measure): Promise<void> {
@@ -39,7 +33,7 @@ async function proveDeath(pair: DirectorPair, measure: Measure): Promise<void> {
     const isPossible = gapMs !== null && gapMs >= ADVERT_MS * 3 && gapMs < performance.now() - begunMs + DEATH_LIMIT_MS;
     expect(isPossible, `a gap of ${gapMs} ms`);
     expectInTime('the gap in the failover report', gapMs, DEATH_LIMIT_MS);
-    await proveBothFamilies(pair);
+    await pair.proveBothFamilies();
   } finally {
     await pair.reconnect(dead);
   }
@@ -57,7 +51,7 @@ async function proveDrill(pair: DirectorPair, measure: Measure): Promise<void> {
   });
   measure(`the certificate of the way back says ${gapMs} ms`);
   expectEqual([cause, isDrill, orderedBy], ['handover', true, 'admin'], 'the certificate');
-  await proveBothFamilies(pair);
+  await pair.proveBothFamilies();
 }
 
 async function proveDisabled(pair: DirectorPair, measure: Measure): Promise<void> {
@@ -90,7 +84,7 @@ async function proveDeaf(pair: DirectorPair, measure: Measure): Promise<void> {
   try {
     const { cause, gapMs } = await pair.certificateOf(heir, async () => {
       measure(`${deaf.name} hears nothing: ${heir.name} has its addresses after ${await pair.untilCarriedBy(heir)} ms`);
-      await proveBothFamilies(pair);
+      await pair.proveBothFamilies();
     });
     expectEqual([cause, gapMs], ['failure', null], 'the certificate');
   } finally {
@@ -107,7 +101,7 @@ async function proveFrozen(pair: DirectorPair, measure: Measure): Promise<void> 
     measure(
       `agent of ${frozen.name} frozen: ${heir.name} has its addresses after ${await pair.untilCarriedBy(heir)} ms`,
     );
-    await proveBothFamilies(pair);
+    await pair.proveBothFamilies();
   } finally {
     await pair.cluster.agent(frozen).signal('SIGCONT');
   }
@@ -128,6 +122,7 @@ export const directorPair: Suite<DirectorPair> = {
       },
     },
     connectionsSurvive,
+    isolatedDirector,
     {
       name: 'deaf-director',
       about: 'a director sends but hears nothing: the other has its virtual IPs',

@@ -82,6 +82,16 @@ export class WholeCluster {
     return holder;
   }
 
+  otherServer(server: Machine): Machine {
+    const [first, second] = this.servers;
+    return server === first ? second : first;
+  }
+
+  async holdsVirtualIp(server: Machine): Promise<boolean> {
+    const { groups } = await this.api.get<Schemas['FailoverView']>('/failover');
+    return groups.some(({ directors }) => directors.some(({ name, isCarrier }) => isCarrier && name === server.name));
+  }
+
   /** Waits until the cluster reports that everything works and that every writer role could fail over. */
   async untilProtected(): Promise<void> {
     const isProtected = async (): Promise<boolean> => {

@@ -6,11 +6,23 @@ import { FAULTS } from './faults.js';
 import { frozenStore } from './frozen-store.js';
 import { locks } from './locks.js';
 import { mishaps } from './mishaps.js';
+import { partitions } from './partitions.js';
 import { reboots, switchovers, upgrades } from './planned.js';
 import { blackout, powerCuts } from './power.js';
 import { storeGaps } from './store-gaps.js';
 
-const DEFAULT_TRIALS = [switchovers, powerCuts, cables, locks, reboots, upgrades, blackout, frozenStore, mishaps];
+const DEFAULT_TRIALS = [
+  switchovers,
+  powerCuts,
+  cables,
+  partitions,
+  locks,
+  reboots,
+  upgrades,
+  blackout,
+  frozenStore,
+  mishaps,
+];
 const TRIALS = [...DEFAULT_TRIALS, storeGaps, chaos];
 
 /** Returns the trials that the options name, in that order. Throws for an unknown trial or kind of fault. */

@@ -26,12 +26,20 @@ async function listUnits(machine: Machine): Promise<string[]> {
 }
 
 /** Drops the frames from the first machine of each pair to the second. The clients still reach every machine. */
-async function dropTraffic(pairs: readonly (readonly [Machine, Machine])[], seconds: number): Promise<void> {
+async function dropTraffic(
+  pairs: readonly (readonly [Machine, Machine])[],
+  during: () => Promise<void>,
+): Promise<void> {
   const rules = pairs.map(([from, to]) => `iifname "${from.port}" oifname "${to.port}" drop;`);
   const table = `table bridge partition { chain forward { type filter hook forward priority 0; ${rules.join(' ')} }; }\n`;
   await mustRun(outside, ['nft', '--file', '-'], { stdin: table });
-  await sleep(seconds * 1000);
-  await mustRun(outside, ['nft', 'delete', 'table', 'bridge', 'partition']);
+  await during().finally(() => mustRun(outside, ['nft', 'delete', 'table', 'bridge', 'partition']));
+}
+
+/** Drops the frames between the machine and the `lost` ones, in both directions. */
+export function cutOffDuring(machine: Machine, lost: readonly Machine[], during: () => Promise<void>): Promise<void> {
+  const pairs = lost.flatMap((other) => [[machine, other] as const, [other, machine] as const]);
+  return dropTraffic(pairs, during);
 }
 
 /** A container shares its clock and its free space with the host, so these faults must never be caused in one. */
@@ -67,10 +75,9 @@ export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick)
     const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
     const others = cluster.machines.filter((other) => other !== machine);
     const lost = pick([others, ...others.map((other) => [other])]);
-    const pairs = lost.flatMap((other) => [[machine, other] as const, [other, machine] as const]);
     return {
       title: `${machine.name} is cut off from ${lost.map(({ name }) => name).join(' and ')} for ${seconds} s`,
-      inject: () => dropTraffic(pairs, seconds),
+      inject: () => cutOffDuring(machine, lost, () => sleep(seconds * 1000)),
     };
   },
 
@@ -80,7 +87,7 @@ export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick)
     const pairs = others.map((other) => (isMute ? ([machine, other] as const) : ([other, machine] as const)));
     return {
       title: `${machine.name} cannot ${isMute ? 'send to' : 'receive from'} the other nodes for ${seconds} s`,
-      inject: () => dropTraffic(pairs, seconds),
+      inject: () => dropTraffic(pairs, () => sleep(seconds * 1000)),
     };
   },
 

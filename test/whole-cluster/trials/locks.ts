@@ -6,9 +6,9 @@ import type { Trial } from './experiment.js';
 
 const SITE_DIRECTORY = `${usedAt('main')}/${SITE.name}`;
 const HOLD_SECONDS = 4;
-/** A waiter that the NFS server cannot notify tries again after 30 seconds. */
+/** If the server's notice of a free lock is lost, the waiting program retries after 30 seconds. Stay below that. */
 const LONGEST_WAIT_MS = 20_000;
-/** The old connection does not always remain on the NFS server, so one round could miss the fault. */
+/** The delay occurs only if the NFS server keeps the connection from before the cut, which it does not always do. */
 const ROUNDS = 3;
 
 const holdLock = (server: Machine, seconds: number): Promise<string> =>
@@ -30,15 +30,14 @@ export const locks: Trial = {
     const { cluster } = experiment;
     for (let round = 1; round <= ROUNDS; round += 1) {
       const holder = await cluster.findHolder('store-main');
-      for (const server of cluster.servers.filter((one) => one !== holder)) {
-        await experiment.observe(`${server.name} is unplugged, and then waits for a lock`, async () => {
-          await server.unplugFor((OUTAGE_TOLERANCE_SECONDS - 4) * 1000);
-          // This returns when the server has reconnected to the store.
-          await holdLock(server, 0);
-          const waitMs = await measureWaitMs(holder, server);
-          expect(waitMs < LONGEST_WAIT_MS, `${server.name} waited ${waitMs} ms for a lock.`);
-        });
-      }
+      const server = cluster.otherServer(holder);
+      await experiment.observe(`${server.name} is unplugged, and then waits for a lock`, async () => {
+        await server.unplugFor((OUTAGE_TOLERANCE_SECONDS - 4) * 1000);
+        // This returns when the server has reconnected to the store.
+        await holdLock(server, 0);
+        const waitMs = await measureWaitMs(holder, server);
+        expect(waitMs < LONGEST_WAIT_MS, `${server.name} waited ${waitMs} ms for a lock.`);
+      });
     }
   },
 };

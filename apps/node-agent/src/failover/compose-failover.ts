@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import type { Dialer } from '#libs/checks';
 import { canonicalAddress } from '#libs/domain';
 import { AdvertListener, BackgroundProcesses, type Host, readConnections, sendSyncEntries } from '#libs/host';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import type { ServiceStatus } from '../services/service-supervisor.js';
+import { answersPing } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { EventSink } from '../shared/new-event.js';
@@ -15,6 +17,7 @@ import { ConnectionTable } from './connections/connection-table.js';
 import { PeerChannel } from './connections/peer-channel.js';
 import { FailoverPart } from './failover.part.js';
 import { FailoverWatch } from './failover-watch.js';
+import { PartitionCheck } from './partition-check.js';
 import { ReceiveCheck } from './receive-check.js';
 import { RouterCheck } from './router-check.js';
 import { LifeSigns } from './life-signs.js';
@@ -23,6 +26,7 @@ import { SwitchLog } from './switch-log.js';
 
 export interface FailoverContext {
   readonly host: Host;
+  readonly dialer: Dialer;
   readonly folder: StateDirectory;
   readonly bootId: string;
   readonly documents: Pick<DocumentStore, 'current'>;
@@ -77,12 +81,14 @@ export function composeFailover(context: FailoverContext): Failover {
     onChange: onService,
   });
   const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });
+  const ping = (address: string): Promise<boolean> => answersPing(context.dialer, address);
   const { table, channel } = composeConnections(context, part);
   const adverts = new Adverts((family) => new AdvertListener(family), clock, log);
   const watch = new FailoverWatch({
     part,
     signs,
     receiveCheck,
+    partitionCheck: new PartitionCheck({ part, network: host.network, ping, ownAddresses, clock, log }),
     routerCheck: new RouterCheck({ part, network: host.network, commands: host.commands, clock }),
     adverts,
     table,

@@ -11,6 +11,7 @@ import { documentOf } from '../testing/machine-rig.js';
 import { sharedGroup, sharedIps } from '../testing/shared-ips.js';
 import { FailoverWatch } from './failover-watch.js';
 import { LifeSigns } from './life-signs.js';
+import type { PartitionState } from './partition-check.js';
 
 const silent = new Log('error', () => undefined, () => new Date()); // prettier-ignore
 const virtual: OwnAddress = { device: 'eth0', address: '10.0.0.100', prefixLength: 24, mac: null };
@@ -22,6 +23,7 @@ describe(FailoverWatch.name, () => {
   let carried: OwnAddress[];
   let isDeaf: boolean;
   let wasLeftAlone: boolean;
+  let partition: PartitionState;
   let isElsewhere: boolean;
   let isInSync: boolean;
   let aheadMs: number;
@@ -35,12 +37,14 @@ describe(FailoverWatch.name, () => {
     document = documentOf(1, { sections: { failover: sharedIps() } });
     [carried, isDeaf, isElsewhere, events] = [[], false, false, []];
     [isInSync, wasLeftAlone, aheadMs] = [true, false, 0];
+    partition = 'neutral';
     const clock = {
       ...systemClock,
       now: () => new Date(Date.now() + aheadMs),
       monotonicMs: () => performance.now() + aheadMs,
     };
     watch = new FailoverWatch({
+      partitionCheck: { run: () => Promise.resolve(), state: () => partition },
       routerCheck: { runIfDue: () => Promise.resolve(), report: () => ({}) },
       part: { carried: () => carried, isRunning: () => Promise.resolve(true), isLinked: () => true },
       adverts: { report: () => [], close: () => undefined },
@@ -92,6 +96,13 @@ describe(FailoverWatch.name, () => {
     await isTold('lower', '3');
     carried = [];
     await isTold('lower', '0');
+  });
+
+  it('ranks itself by its side of a network partition', async () => {
+    [carried, wasLeftAlone, partition] = [[virtual], true, 'isolated'];
+    await isTold('lower', '-120');
+    partition = 'claiming';
+    await isTold('lower', '4');
   });
 
   it('takes back the addresses for which it is preferred only after a delay', async () => {

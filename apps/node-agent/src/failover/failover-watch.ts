@@ -12,6 +12,7 @@ import type { CatchUp } from './connections/catch-up.js';
 import type { ConnectionTable } from './connections/connection-table.js';
 import type { PeerChannel } from './connections/peer-channel.js';
 import type { FailoverPart } from './failover.part.js';
+import type { PartitionCheck } from './partition-check.js';
 import type { ReceiveCheck } from './receive-check.js';
 import type { RouterCheck } from './router-check.js';
 import { RETURNING, type LifeSigns } from './life-signs.js';
@@ -22,6 +23,7 @@ export interface FailoverWatchOptions {
   readonly part: Pick<FailoverPart, 'carried' | 'isRunning' | 'isLinked'>;
   readonly signs: LifeSigns;
   readonly receiveCheck: Pick<ReceiveCheck, 'isDeaf' | 'wasLeftAlone' | 'listen'>;
+  readonly partitionCheck: Pick<PartitionCheck, 'run' | 'state'>;
   readonly routerCheck: Pick<RouterCheck, 'runIfDue' | 'report'>;
   readonly adverts: Pick<Adverts, 'report' | 'close'>;
   readonly switches: Pick<SwitchLog, 'poll' | 'report'>;
@@ -47,12 +49,16 @@ const LISTEN_MS = 1000;
  * only lost its agent.
  */
 const DEAF = 150;
+/** The penalty for a director that reaches no other node, although it receives packets from the router. */
+const ISOLATED = 120;
 /**
  * The VRRP priority bonus for a director that kept working while the other directors were unreachable. With the bonus,
  * it outranks even a preferred director, which may not have noticed its own outage and lacks the connections opened
  * during that outage.
  */
 const LEFT_ALONE = 3;
+/** If both directors kept working, this larger bonus keeps the addresses on the one that has had the clients. */
+const CLAIMED = 4;
 /** After a start, a director checks its real servers for this long before it takes addresses back. */
 const RETURN_MS = 20_000;
 /** The longest time that a handover waits for a large connection table to be synced. */
@@ -76,8 +82,7 @@ interface Place {
  */
 export class FailoverWatch {
   private readonly pollLoop: WakeableLoop;
-  private readonly listening: WakeableLoop;
-  private readonly routerLoop: WakeableLoop;
+  private readonly loops: readonly WakeableLoop[];
   private readonly places = new Map<number, Place>();
   private trouble: string | null = null;
   private isHandingOver = false;
@@ -95,30 +100,22 @@ export class FailoverWatch {
       log,
       work: () => this.poll(),
     });
-    this.listening = new WakeableLoop({
-      name: 'probing of the network segment',
-      intervalMs: LISTEN_MS,
-      clock,
-      log,
-      work: () => this.listen(),
-    });
-    this.routerLoop = new WakeableLoop({
-      name: 'check of the router',
-      intervalMs: LISTEN_MS,
-      clock,
-      log,
-      work: () => options.routerCheck.runIfDue(this.section()),
-    });
+    const probeLoop = (name: string, work: () => Promise<void>): WakeableLoop =>
+      new WakeableLoop({ name, intervalMs: LISTEN_MS, clock, log, work });
+    this.loops = [
+      this.pollLoop,
+      probeLoop('probing of the network segment', () => this.listen()),
+      probeLoop('check for a network partition', () => options.partitionCheck.run(options.document())),
+      probeLoop('check of the router', () => options.routerCheck.runIfDue(this.section())),
+    ];
   }
 
   start(): void {
-    this.pollLoop.start();
-    this.listening.start();
-    this.routerLoop.start();
+    for (const loop of this.loops) loop.start();
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.pollLoop.stop(), this.listening.stop(), this.routerLoop.stop()]);
+    await Promise.all(this.loops.map((loop) => loop.stop()));
     this.reset();
   }
 
@@ -233,8 +230,7 @@ export class FailoverWatch {
     const isCutOff = receiveCheck.isDeaf() || !part.isLinked(section);
     if (isCutOff) catchUp.fallBehind();
     const isReturning = carried.size === 0 && this.isReturning(section);
-    const lead = carried.size > 0 && receiveCheck.wasLeftAlone() ? LEFT_ALONE : 0;
-    await signs.lowerBy((receiveCheck.isDeaf() ? DEAF : 0) + (isReturning ? RETURNING : 0) - lead);
+    await signs.lowerBy(this.judgeNetwork(carried.size > 0) + (isReturning ? RETURNING : 0));
     this.trouble = await this.troubleOf();
     channel.configure(section.groups);
     // keepalived starts after the IPVS table and the sync daemons, so those are ready if it is running.
@@ -243,6 +239,15 @@ export class FailoverWatch {
     const lastReport = JSON.stringify(this.report());
     if (lastReport !== this.lastReport) onChange();
     this.lastReport = lastReport;
+  }
+
+  /** Returns the VRRP priority penalty for this director's place in the network. A bonus is negative. */
+  private judgeNetwork(isHolder: boolean): number {
+    const { receiveCheck, partitionCheck } = this.options;
+    if (receiveCheck.isDeaf()) return DEAF;
+    if (partitionCheck.state() === 'isolated') return ISOLATED;
+    if (!isHolder || !receiveCheck.wasLeftAlone()) return 0;
+    return partitionCheck.state() === 'claiming' ? -CLAIMED : -LEFT_ALONE;
   }
 
   private reset(): void {

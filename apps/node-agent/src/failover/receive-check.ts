@@ -2,6 +2,7 @@ import type { FailoverSection, MachineState } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
 import type { OwnAddress } from '../machine/machine-facts.js';
+import { listClusterHosts, listGateways } from './cluster-hosts.js';
 
 export interface ReceiveCheckOptions {
   readonly network: Pick<NetworkPort, 'probeNeighbour' | 'routeTo'>;
@@ -10,8 +11,6 @@ export interface ReceiveCheckOptions {
 
 /** How many voters and real servers are probed when no other director answers. */
 const NEIGHBOURS_MAX = 8;
-/** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. */
-export const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 const DEAF_AFTER = 2;
 /**
  * For how many rounds this director remembers that the other directors were down. That is long enough for a returning
@@ -57,16 +56,8 @@ export class ReceiveCheck {
 
   /** If the directors are the only real servers and the network has no router, only a witness is left to answer. */
   private async listNeighbours(own: OwnAddress, document: MachineState): Promise<string[]> {
-    const voters = (document.sections?.arbiter?.voters ?? []).flatMap(({ addresses }) => addresses);
-    const servers = (document.director?.virtualServices ?? []).flatMap(({ realServers }) =>
-      realServers.map(({ address }) => address),
-    );
-    const near = [...new Set([...voters, ...servers])].filter((address) =>
-      isInNetwork(address, own.address, own.prefixLength),
-    );
-    const target = own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4;
-    const gateway = (await this.options.network.routeTo(target).catch(() => null))?.via;
-    return [...(typeof gateway === 'string' ? [gateway] : []), ...near.slice(0, NEIGHBOURS_MAX)];
+    const near = listClusterHosts(document).filter((address) => isInNetwork(address, own.address, own.prefixLength));
+    return [...(await listGateways(this.options.network, own.address)), ...near.slice(0, NEIGHBOURS_MAX)];
   }
 
   /** Resolves at the first answer. */

@@ -3,8 +3,8 @@ import { ADDRESS_FAMILIES, canonicalAddress, familyOf } from '#libs/domain';
 import type { CommandRunner, NetworkPort } from '#libs/host';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import type { Clock } from '../shared/clock.js';
+import { ELSEWHERE } from './cluster-hosts.js';
 import type { FailoverPart } from './failover.part.js';
-import { ELSEWHERE } from './receive-check.js';
 import { addressesOf } from './shared-addresses.js';
 
 type Undelivered = NonNullable<ObservedFailover['undelivered']>;

@@ -11,6 +11,7 @@ import type { OwnAddress } from '../machine/machine-facts.js';
 import type { RunningProgram } from '../programs/running-program.js';
 import type { ServiceCatalogue } from '../services/service-catalogue.js';
 import type { ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
+import { answersPing } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
@@ -84,13 +85,10 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   report(): Partial<MachineReport>;
 }
 
-const ping = async (dialer: Dialer, address: string): Promise<boolean> =>
-  (await dialer.ping({ address, port: 0, sourceAddress: null, mark: null, timeoutMs: 1000 })) >= 0;
-
 function heartbeatWays({ dialer, member }: RedundancyContext): [ping: HeartbeatWay, ...HeartbeatWay[]] {
   const agents = new LoadClient(member, 3000);
   return [
-    { kind: 'icmp', everyMs: 1000, probe: ({ address }) => ping(dialer, address) },
+    { kind: 'icmp', everyMs: 1000, probe: ({ address }) => answersPing(dialer, address) },
     SMPP_KEEPALIVE,
     // HTTP heartbeats are infrequent because each needs a TLS handshake.
     {
@@ -113,7 +111,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     voter: arbiter.voter,
     fences,
     watchdog: new Watchdog(context.watchdogPath, log, context.host.modules),
-    ping: (address) => ping(context.dialer, address).catch(() => false),
+    ping: (address) => answersPing(context.dialer, address),
     ownAddresses: context.ownAddresses,
     leaseId: () => roles.leaseId(),
     clock,

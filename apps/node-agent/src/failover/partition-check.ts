@@ -1,0 +1,150 @@
+import type { FailoverSection, MachineState } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
+import type { NetworkPort } from '#libs/host';
+import type { OwnAddress } from '../machine/machine-facts.js';
+import type { Clock } from '../shared/clock.js';
+import type { Log } from '../shared/log.js';
+import {
+  listGateways,
+  listOtherDirectors,
+  listRealServers,
+  listStoreServers,
+  listThirdNodes,
+} from './cluster-hosts.js';
+import type { FailoverPart } from './failover.part.js';
+
+export interface PartitionCheckOptions {
+  readonly part: Pick<FailoverPart, 'carried'>;
+  readonly network: Pick<NetworkPort, 'announce' | 'routeTo'>;
+  readonly ping: (address: string) => Promise<boolean>;
+  readonly ownAddresses: () => readonly OwnAddress[];
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * `isolated`: this director reaches no other node. `claiming`: another director is unreachable, and the clients should
+ * come to this one. `neutral`: the decision is left to VRRP.
+ */
+export type PartitionState = 'isolated' | 'claiming' | 'neutral';
+
+interface View {
+  readonly document: MachineState;
+  readonly section: FailoverSection;
+  readonly ownAddress: string;
+  /** The addresses of the other directors. */
+  readonly directors: readonly string[];
+}
+
+const STATE_MESSAGES: Readonly<Record<PartitionState, string>> = {
+  isolated: 'this director reaches no other node, and lowers its VRRP priority',
+  claiming: 'another director is unreachable, so this director keeps announcing the virtual IPs',
+  neutral: 'this director leaves the virtual IPs to VRRP again',
+};
+const REFERENCE_HOSTS_MAX = 8;
+const REFERENCE_REFRESH_MS = 10_000;
+/** Announcements become rarer with time, because the other director may be switched off for days. */
+const LONGEST_PAUSE_MS = 30_000;
+
+/**
+ * Steers the clients to the director that can serve them while the directors cannot reach each other. Each director
+ * then holds the virtual IPs, and the router uses the one that announced them last. A director cannot simply release
+ * them, because it cannot know whether the other one is dead.
+ */
+export class PartitionCheck {
+  private current: PartitionState = 'neutral';
+  private lastFinding: PartitionState = 'neutral';
+  /** Third nodes or the router, known to answer pings. They show which side of a partition this director is on. */
+  private referenceHosts: readonly string[] = [];
+  private refreshAtMs = -Infinity;
+  /** The virtual IPs that this director held when all directors last answered. */
+  private heldBefore: ReadonlySet<string> = new Set();
+  private changedAtMs = 0;
+  private announceAtMs = 0;
+
+  constructor(private readonly options: PartitionCheckOptions) {}
+
+  state(): PartitionState {
+    return this.current;
+  }
+
+  async run(document: MachineState | null): Promise<void> {
+    const section = document?.sections?.failover;
+    const ownAddress = section?.groups[0]?.ownAddress;
+    if (document === null || section === undefined || ownAddress === undefined) {
+      [this.referenceHosts, this.refreshAtMs] = [[], -Infinity];
+      this.record('neutral');
+      return;
+    }
+    const view = { document, section, ownAddress, directors: listOtherDirectors(section) };
+    const held = this.options.part.carried(section);
+    const silent = await this.findSilent(view.directors);
+    if (silent.length > 0) return this.judgePartition(view, silent);
+    this.record('neutral');
+    this.heldBefore = new Set(held.map(({ address }) => address));
+    if (this.options.clock.monotonicMs() >= this.refreshAtMs) await this.refreshReferenceHosts(view);
+  }
+
+  private async judgePartition(view: View, silentDirectors: readonly string[]): Promise<void> {
+    const { document, section, ownAddress, directors } = view;
+    const hosts = this.referenceHosts;
+    if (hosts.length === 0) return;
+    const stores = listStoreServers(document, ownAddress);
+    const [silentHosts, silentStores] = await Promise.all([this.findSilent(hosts), this.findSilent(stores)]);
+    if (silentHosts.length >= hosts.length / 2 || silentStores.length > 0) {
+      const isIsolated = silentHosts.length === hosts.length && silentDirectors.length === directors.length;
+      this.record(isIsolated ? 'isolated' : 'neutral');
+      return;
+    }
+    // Only one side may claim an address, or the clients would alternate. That is the side with the store if the other
+    // director serves from that store too, and otherwise the former holder.
+    const own = this.listOwnAddresses();
+    const hostsTheirStore =
+      stores.some((address) => own.has(address)) &&
+      listRealServers(document).some((address) => silentDirectors.includes(address));
+    const held = this.options.part.carried(section);
+    const claimed = held.filter(({ address }) => hostsTheirStore || this.heldBefore.has(address));
+    this.record(claimed.length > 0 ? 'claiming' : 'neutral');
+    if (this.current === 'claiming') await this.announceIfDue(claimed);
+  }
+
+  private async refreshReferenceHosts({ document, section, ownAddress, directors }: View): Promise<void> {
+    const { network, clock } = this.options;
+    const nodes = listThirdNodes(document, section, this.listOwnAddresses()).slice(0, REFERENCE_HOSTS_MAX);
+    const hosts = nodes.length > 0 ? nodes : await listGateways(network, ownAddress);
+    const silent = await this.findSilent(hosts);
+    // A partition that began during these pings would leave out the hosts on its other side.
+    if ((await this.findSilent(directors)).length > 0) return;
+    // A known host stays, because it may only be rebooting. A host that never answered may be dropping pings.
+    this.referenceHosts = hosts.filter((host) => !silent.includes(host) || this.referenceHosts.includes(host));
+    this.refreshAtMs = clock.monotonicMs() + REFERENCE_REFRESH_MS;
+  }
+
+  /** A finding counts only if it is made twice in a row, so that one lost ping changes nothing. */
+  private record(finding: PartitionState): void {
+    const state = finding === this.lastFinding ? finding : 'neutral';
+    this.lastFinding = finding;
+    if (state === this.current) return;
+    this.current = state;
+    this.changedAtMs = this.options.clock.monotonicMs();
+    this.announceAtMs = this.changedAtMs;
+    this.options.log.info(STATE_MESSAGES[state]);
+  }
+
+  private async announceIfDue(addresses: readonly OwnAddress[]): Promise<void> {
+    const { network, clock } = this.options;
+    const nowMs = clock.monotonicMs();
+    if (nowMs < this.announceAtMs) return;
+    this.announceAtMs = nowMs + Math.min(LONGEST_PAUSE_MS, (nowMs - this.changedAtMs) / 2);
+    for (const address of addresses) await network.announce(address);
+  }
+
+  private listOwnAddresses(): Set<string> {
+    return new Set(this.options.ownAddresses().map(({ address }) => canonicalAddress(address)));
+  }
+
+  private async findSilent(addresses: readonly string[]): Promise<string[]> {
+    const answers = await Promise.all(addresses.map(this.options.ping));
+    return addresses.filter((_, index) => answers[index] === false);
+  }
+}
