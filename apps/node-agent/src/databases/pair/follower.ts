@@ -55,7 +55,8 @@ export class Follower {
   private copied: Promise<void> = Promise.resolve();
   private needsCopy = false;
   private starts = 0;
-  private wasDiskFull = false;
+  private needsRestart = false;
+  private lastRestart = { atMs: -Infinity, pauseMs: RETRY_MS.first };
   /** The GTID position at which replication last stopped with an error. */
   private failedPosition: string | null = null;
   private retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
@@ -67,11 +68,11 @@ export class Follower {
     const { server } = this;
     // MariaDB only waits on a full disk, which would look as if it were catching up.
     if (((await server.directory.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES) {
-      [this.wasDiskFull, this.failedPosition] = [true, null];
+      // Without a restart, MariaDB would notice the free space only after up to a minute.
+      [this.needsRestart, this.failedPosition] = [true, null];
       return 'Its disk is full. It catches up when you have freed some space.';
     }
-    // Without a restart, MariaDB would notice the free space only after up to a minute.
-    if (this.wasDiskFull) return this.restart();
+    if (this.needsRestart) return this.restart();
     if (this.copying !== null || this.needsCopy || !(await server.directory.hasData()))
       return this.copy(wanted, source);
     if ((await server.findProcess()) === null) return this.launch(wanted);
@@ -92,7 +93,7 @@ export class Follower {
 
   /** Call this when the node is a current standby. */
   resetRetries(): void {
-    this.wasDiskFull = false;
+    this.needsRestart = false;
     this.retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
   }
 
@@ -114,11 +115,19 @@ export class Follower {
   /** Kills the server, because a shutdown would wait for the disk too. The next step starts it. */
   private async restart(): Promise<string> {
     const { server } = this;
+    // The pause grows, because a statement that is too large for the disk fills it again after each restart.
+    const nowMs = server.context.clock.monotonicMs();
+    const { atMs, pauseMs } = this.lastRestart;
+    this.needsRestart = true;
+    if (nowMs < atMs + pauseMs)
+      return 'Replication has stopped again, and resumes after a pause. Check its free space.';
+    const isRecent = nowMs < atMs + 2 * RETRY_MS.longest;
+    this.lastRestart = { atMs: nowMs, pauseMs: isRecent ? Math.min(RETRY_MS.longest, 2 * pauseMs) : RETRY_MS.first };
     // Without a checkpoint, crash recovery brings back the file of a table that could not be created, and that file
     // makes the statement fail again. Older versions of MariaDB lack this setting, and then need a new copy.
     await server.query((sql) => sql('SET GLOBAL innodb_log_checkpoint_now = ON')).catch(() => undefined);
     await server.kill();
-    this.wasDiskFull = false;
+    this.needsRestart = false;
     return 'MariaDB is restarting to resume replication.';
   }
 
