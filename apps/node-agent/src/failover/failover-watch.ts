@@ -57,7 +57,7 @@ const ISOLATED = 120;
  * during that outage.
  */
 const LEFT_ALONE = 3;
-/** If both directors kept working, this larger bonus keeps the addresses on the one that has had the clients. */
+/** If both directors kept working during a partition, this larger bonus favours the one that has had the clients. */
 const CLAIMED = 4;
 /** After a start, a director checks its real servers for this long before it takes addresses back. */
 const RETURN_MS = 20_000;
@@ -246,8 +246,9 @@ export class FailoverWatch {
     const { receiveCheck, partitionCheck } = this.options;
     if (receiveCheck.isDeaf()) return DEAF;
     if (partitionCheck.state() === 'isolated') return ISOLATED;
-    if (!isHolder || !receiveCheck.wasLeftAlone()) return 0;
-    return partitionCheck.state() === 'claiming' ? -CLAIMED : -LEFT_ALONE;
+    if (!isHolder) return 0;
+    if (partitionCheck.state() === 'claiming') return -CLAIMED;
+    return receiveCheck.wasLeftAlone() ? -LEFT_ALONE : 0;
   }
 
   private reset(): void {

@@ -30,7 +30,7 @@ function twoServers(witnesses: string[]): MachineState {
   });
 }
 
-/** Returns a director that has seen the intact network once. */
+/** Returns a director that has seen the intact network. */
 async function start(
   document: MachineState,
   { isHolder = false, hostsStore = false, neverAnswering = [] as string[] },
@@ -48,7 +48,7 @@ async function start(
     clock,
     log: new Log('error', () => undefined, () => clock.now()), // prettier-ignore
   });
-  await check.run(document);
+  for (let round = 0; round < 2; round += 1) await check.run(document);
   const lose = async (silent: readonly string[], seconds = 2) => {
     world.silent = [...neverAnswering, ...silent];
     // keepalived takes the virtual IPs as soon as the other director is unreachable.
@@ -81,13 +81,41 @@ describe(PartitionCheck.name, () => {
     ['a witness', [WITNESS], WITNESS],
     ['only a router', [], ROUTER],
   ])('draws the clients to the server with the store, in a network with %s', async (_name, witnesses, third) => {
-    const withStore = await start(twoServers(witnesses), { hostsStore: true });
+    const withStore = await start(twoServers(witnesses), { hostsStore: true, isHolder: true });
     const formerHolder = await start(twoServers(witnesses), { isHolder: true });
     expect(await withStore.lose([OTHER, '10.9.0.3'])).toBe('claiming');
     expect(await formerHolder.lose([OTHER, STORE])).toBe('neutral');
     expect(await withStore.lose([OTHER, third])).toBe('isolated');
-    formerHolder.world.hostsStore = true;
-    expect(await formerHolder.lose([OTHER])).toBe('claiming');
+  });
+
+  it('lets the former standby claim the clients only if a store has failed over to it', async () => {
+    const hadStore = await start(twoServers([WITNESS]), { hostsStore: true });
+    expect(await hadStore.lose([OTHER])).toBe('neutral');
+    const { world, lose } = await start(twoServers([WITNESS]), {});
+    expect(await lose([OTHER, STORE])).toBe('neutral');
+    world.hostsStore = true;
+    expect(await lose([OTHER])).toBe('claiming');
+  });
+
+  it('does not claim the clients without a real server, however many voters answer', async () => {
+    const arbiter = { voters: [{ addresses: ['10.9.0.4', '10.9.0.5', '10.9.0.6'] }] } as unknown as ArbiterSection;
+    const { lose } = await start(documentOf(1, { sections: { failover: sharedIps(), arbiter } }), { isHolder: true });
+    expect(await lose([OTHER, ...SERVERS])).toBe('neutral');
+  });
+
+  it('does not count as isolated if the witness was already down', async () => {
+    const { lose } = await start(twoServers([WITNESS]), { isHolder: true, hostsStore: true });
+    await lose([WITNESS], 11);
+    expect(await lose([WITNESS, OTHER])).toBe('neutral');
+  });
+
+  it('remembers the former holder across a brief repair', async () => {
+    for (const isHolder of [true, false]) {
+      const { lose } = await start(onlyDirectors, { isHolder });
+      await lose([OTHER]);
+      await lose([], 1);
+      expect(await lose([OTHER])).toBe(isHolder ? 'claiming' : 'neutral');
+    }
   });
 
   it('ignores a single lost ping', async () => {

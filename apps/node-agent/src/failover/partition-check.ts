@@ -9,7 +9,7 @@ import {
   listOtherDirectors,
   listRealServers,
   listStoreServers,
-  listThirdNodes,
+  sampleThirdNodes,
 } from './cluster-hosts.js';
 import type { FailoverPart } from './failover.part.js';
 
@@ -32,6 +32,8 @@ interface View {
   readonly document: MachineState;
   readonly section: FailoverSection;
   readonly ownAddress: string;
+  /** The addresses of the stores that this director mounts. */
+  readonly stores: readonly string[];
   /** The addresses of the other directors. */
   readonly directors: readonly string[];
 }
@@ -41,7 +43,6 @@ const STATE_MESSAGES: Readonly<Record<PartitionState, string>> = {
   claiming: 'another director is unreachable, so this director keeps announcing the virtual IPs',
   neutral: 'this director leaves the virtual IPs to VRRP again',
 };
-const REFERENCE_HOSTS_MAX = 8;
 const REFERENCE_REFRESH_MS = 10_000;
 /** Announcements become rarer with time, because the other director may be switched off for days. */
 const LONGEST_PAUSE_MS = 30_000;
@@ -57,8 +58,9 @@ export class PartitionCheck {
   /** Third nodes or the router, known to answer pings. They show which side of a partition this director is on. */
   private referenceHosts: readonly string[] = [];
   private refreshAtMs = -Infinity;
-  /** The virtual IPs that this director held when all directors last answered. */
+  /** The virtual IPs and store addresses that this director has held since before the partition. */
   private heldBefore: ReadonlySet<string> = new Set();
+  private heldInLastRound: ReadonlySet<string> = new Set();
   private changedAtMs = 0;
   private announceAtMs = 0;
 
@@ -76,47 +78,49 @@ export class PartitionCheck {
       this.record('neutral');
       return;
     }
-    const view = { document, section, ownAddress, directors: listOtherDirectors(section) };
-    const held = this.options.part.carried(section);
+    const stores = listStoreServers(document);
+    const view = { document, section, ownAddress, stores, directors: listOtherDirectors(section) };
+    const held = this.listHeld(view);
     const silent = await this.findSilent(view.directors);
+    // Two rounds are needed, because both directors can still hold an address in the round in which a partition ends.
+    const earlier = silent.length === 0 ? this.heldInLastRound : this.heldBefore;
+    this.heldBefore = new Set(held.filter((address) => earlier.has(address)));
+    this.heldInLastRound = silent.length === 0 ? new Set(held) : this.heldBefore;
     if (silent.length > 0) return this.judgePartition(view, silent);
     this.record('neutral');
-    this.heldBefore = new Set(held.map(({ address }) => address));
     if (this.options.clock.monotonicMs() >= this.refreshAtMs) await this.refreshReferenceHosts(view);
   }
 
   private async judgePartition(view: View, silentDirectors: readonly string[]): Promise<void> {
-    const { document, section, ownAddress, directors } = view;
+    const { document, section, stores, directors } = view;
     const hosts = this.referenceHosts;
     if (hosts.length === 0) return;
-    const stores = listStoreServers(document, ownAddress);
     const [silentHosts, silentStores] = await Promise.all([this.findSilent(hosts), this.findSilent(stores)]);
-    if (silentHosts.length >= hosts.length / 2 || silentStores.length > 0) {
-      const isIsolated = silentHosts.length === hosts.length && silentDirectors.length === directors.length;
-      this.record(isIsolated ? 'isolated' : 'neutral');
+    const reached = hosts.filter((host) => !silentHosts.includes(host));
+    const own = this.listOwnAddresses();
+    const hasServer = listRealServers(document).some((address) => own.has(address) || reached.includes(address));
+    if (reached.length <= hosts.length / 2 || silentStores.length > 0 || !hasServer) {
+      this.record(reached.length === 0 && silentDirectors.length === directors.length ? 'isolated' : 'neutral');
       return;
     }
-    // Only one side may claim an address, or the clients would alternate. That is the side with the store if the other
-    // director serves from that store too, and otherwise the former holder.
-    const own = this.listOwnAddresses();
-    const hostsTheirStore =
-      stores.some((address) => own.has(address)) &&
-      listRealServers(document).some((address) => silentDirectors.includes(address));
-    const held = this.options.part.carried(section);
-    const claimed = held.filter(({ address }) => hostsTheirStore || this.heldBefore.has(address));
+    // Only the former holder claims an address, or the clients would alternate between the directors. The exception is
+    // a store that has failed over to this node, which shows that the other side has lost the vote.
+    const tookStoreOver = stores.some((address) => own.has(address) && !this.heldBefore.has(address));
+    const claimed = this.options.part
+      .carried(section)
+      .filter((one) => tookStoreOver || this.heldBefore.has(one.address));
     this.record(claimed.length > 0 ? 'claiming' : 'neutral');
     if (this.current === 'claiming') await this.announceIfDue(claimed);
   }
 
   private async refreshReferenceHosts({ document, section, ownAddress, directors }: View): Promise<void> {
     const { network, clock } = this.options;
-    const nodes = listThirdNodes(document, section, this.listOwnAddresses()).slice(0, REFERENCE_HOSTS_MAX);
+    const nodes = sampleThirdNodes(document, section, this.listOwnAddresses());
     const hosts = nodes.length > 0 ? nodes : await listGateways(network, ownAddress);
     const silent = await this.findSilent(hosts);
     // A partition that began during these pings would leave out the hosts on its other side.
     if ((await this.findSilent(directors)).length > 0) return;
-    // A known host stays, because it may only be rebooting. A host that never answered may be dropping pings.
-    this.referenceHosts = hosts.filter((host) => !silent.includes(host) || this.referenceHosts.includes(host));
+    this.referenceHosts = hosts.filter((host) => !silent.includes(host));
     this.refreshAtMs = clock.monotonicMs() + REFERENCE_REFRESH_MS;
   }
 
@@ -137,6 +141,14 @@ export class PartitionCheck {
     if (nowMs < this.announceAtMs) return;
     this.announceAtMs = nowMs + Math.min(LONGEST_PAUSE_MS, (nowMs - this.changedAtMs) / 2);
     for (const address of addresses) await network.announce(address);
+  }
+
+  private listHeld({ section, stores }: View): string[] {
+    const own = this.listOwnAddresses();
+    return [
+      ...this.options.part.carried(section).map(({ address }) => address),
+      ...stores.filter((one) => own.has(one)),
+    ];
   }
 
   private listOwnAddresses(): Set<string> {

@@ -2,7 +2,7 @@ import type { FailoverSection, MachineState } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
 import type { OwnAddress } from '../machine/machine-facts.js';
-import { listClusterHosts, listGateways } from './cluster-hosts.js';
+import { listGateways, listRealServers, listVoters } from './cluster-hosts.js';
 
 export interface ReceiveCheckOptions {
   readonly network: Pick<NetworkPort, 'probeNeighbour' | 'routeTo'>;
@@ -56,7 +56,9 @@ export class ReceiveCheck {
 
   /** If the directors are the only real servers and the network has no router, only a witness is left to answer. */
   private async listNeighbours(own: OwnAddress, document: MachineState): Promise<string[]> {
-    const near = listClusterHosts(document).filter((address) => isInNetwork(address, own.address, own.prefixLength));
+    const near = [...new Set([...listVoters(document), ...listRealServers(document)])].filter((address) =>
+      isInNetwork(address, own.address, own.prefixLength),
+    );
     return [...(await listGateways(this.options.network, own.address)), ...near.slice(0, NEIGHBOURS_MAX)];
   }
 
