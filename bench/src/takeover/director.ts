@@ -9,7 +9,7 @@ import { systemClock as clock } from '../../../apps/node-agent/src/shared/clock.
 import { Log } from '../../../apps/node-agent/src/shared/log.js';
 import { StateDirectory } from '../../../apps/node-agent/src/shared/state-directory.js';
 import type { MachineState } from '#libs/contracts';
-import { createLinuxHost } from '#libs/host';
+import { createLinuxHost, createProbeTools } from '#libs/host';
 
 const RECONCILE_MS = 1500;
 const [path = '', address = '', ownAddress = '', other = ''] = process.argv.slice(2);
@@ -39,8 +39,10 @@ const log = new Log(
   (line) => process.stdout.write(line),
   () => clock.now(),
 );
+const host = createLinuxHost();
 const { part, watch } = composeFailover({
-  host: createLinuxHost(),
+  host,
+  dialer: createProbeTools(host.commands).dialer,
   folder: new StateDirectory(path),
   bootId: 'bench',
   ownAddresses,
