@@ -5,6 +5,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BackgroundProcesses, type BackgroundProcess } from './background-processes.js';
 
 const unit = { name: 'test', stopTimeoutSeconds: 10 };
+const BLOCKS_SIGNALS_FIRST = `$all = POSIX::SigSet->new; $all->fillset;
+  sigprocmask(SIG_BLOCK, $all); select(undef, undef, undef, 0.3); sigprocmask(SIG_UNBLOCK, $all);
+  $SIG{HUP} = sub { print STDERR "reloaded\\n" }; sleep 1 while 1`;
 
 describe(BackgroundProcesses.name, () => {
   let folder: string;
@@ -47,8 +50,11 @@ describe(BackgroundProcesses.name, () => {
     expect(await readFile(join(folder, 'log'), 'utf8')).toBe('seen\n');
   });
 
-  it('does not end a program with a reload while it is still starting', async () => {
-    const made = await start(`${folder}/slow`, 'sleep 0.3; trap "echo reloaded" HUP; while :; do sleep 0.05; done');
+  it.each([
+    ['is still starting', 'sleep 0.3; trap "echo reloaded" HUP; while :; do sleep 0.05; done'],
+    ['blocks all signals for a moment', `exec perl -MPOSIX -e '${BLOCKS_SIGNALS_FIRST}'`],
+  ])('does not end a program with a reload while it %s', async (_name, script) => {
+    const made = await start(`${folder}/slow`, script);
     await processes.signalLeader(made, 'SIGHUP');
     await expect.poll(() => readFile(join(folder, 'log'), 'utf8'), { timeout: 4000 }).toBe('reloaded\n');
     expect(await processes.isAlive(made)).toBe(true);

@@ -18,7 +18,12 @@ export async function waitForSignalHandler(pid: number, signal: NodeJS.Signals):
 async function lacksHandler(pid: number, signal: NodeJS.Signals): Promise<boolean> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => null);
   if (status === null || /^State:\s+[ZX]/m.test(status)) return false;
-  const bit = 1n << BigInt(constants.signals[signal] - 1);
-  const masks = [...status.matchAll(/^Sig(?:Cgt|Blk):\s+([\da-f]+)$/gm)].map(([, mask = '0']) => BigInt(`0x${mask}`));
-  return masks.every((mask) => (mask & bit) === 0n);
+  // A program blocks every signal, even SIGSEGV, for the moment in which it starts a child or a thread.
+  const isBlockedForGood = isInMask(status, 'SigBlk', signal) && !isInMask(status, 'SigBlk', 'SIGSEGV');
+  return !isInMask(status, 'SigCgt', signal) && !isBlockedForGood;
+}
+
+function isInMask(status: string, name: 'SigBlk' | 'SigCgt', signal: NodeJS.Signals): boolean {
+  const [, mask = '0'] = new RegExp(`^${name}:\\s+([\\da-f]+)$`, 'm').exec(status) ?? [];
+  return ((BigInt(`0x${mask}`) >> BigInt(constants.signals[signal] - 1)) & 1n) === 1n;
 }
