@@ -6,7 +6,7 @@ import type { Delivery, Spool } from './spool.js';
 /** Reads and writes in the journal or in the spool, whichever applies, and never waits for an outage to end. */
 export class MessageStore {
   constructor(
-    private readonly journal: JournalClient,
+    private readonly journal: Pick<JournalClient, 'request' | 'runUnlessDown'>,
     private readonly spool: Spool,
   ) {}
 
@@ -19,6 +19,7 @@ export class MessageStore {
     prepare?: () => Promise<void>,
   ): Promise<JournalAnswer<Kind['verb']> | null> {
     const { journal, spool } = this;
+    await spool.ready;
     // An opt-in must not overtake an opt-out that is still in the spool.
     if (delivery.verb === 'receipts' || spool.deliveries.size === 0) {
       try {
@@ -47,6 +48,7 @@ export class MessageStore {
   }
 
   async find(accountId: string, id: string): Promise<MessageWithHistory | null> {
+    await this.spool.ready;
     const entry = this.spool.messages.get(id);
     if (entry?.accountId === accountId) return describeEntry(entry);
     return (await this.journal.runUnlessDown(() => this.journal.request('find', { accountId, id }))).message;
@@ -54,6 +56,7 @@ export class MessageStore {
 
   /** Returns false if it is too late. */
   async cancel(accountId: string, id: string): Promise<boolean> {
+    await this.spool.ready;
     const { messages, lockedIds } = this.spool;
     const entry = messages.get(id);
     if (entry?.accountId !== accountId)

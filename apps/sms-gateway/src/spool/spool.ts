@@ -36,6 +36,8 @@ export class Spool {
   readonly keys = new RecentKeys();
   /** The messages that are being sent, merged or cancelled. Only the task that added an id may change its entry. */
   readonly lockedIds = new Set<string>();
+  /** Resolves when the first attempt to open the spool has ended. The gateway's ports are open before that. */
+  readonly ready: Promise<void>;
   /** Why the spool last refused a write. It is cleared after the manager has had time to raise an alarm. */
   fault: string | null = null;
   private readonly numbers: DurableMap<number>;
@@ -43,6 +45,7 @@ export class Spool {
   private readonly firstWrites = new Map<string, Promise<void>>();
   private pausedUntilMs = 0;
   private isOpen = false;
+  private markReady?: () => void;
 
   constructor(private readonly options: SpoolOptions) {
     const { complain } = options;
@@ -50,6 +53,9 @@ export class Spool {
     this.deliveries = new DurableMap(complain);
     this.numbers = new DurableMap(complain);
     this.optOuts = new OptOutCopy(this.numbers);
+    this.ready = new Promise((resolve) => {
+      this.markReady = resolve;
+    });
   }
 
   /** Why the spool cannot accept messages, or null if it can. */
@@ -64,24 +70,7 @@ export class Spool {
 
   /** Loads what an earlier process has left. A gateway also works without its spool, so this never rejects. */
   async open(): Promise<void> {
-    if (this.isOpen) return;
-    try {
-      const directory = this.options.directory();
-      await this.numbers.open(join(directory, 'opt-outs.jsonl'));
-      await this.deliveries.open(join(directory, 'deliveries.jsonl'));
-      await this.messages.open(join(directory, 'messages.jsonl'));
-    } catch (error) {
-      this.noteFault(`the spool cannot be opened: ${messageOf(error)}`);
-      return;
-    }
-    for (const [id, entry] of this.messages.entries()) {
-      this.keys.add(entry, entry.acceptedMs);
-      if (entry.state === 'sending')
-        await this.messages.force(id, applyOutcome(entry, { kind: 'uncertain', reason: 'the gateway was restarted' }));
-      this.options.onQueued(id);
-    }
-    for (const [, delivery] of this.deliveries.entries()) await this.applyOptOut(delivery);
-    this.isOpen = true;
+    if (!this.isOpen) await this.load().finally(this.markReady);
   }
 
   async close(): Promise<void> {
@@ -93,6 +82,7 @@ export class Spool {
    * message is only kept safe here, and is sent when the journal is back.
    */
   async accept(message: NewMessage, linkId: string | null, offer: Promise<unknown> | null): Promise<Exception | null> {
+    if (!this.isOpen) await this.ready;
     const { id, accountId, to } = message;
     const repeat = this.keys.findRepeat(message);
     if (repeat !== null) {
@@ -124,6 +114,26 @@ export class Spool {
   listUnmergedOptOuts(): string[] {
     if (this.deliveries.size === 0) this.unmergedOptOuts.clear();
     return [...this.unmergedOptOuts];
+  }
+
+  private async load(): Promise<void> {
+    try {
+      const directory = this.options.directory();
+      await this.numbers.open(join(directory, 'opt-outs.jsonl'));
+      await this.deliveries.open(join(directory, 'deliveries.jsonl'));
+      await this.messages.open(join(directory, 'messages.jsonl'));
+    } catch (error) {
+      this.noteFault(`the spool cannot be opened: ${messageOf(error)}`);
+      return;
+    }
+    for (const [id, entry] of this.messages.entries()) {
+      this.keys.add(entry, entry.acceptedMs);
+      if (entry.state === 'sending')
+        await this.messages.force(id, applyOutcome(entry, { kind: 'uncertain', reason: 'the gateway was restarted' }));
+      this.options.onQueued(id);
+    }
+    for (const [, delivery] of this.deliveries.entries()) await this.applyOptOut(delivery);
+    this.isOpen = true;
   }
 
   private async store(entry: SpoolEntry, offer: Promise<unknown> | null): Promise<void> {

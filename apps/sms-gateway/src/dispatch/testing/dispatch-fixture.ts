@@ -103,13 +103,14 @@ export function createDispatch(): DispatchFixture {
   const onError = (error: unknown): void => void errors.push(error);
   const writeBack: WriteBack = new WriteBack({ journal, onError, onFreeSlot: () => claims.requestClaim() });
   const claims = new Claims({ journal, links, now, writeBack, onError });
-  // The spool is never opened, so it refuses every message.
+  // The spool cannot be opened, so it refuses every message.
   const spool = new Spool({
-    directory: () => '/nonexistent',
+    directory: () => '/dev/null/spool',
     limits: () => undefined,
     onQueued: () => undefined,
     complain: () => undefined,
   });
+  void spool.open();
   const admission = new Admission({ journal, spool, links, now, claims, writeBack });
   return { journal, first, second, admission, claims, writeBack, errors };
 }
