@@ -57,6 +57,9 @@ it('says that the cluster is degraded while the database accepts no writes', asy
   await database.rows("UPDATE session SET last_used_at = now() - interval '1 minute'");
   await database.close();
   expect((await admin.get('/health')).status).toBe(200);
+  const refused = await admin.post('/policies', { name: 'refused', spec: {} });
+  expect(refused.status).toBe(503);
+  expect(refused.body).toMatchObject({ detail: "The manager's database accepts no writes." });
   await setReadOnly('off');
   await expect.poll(readProblem).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import { DomainError } from '#libs/errors';
-import { sqlStateOf } from '../../database/sql-state.js';
+import { isWriteRefusal, sqlStateOf } from '../../database/sql-state.js';
 
 /** The SQLSTATE codes that indicate bad input, a conflict or an outage rather than a bug. */
 const REFUSALS: Record<string, () => DomainError> = {
@@ -32,6 +32,12 @@ export function refusalOfDatabase(error: unknown): DomainError | null {
   const code = sqlStateOf(error);
   const refusal = REFUSALS[code];
   if (refusal !== undefined) return refusal();
+  if (isWriteRefusal(error)) {
+    return new DomainError('unavailable', "The manager's database accepts no writes.", {
+      hint: 'Its disk may be full or read-only. `directorate health` shows the cause.',
+      cause: error,
+    });
+  }
   if (!OUTAGE.test(code) && !BROKEN.test(error.message)) return null;
   // The change may have been stored: the connection may have broken during the COMMIT, or during a read after it.
   return new DomainError('unavailable', 'The database cannot be reached.', {
