@@ -55,7 +55,10 @@ const LONGEST_PAUSE_MS = 30_000;
 export class PartitionCheck {
   private current: PartitionState = 'neutral';
   private lastFinding: PartitionState = 'neutral';
-  /** Third nodes or the router, known to answer pings. They show which side of a partition this director is on. */
+  /**
+   * Voters and real servers that are not directors, or else the router. They are known to answer pings, and so show
+   * which side of a partition this director is on.
+   */
   private referenceHosts: readonly string[] = [];
   private refreshAtMs = -Infinity;
   /** The virtual IPs and store addresses that this director has held since before the partition. */
