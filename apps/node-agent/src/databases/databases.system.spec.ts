@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type DatabaseServer, observedDatabaseServer, withDatabaseSocket } from '#libs/contracts';
+import { suspend } from '#libs/host-testing';
 import { systemClock } from '../shared/clock.js';
 import { withSql } from './server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from './testing/database-node.js';
@@ -149,6 +150,20 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     await node.service.server.kill();
     expect(await apply()).toEqual([]);
     expect(sizeOf('my_shop')).toBe(65_536);
+    await node.asUser('anna', `UPDATE my_shop.orders SET item = 'tea'`);
+    expect(await readOrders()).toEqual([{ item: 'tea' }]);
+  });
+
+  it('replaces a server that stays frozen', async () => {
+    const { server } = node.service;
+    const pid = (await server.findProcess())?.pid ?? NaN;
+    await suspend(pid);
+    const findPidLater = async () => {
+      node.clock.skip(120_000);
+      return (await server.findProcess())?.pid;
+    };
+    await expect.poll(findPidLater, PATIENT).not.toBe(pid);
+    expect(await apply()).toEqual([]);
     await node.asUser('anna', `UPDATE my_shop.orders SET item = 'tea'`);
     expect(await readOrders()).toEqual([{ item: 'tea' }]);
   });

@@ -6,7 +6,7 @@ import { Backoff } from '../shared/backoff.js';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { Mutex } from '../shared/mutex.js';
-import { FROZEN_LIMIT_SECONDS, type FrozenPrograms } from './frozen-programs.js';
+import type { FrozenPrograms } from './frozen-programs.js';
 import type { Catalogue, ServiceCatalogue, ServiceDefinition } from './service-catalogue.js';
 import type { ServiceRecords } from './service-records.js';
 import type { UnitServices } from './unit-services.js';
@@ -257,8 +257,9 @@ export class ServiceSupervisor {
       return "it is enabled, but not in this node's catalogue";
     }
     if (running === null) return this.revive(name, definition);
-    if ((await this.options.frozen?.killIfFrozen(name, running)) === true) {
-      this.setStatus(name, 'failed', `killed after it was frozen for ${FROZEN_LIMIT_SECONDS} s`);
+    const { frozen } = this.options;
+    if (frozen !== undefined && (await frozen.killIfFrozen(name, running))) {
+      this.setStatus(name, 'failed', `killed after it was frozen for ${frozen.limitSeconds} s`);
       return this.revive(name, definition);
     }
     this.setStatus(name, 'running', `pid ${running.pid}`);

@@ -5,10 +5,11 @@ import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SmsSection } from '#libs/contracts';
 import { BackgroundProcesses } from '#libs/host';
+import { suspend } from '#libs/host-testing';
 import type { Membership } from '../identity/identity.js';
-import { systemClock } from '../shared/clock.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { documentOf } from '../testing/machine-rig.js';
+import { createSkippingClock } from '../testing/skipping-clock.js';
 import { SmsPart } from './sms.part.js';
 
 /** A fake gateway that logs which configuration it has read and which privileges it has. It exits slowly. */
@@ -37,6 +38,7 @@ const section = (keepDays: number): SmsSection => ({
 describe(SmsPart.name, () => {
   let base: string;
   let part: SmsPart;
+  const clock = createSkippingClock();
   const member = {
     machineId: ulid(),
     clusterId: ulid(),
@@ -51,7 +53,7 @@ describe(SmsPart.name, () => {
       program: join(base, 'gateway.cjs'),
       member: () => member,
       processes: new BackgroundProcesses(),
-      clock: systemClock,
+      clock,
       random: () => 0,
       bootId: 'boot',
       onChange: () => undefined,
@@ -88,6 +90,20 @@ describe(SmsPart.name, () => {
     expect(await serve()).toMatchObject({ steps: [], failures: [] });
     expect((await serve(31)).steps).toEqual(['write the configuration of the SMS gateway']);
     expect(await runs()).toHaveLength(1);
+  });
+
+  it('replaces a gateway that stays frozen, but waits for a brief freeze to end', async () => {
+    const findPid = async () => (await part.programs())[0]?.pid ?? NaN;
+    await serve();
+    await expect.poll(runs).toHaveLength(1);
+    const pid = await findPid();
+    await suspend(pid);
+    await serve();
+    clock.skip(10_000);
+    await serve();
+    expect(await findPid()).toBe(pid);
+    clock.skip(120_000);
+    await expect.poll(() => serve().then(runs)).toHaveLength(2);
   });
 
   it('drains the gateway before a shutdown, and then stops it', async () => {

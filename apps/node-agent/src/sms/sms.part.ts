@@ -4,6 +4,7 @@ import { messageOf } from '#libs/errors';
 import type { Membership } from '../identity/identity.js';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../programs/running-program.js';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../services/frozen-programs.js';
 import type { ServiceDefinition } from '../services/service-catalogue.js';
 import { ServiceRecords } from '../services/service-records.js';
 import { type ProcessPort, type ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
@@ -51,6 +52,7 @@ export class SmsPart implements MachinePart {
     this.home = new GatewayHome(directory, options.program);
     this.records = new ServiceRecords(directory, bootId);
     this.supervisor = new ServiceSupervisor({
+      frozen: new FrozenPrograms(clock, LONG_FREEZE_SECONDS),
       records: this.records,
       processes,
       clock,

@@ -3,7 +3,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DomainError, messageOf } from '#libs/errors';
 import { SpawnRunner } from '../command/spawn-runner.js';
-import { statOf } from '../processes/background-processes.js';
+import { type BackgroundProcess, statOf } from '../processes/background-processes.js';
 import { findUser } from '../processes/find-user.js';
 import { ProcessTree } from '../processes/process-tree.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
@@ -58,6 +58,13 @@ export class PostgresServer {
     return file !== null && (await isPostmasterOf(file.pid, this.place.dataDir)) ? file.pid : null;
   }
 
+  /** Returns the postmaster, or null if the server is not running. */
+  async findProcess(): Promise<BackgroundProcess | null> {
+    const pid = await this.pid();
+    const stat = pid === null ? null : await statOf(pid);
+    return pid === null || stat === null ? null : { pid, startTime: stat.startTime };
+  }
+
   /** Rejects if the server accepts no connections within the time. It then keeps starting in the background. */
   async start(waitSeconds = 600): Promise<void> {
     if (await this.isRunning()) return;
@@ -86,10 +93,9 @@ export class PostgresServer {
    * because a server accepts no connections until it is consistent.
    */
   async recoverySegment(): Promise<string | null> {
-    const pid = (await readPostmasterFile(this.place.dataDir))?.pid;
-    const stat = pid === undefined ? null : await statOf(pid);
-    if (pid === undefined || stat === null) return null;
-    for (const childPid of await (await ProcessTree.find({ pid, startTime: stat.startTime })).pids()) {
+    const postmaster = await this.findProcess();
+    if (postmaster === null) return null;
+    for (const childPid of await (await ProcessTree.find(postmaster)).pids()) {
       const title = await readFile(`/proc/${childPid}/cmdline`, 'utf8').catch(() => '');
       const segment = /startup .*[0-9A-F]{8}([0-9A-F]{16})/.exec(title)?.[1];
       if (segment !== undefined) return segment;

@@ -232,6 +232,17 @@ describe('a database pair', { timeout: 180_000 }, () => {
     expect(hasCopied(standby)).toBe(true);
   });
 
+  it('replaces a standby that stays frozen', async () => {
+    const standby = otherThan(held.node);
+    await suspend(await pidOf(standby));
+    expect.soft(await standBy(standby)).toBe('MariaDB does not answer.');
+    standby.clock.skip(120_000);
+    await standBy(standby);
+    expect(await standby.service.server.findProcess()).toBeNull();
+    await waitUntilProtected();
+    await expectNothingLost();
+  });
+
   it('is not interrupted by a restart of the agent', async () => {
     const [{ node }, { record }, pid] = [held, arbiter, await pidOf(held.node)];
     await node.restartAgent();

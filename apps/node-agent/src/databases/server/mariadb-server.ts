@@ -2,6 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { open, readdir, rm } from 'node:fs/promises';
 import type { DatabaseServer } from '#libs/contracts';
 import { type BackgroundProcess, BackgroundProcesses, type CommandRunner, writeWhole } from '#libs/host';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../services/frozen-programs.js';
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import { DataDirectory } from './data-directory.js';
@@ -50,6 +51,7 @@ export class MariadbServer {
   readonly access: SqlAccess;
   private readonly processes = new BackgroundProcesses();
   private readonly mutex = new Mutex();
+  private readonly frozen: FrozenPrograms;
   private readonly marker: string;
   /** Undefined until the processes have been searched for a server that an earlier agent started. */
   private process: BackgroundProcess | null | undefined;
@@ -61,6 +63,7 @@ export class MariadbServer {
     this.directory = new DataDirectory(`${context.config.databasesDir}/${serviceId}`);
     this.filter = new PortFilter(context.commands, serviceId);
     this.access = rootAccess(context.config.databasesDir, serviceId);
+    this.frozen = new FrozenPrograms(context.clock, LONG_FREEZE_SECONDS);
     this.marker = `${context.config.stateDir}:mariadb:${serviceId}`;
   }
 
@@ -83,6 +86,7 @@ export class MariadbServer {
     const statement = 'SELECT @@report_host AS run, @@rpl_semi_sync_slave_enabled AS standby, @@read_only + 0 AS ro';
     const [row] = await this.query((sql) => sql(statement)).catch(() => []);
     if (row === undefined) return null;
+    this.frozen.noteAnswer(this.marker);
     return { runId: row['run'] ?? '', isWriter: row['standby'] === '0', isReadOnly: row['ro'] !== '0' };
   }
 
@@ -120,6 +124,7 @@ export class MariadbServer {
       signal.throwIfAborted();
       const status = await this.readStatus();
       if (status !== null) return status;
+      if (await this.killIfFrozen()) throw new Error('MariaDB was killed because it stayed frozen.');
       if ((await this.findProcess()) === null) throw new Error(await this.describeExit());
       await this.context.clock.sleep(POLL_MS, signal);
     }
@@ -137,6 +142,12 @@ export class MariadbServer {
     return this.mutex.run(async () => {
       if (!(await this.end('SIGKILL', KILL_MS))) throw new Error('MariaDB was killed, but has not exited yet.');
     });
+  }
+
+  /** Call this regularly while the server does not answer. A slow crash recovery is never interrupted. */
+  async killIfFrozen(): Promise<boolean> {
+    const process = await this.findProcess();
+    return process !== null && this.frozen.killIfFrozen(this.marker, process);
   }
 
   async stop(): Promise<void> {

@@ -14,9 +14,9 @@ import type {
 import { SpawnRunner } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Failure } from '../../machine-state/part.js';
-import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import type { BackupOptions } from '../../storage/backup/nightly-backups.js';
+import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { composeDatabases, type Databases } from '../compose-databases.js';
 import type { HostedService } from '../hosted-service.js';
 import { type SqlRow, withSql } from '../server/sql.js';
@@ -58,6 +58,7 @@ export const newServer = (fields: Partial<DatabaseServer>): DatabaseServer => ({
 /** The database part of an agent, with real MariaDB on a loopback address of its own. */
 export class DatabaseNode {
   readonly machineId = ulid();
+  readonly clock = createSkippingClock();
   agent: Databases;
   private serviceId = '';
 
@@ -131,7 +132,7 @@ export class DatabaseNode {
       listenAddress: this.address,
       commands: new SpawnRunner(),
       bootId: 'boot',
-      clock: systemClock,
+      clock: this.clock,
       log: new Log(
         'warn',
         (line) => void process.stderr.write(line),

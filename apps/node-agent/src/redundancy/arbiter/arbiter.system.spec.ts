@@ -16,6 +16,7 @@ import { readOffset } from '#libs/redundancy';
 import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';
+import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { type Arbiter, composeArbiter } from './compose-arbiter.js';
 import { InstalledEtcd } from './installed-etcd.js';
 import { readMembers } from './voter-membership.js';
@@ -32,6 +33,7 @@ const soon = <T>(probe: () => T | Promise<T>): Promise<T> => vi.waitFor(probe, {
 class Machine {
   voter: Voter;
   readonly folder: string;
+  readonly clock = createSkippingClock();
   arbiter: Arbiter;
   section: ArbiterSection | undefined;
   isOn = true;
@@ -50,7 +52,7 @@ class Machine {
     return composeArbiter({
       folder: new StateDirectory(join(root, this.voter.name)),
       bootId: 'boot',
-      clock: systemClock,
+      clock: this.clock,
       log: new Log('error', nothing, () => new Date()),
       random: Math.random,
       readEtcdVersion: async () => this.pretendedVersion ?? installed.readVersion(),
@@ -268,6 +270,16 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await last?.signal('SIGSTOP');
     await expect(store.renew(leaseId)).rejects.toThrow('no majority');
     for (const one of [first, last]) await one?.signal('SIGCONT');
+    await seated([a, b, c]);
+  });
+
+  it('replaces an etcd that stays frozen', async () => {
+    const pid = await b.pid();
+    await b.signal('SIGSTOP');
+    await soon(async () => {
+      b.clock.skip(120_000);
+      expect([pid, undefined]).not.toContain(await b.pid());
+    });
     await seated([a, b, c]);
   });
 

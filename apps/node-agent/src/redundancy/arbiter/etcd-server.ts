@@ -1,6 +1,7 @@
 import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import { type ProcessUser, writeWhole } from '#libs/host';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../services/frozen-programs.js';
 import type { ServiceDefinition } from '../../services/service-catalogue.js';
 import { ServiceRecords } from '../../services/service-records.js';
 import { ServiceSupervisor, type ServiceSupervisorOptions } from '../../services/service-supervisor.js';
@@ -46,6 +47,7 @@ export class EtcdServer {
     this.records = new ServiceRecords(folder, bootId);
     this.supervisor = new ServiceSupervisor({
       ...rest,
+      frozen: new FrozenPrograms(options.clock, LONG_FREEZE_SECONDS),
       records: this.records,
       stateDir: folder.path,
       catalogue: { read: () => Promise.resolve({ services: new Map([[NAME, this.definition()]]), faults: [] }) },

@@ -347,6 +347,18 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     await inSync(b, a);
   });
 
+  it('restarts a standby whose postmaster is frozen, although replication still runs', async () => {
+    const { server } = a.machine.database;
+    const pid = (await server.pid()) ?? NaN;
+    await suspend(pid);
+    await a.driver.standBy(ROLE, view);
+    skippedMs += 6000;
+    await a.driver.standBy(ROLE, view);
+    expect(await server.pid()).not.toBe(pid);
+    await inSync(b, a);
+    await expect.poll(() => notes(a), WAIT).toBe('1 2 3 4');
+  });
+
   it('kills a frozen database with its children, without waiting for a check that hangs', async () => {
     const { server } = b.machine.database;
     const postmasterPid = (await readPostmasterFile(server.place.dataDir))!.pid;

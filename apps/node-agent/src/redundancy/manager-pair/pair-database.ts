@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
 import { readIfThere } from '#libs/installation';
 import type { Membership } from '../../identity/identity.js';
+import { FrozenPrograms } from '../../services/frozen-programs.js';
 import type { Clock } from '../../shared/clock.js';
 import { accessText, type DatabasePlace, type Duty, MANAGER, settingsText } from './database-settings.js';
 import type { ManagerFiles } from './manager-files.js';
@@ -29,6 +30,7 @@ const FOUNDATION = `
 export class PairDatabase {
   readonly server: PostgresServer;
   private readonly dataDir: string;
+  private readonly frozen: FrozenPrograms;
   /** Whether the server is known to have loaded the current configuration files. */
   private isLoaded = false;
 
@@ -37,6 +39,7 @@ export class PairDatabase {
     private readonly clock: Clock,
   ) {
     this.dataDir = this.path('data');
+    this.frozen = new FrozenPrograms(clock);
     this.server = new PostgresServer({
       dataDir: this.dataDir,
       configFile: this.path('postgresql.conf'),
@@ -80,6 +83,9 @@ export class PairDatabase {
   async runAs(duty: Duty): Promise<void> {
     await this.configure({ 'hba.conf': accessText(duty), 'postgresql.conf': settingsText(duty, this.place) });
     if (duty.kind !== 'standby') return this.server.start();
+    // Replication continues while only the postmaster is frozen, but such a standby could not be promoted.
+    const postmaster = await this.server.findProcess();
+    if (postmaster !== null) await this.frozen.killIfFrozen('postmaster', postmaster);
     await this.server.start(STANDBY_START_SECONDS).catch(async (error: unknown) => {
       if (!(await this.server.isRunning())) throw error;
     });
