@@ -4,6 +4,8 @@ import { chaos } from './chaos.js';
 import type { Trial } from './experiment.js';
 import { FAULTS } from './faults.js';
 import { frozenStore } from './frozen-store.js';
+import { fullDisk } from './full-disk.js';
+import { hangs } from './hangs.js';
 import { locks } from './locks.js';
 import { mishaps } from './mishaps.js';
 import { partitions } from './partitions.js';
@@ -22,6 +24,8 @@ const DEFAULT_TRIALS = [
   blackout,
   frozenStore,
   mishaps,
+  hangs,
+  fullDisk,
 ];
 const TRIALS = [...DEFAULT_TRIALS, storeGaps, chaos];
 

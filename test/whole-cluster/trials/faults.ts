@@ -55,6 +55,13 @@ export async function cutPowerFor(machine: Machine, seconds: number): Promise<vo
   await machine.boot();
 }
 
+export async function fillDiskDuring(server: Machine, during: () => Promise<void>): Promise<void> {
+  if (!server.hasOwnKernel) throw new Error(`${server.name} is a container, and shares its disk with the host.`);
+  // fallocate keeps what it got when it fails, and cat takes the last blocks.
+  await server.run(`fallocate --length 100G ${FILLER}; ! cat /dev/zero >${FILLER}-rest`);
+  await during().finally(() => server.run(`rm ${FILLER} ${FILLER}-rest`));
+}
+
 export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick) => Fault | Promise<Fault>>> = {
   power(cluster, pick) {
     const [machine, seconds] = [pick(cluster.machines), pick(DURATIONS_SECONDS)];
@@ -93,11 +100,9 @@ export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick)
 
   'full-disk'(cluster, pick) {
     const [server, seconds] = [pickServer(cluster, pick), pick(DURATIONS_SECONDS)];
-    // fallocate keeps what it got when it fails, and cat takes the last blocks.
-    const fill = `fallocate --length 100G ${FILLER}; cat /dev/zero >${FILLER}-rest`;
     return {
       title: `The disk of ${server.name} is full for ${seconds} s`,
-      inject: () => server.run(`${fill}; sleep ${seconds}; rm ${FILLER} ${FILLER}-rest`),
+      inject: () => fillDiskDuring(server, () => sleep(seconds * 1000)),
     };
   },
 
