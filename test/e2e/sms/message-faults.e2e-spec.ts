@@ -12,7 +12,7 @@ import { SmppClient } from './harness/smpp-client.js';
 const LONG = { timeout: 40_000 };
 const to = '+447700900123';
 const BARRED = 0x40b;
-const provider = new Provider(({ text }, pdu, session) => {
+const provider: Provider = new Provider(({ text }, pdu, session) => {
   if (!text.startsWith('status ')) return provider.newId();
   session.send(pdu.response({ command_status: Number(text.slice('status '.length)) }));
   return null;
