@@ -12,4 +12,5 @@ export function sqlStateOf(error: unknown): string {
  * read-only file system has no code of its own. It shares insufficient_privilege with a user who lacks a right.
  */
 export const isWriteRefusal = (error: unknown): boolean =>
-  ['53100', '58030', '25006'].includes(sqlStateOf(error)) || messageOf(error).includes('Read-only file system');
+  ['53100', '58030', '25006'].includes(sqlStateOf(error)) ||
+  (sqlStateOf(error) === '42501' && messageOf(error).includes('Read-only file system'));
