@@ -162,7 +162,8 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
       node.clock.skip(120_000);
       return (await server.findProcess())?.pid;
     };
-    await expect.poll(findPidLater, PATIENT).not.toBe(pid);
+    // Several attempts to connect must time out first.
+    await expect.poll(findPidLater, { ...PATIENT, timeout: 100_000 }).not.toBe(pid);
     expect(await apply()).toEqual([]);
     await node.asUser('anna', `UPDATE my_shop.orders SET item = 'tea'`);
     expect(await readOrders()).toEqual([{ item: 'tea' }]);

@@ -77,12 +77,8 @@ export class Follower {
       return this.copy(wanted, source);
     if ((await server.findProcess()) === null) return this.launch(wanted);
     const status = await server.readStatus();
-    if (status === null) {
-      // This runs only while the writer holds the role. Without a writer, a restart would end the right to take over.
-      await server.killIfFrozen();
-      return this.starts === 0 ? 'MariaDB does not answer.' : 'MariaDB is starting.';
-    }
-    if (status.isWriter) return 'MariaDB is starting.';
+    if (status === null && this.starts === 0) return 'MariaDB does not answer.';
+    if (status === null || status.isWriter) return 'MariaDB is starting.';
     this.starts = 0;
     const replica = await server.query(readReplicaStatus);
     if (replica === null) await this.follow(wanted, source);

@@ -59,6 +59,8 @@ export class PairMember {
     const { partner } = wanted.pair;
     if (record === null) return 'The arbiter does not know yet which node has the newest data.';
     if (partner?.machineId !== record.writerId || view.holderId !== record.writerId) return OUTDATED;
+    // A standby that the record still names may yet have to take over, which it could not do after a restart.
+    if (status === null && record.standbyRunId === null) await server.killIfFrozen();
     return follower.step(wanted, { ...partner, secret: record.secret });
   }
 

@@ -199,6 +199,19 @@ describe('a database pair', { timeout: 180_000 }, () => {
     expect([one, two].filter(hasCopied)).toEqual([]);
   });
 
+  it('fails over from a writer whose disk is full', async () => {
+    expect(held.node).toBe(two);
+    await withFullDisk(0, async () => {
+      await expect(serve()).rejects.toThrow('No space left on device');
+      expect(await standBy(one)).toBeNull();
+      endTerm();
+      await two.agent.part.driver.deactivate(role);
+      await activate(one);
+      await insertRow(one);
+    });
+    await expectNothingLost();
+  });
+
   it('lets only the last writer continue after both nodes were lost', async () => {
     const [writer, standby] = [held.node, otherThan(held.node)];
     await writeUntil(() => crash(standby).then(() => crash(writer)));
@@ -232,13 +245,19 @@ describe('a database pair', { timeout: 180_000 }, () => {
     expect(hasCopied(standby)).toBe(true);
   });
 
-  it('replaces a standby that stays frozen', async () => {
+  it('replaces a frozen standby, but not while it has the right to take over', async () => {
     const standby = otherThan(held.node);
-    await suspend(await pidOf(standby));
-    expect.soft(await standBy(standby)).toBe('MariaDB does not answer.');
-    standby.clock.skip(120_000);
-    await standBy(standby);
-    expect(await standby.service.server.findProcess()).toBeNull();
+    const pid = await pidOf(standby);
+    const findPidMuchLater = async () => {
+      expect(await standBy(standby)).toBe('MariaDB does not answer.');
+      standby.clock.skip(120_000);
+      await standBy(standby);
+      return (await standby.service.server.findProcess())?.pid;
+    };
+    await suspend(pid);
+    expect(await findPidMuchLater()).toBe(pid);
+    await expect.poll(() => serve().then(() => held.node.report().isProtected), PATIENT).toBe(false);
+    expect(await findPidMuchLater()).not.toBe(pid);
     await waitUntilProtected();
     await expectNothingLost();
   });
