@@ -7,6 +7,7 @@ export const WITNESS = { name: 'witness', address: '10.77.0.13' } as const;
 export const REPLACEMENT = { name: 'server-3', address: '10.77.0.14' } as const;
 
 export const VIRTUAL_IP = '10.77.0.80';
+export const WEB_SERVICE = `web-${VIRTUAL_IP.replaceAll('.', '-')}`;
 /** The site's visitors come from these addresses, which are all local to the test's network namespace. */
 export const VISITOR_NETWORK = '10.77.0.128/25';
 export const VISITOR_ADDRESSES = Array.from({ length: 127 }, (_, index) => `10.77.0.${128 + index}`);

@@ -6,7 +6,7 @@ import { SWITCH_ADDRESS } from '../../install/support/machine.js';
 import { eventually } from '../../scenarios/support/scenario.js';
 import { writeDuring } from '../clients/write-during.js';
 import { RECOVERY_MS, type WholeCluster } from './cluster.js';
-import { MAILBOX, SITE, SMS, VIRTUAL_IP } from './layout.js';
+import { MAILBOX, SITE, SMS, VIRTUAL_IP, WEB_SERVICE } from './layout.js';
 import { makeHighlyAvailable } from './second-server.js';
 import { obtainCertificate, publishSite } from './site.js';
 
@@ -28,7 +28,7 @@ const STEPS: Readonly<Record<string, (cluster: WholeCluster, say: (line: string)
   'Give the site a mailbox': addMailbox,
   // With so few visitors, the connections that a failed server leaves behind would keep wlc away from it for minutes.
   'Send visitors to the servers in turn': (cluster) =>
-    cluster.cli(`services update web-${VIRTUAL_IP.replaceAll('.', '-')} --scheduler rr ${WAIT}`),
+    cluster.cli(`services update ${WEB_SERVICE} --scheduler rr ${WAIT}`),
 };
 
 /** Configures the cluster with the commands of the manual. Skips the steps that an earlier run on these disks finished. */

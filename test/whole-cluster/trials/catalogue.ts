@@ -11,6 +11,7 @@ import { mishaps } from './mishaps.js';
 import { partitions } from './partitions.js';
 import { reboots, switchovers, upgrades } from './planned.js';
 import { blackout, powerCuts } from './power.js';
+import { schedulers } from './schedulers.js';
 import { storeGaps } from './store-gaps.js';
 
 const DEFAULT_TRIALS = [
@@ -26,6 +27,7 @@ const DEFAULT_TRIALS = [
   mishaps,
   hangs,
   fullDisk,
+  schedulers,
 ];
 const TRIALS = [...DEFAULT_TRIALS, storeGaps, chaos];
 

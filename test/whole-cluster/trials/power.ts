@@ -1,5 +1,6 @@
 import type { Machine } from '../../install/support/machine.js';
-import { sleep } from '../../scenarios/support/scenario.js';
+import { eventually, sleep } from '../../scenarios/support/scenario.js';
+import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Experiment, Impact, Trial } from './experiment.js';
 
 export function cutPowerUntilServed(experiment: Experiment, machine: Machine): Promise<Impact> {
@@ -18,6 +19,14 @@ export const powerCuts: Trial = {
   },
 };
 
+async function untilStatusNames(survivor: Machine, missingVoters: readonly Machine[]): Promise<void> {
+  const areNamed = async (): Promise<boolean> => {
+    const line = await survivor.run('directorate-agent status | grep ^Voters');
+    return missingVoters.every(({ name }) => line.includes(name));
+  };
+  await eventually('the status to name the missing voters', RECOVERY_MS, areNamed, 5000);
+}
+
 export const blackout: Trial = {
   name: 'blackout',
   about: 'all nodes lose power, and the one with the outdated data returns first',
@@ -29,6 +38,7 @@ export const blackout: Trial = {
       await experiment.untilServed();
       await Promise.all([current.cutPower(), witness.cutPower()]);
       await outdated.boot();
+      await untilStatusNames(outdated, [current, witness]);
       // Together with the witness, the outdated server has a majority, and must still not serve its data.
       await witness.boot();
       await sleep(60_000);
