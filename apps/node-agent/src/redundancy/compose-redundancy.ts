@@ -72,6 +72,7 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   stop(): Promise<void>;
   /** Stops, but leaves the roles that are active here to the next agent process. */
   stopForRestart(): Promise<void>;
+  holdsRole(isChosen: RoleFilter): boolean;
   handOverRoles(isChosen: RoleFilter): Promise<void>;
   /** Hands over the identities that have directories, while their successors can still fetch the last changes. */
   handOverData(): Promise<void>;
@@ -220,6 +221,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       await partnership.reconcile(null);
       log.info('the writer roles keep running, and wait for the next agent');
     },
+    holdsRole: (isChosen) => roles.holds(isChosen),
     handOverRoles,
     handOverData: async () => {
       const roleIds = standbyData.listHeldRoleIds();

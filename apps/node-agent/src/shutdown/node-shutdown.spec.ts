@@ -16,13 +16,18 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
     return outcomes[name]?.() ?? Promise.resolve();
   };
   return {
-    sites: { drain: step('drain sites'), stopServers: step('stop nginx') },
+    sites: {
+      drain: step('drain sites'),
+      drainAfterStoreMove: step('drain sites again'),
+      stopServers: step('stop nginx'),
+    },
     sms: { drain: step('drain gateway'), stopGateway: step('stop gateway') },
     dns: { drain: step('drain name server') },
     failover: { withdraw: step('withdraw') },
     redundancy: {
       handOverRoles: (isChosen) =>
         step(isChosen({ id: 'manager', kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
+      holdsRole: () => false,
       stop: step('release'),
       passLead: step('pass lead'),
     },
@@ -66,6 +71,19 @@ describe(NodeShutdown.name, () => {
       'disconnect',
       'pass lead',
     ]);
+  });
+
+  it('keeps nginx for the visitors that panic mode sent back while the store moved', async () => {
+    const [calls, clock] = [[] as string[], new FakeClock()];
+    const parts = recordingParts(calls, { 'drain sites again': () => clock.sleep(20_000) });
+    parts.redundancy.holdsRole = (isChosen) =>
+      !calls.includes('hand over others') && isChosen({ id: 'main', kind: 'store' });
+    const result = new NodeShutdown(shutdownStages(parts), clock, silent).prepare();
+    await yieldToTasks();
+    expect(calls.slice(-3)).toEqual(['await stores', 'hand over all', 'drain sites again']);
+    clock.pass(20_000);
+    expect((await result).failures).toEqual([]);
+    expect(calls).toContain('stop nginx');
   });
 
   it('ends before systemd gives up', async () => {

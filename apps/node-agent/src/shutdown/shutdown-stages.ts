@@ -9,11 +9,11 @@ import type { Storage } from '../storage/compose-storage.js';
 import type { ShutdownStage } from './node-shutdown.js';
 
 export interface ShutdownParts {
-  readonly sites: Pick<SitesPart, 'drain' | 'stopServers'>;
+  readonly sites: Pick<SitesPart, 'drain' | 'drainAfterStoreMove' | 'stopServers'>;
   readonly sms: Pick<SmsPart, 'drain' | 'stopGateway'>;
   readonly dns: Pick<DnsPart, 'drain'>;
   readonly failover: Pick<FailoverWatch, 'withdraw'>;
-  readonly redundancy: Pick<Redundancy, 'handOverRoles' | 'stop' | 'passLead'>;
+  readonly redundancy: Pick<Redundancy, 'holdsRole' | 'handOverRoles' | 'stop' | 'passLead'>;
   readonly storage: Pick<Storage, 'disconnectReplica' | 'unmountOwnExport' | 'waitForFailovers'>;
   readonly reconciler: Pick<Reconciler, 'stop'>;
   readonly programUpdates: Pick<ProgramUpdates, 'stop'>;
@@ -27,7 +27,15 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
   const { sites, sms, dns, failover, redundancy, storage, reconciler, programUpdates } = parts;
   let stoppingSites: Promise<void> | undefined;
   const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
-  const handOverServices = (): Promise<void> => redundancy.handOverRoles(({ kind }) => kind !== 'manager');
+  let hasHeldStore = false;
+  const handOverServices = async (): Promise<void> => {
+    hasHeldStore = redundancy.holdsRole(({ kind }) => kind === 'store');
+    await redundancy.handOverRoles(({ kind }) => kind !== 'manager');
+    await storage.waitForFailovers();
+  };
+  const drainAgain = async (): Promise<void> => {
+    if (hasHeldStore) await sites.drainAfterStoreMove();
+  };
   return [
     {
       limitSeconds: 45,
@@ -42,14 +50,15 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
     // The reconciler still runs, because a director that also serves needs the virtual IPs on its loopback device next.
     { limitSeconds: 30, steps: [{ name: 'hand over the virtual IPs', run: () => failover.withdraw() }] },
     // Requests wait while a store or database moves, so that happens after this node's own visitors have left.
+    { limitSeconds: 70, steps: [{ name: 'hand over the writer roles', run: handOverServices }] },
+    // The start of a manager takes much CPU, which would prolong that wait if the same node gets all the roles.
     {
-      limitSeconds: 70,
+      limitSeconds: 45,
       steps: [
-        { name: 'hand over the writer roles', run: () => handOverServices().then(() => storage.waitForFailovers()) },
+        { name: 'hand over the manager', run: () => redundancy.handOverRoles(() => true) },
+        { name: 'drain the sites again', run: drainAgain },
       ],
     },
-    // The start of a manager takes much CPU, which would prolong that wait if the same node gets all the roles.
-    { limitSeconds: 45, steps: [{ name: 'hand over the manager', run: () => redundancy.handOverRoles(() => true) }] },
     // From here on, the reconciler would start again what the steps stop.
     { limitSeconds: 30, steps: [{ name: 'stop applying the configuration', run: () => reconciler.stop() }] },
     {

@@ -525,8 +525,16 @@ describe(SitesPart.name, () => {
     expect(processes.running.size).toBe(0);
   });
 
+  it('gives the other app servers time to recover from the move of a store', async () => {
+    await serve(one);
+    const beganMs = clock.monotonicMs();
+    await part.drainAfterStoreMove();
+    expect(clock.monotonicMs() - beganMs).toBe(20_000);
+  });
+
   it('does not delay the shutdown of a node that serves no sites', async () => {
     await part.drain();
+    await part.drainAfterStoreMove();
     await part.stopServers();
     expect([clock.monotonicMs(), host.sites.shared.size]).toEqual([0, 0]);
   });

@@ -69,6 +69,8 @@ const RETRY_MS = 10_000;
 const LONG_TROUBLE_MS = 15_000;
 /** How long open requests may continue when the node shuts down. */
 const LAST_REQUESTS_SECONDS = 30;
+/** The time that other app servers get to reconnect to a store that has moved, and to pass their health checks again. */
+const PEER_RECOVERY_MS = 12_000;
 const LACK_OF_NGINX = 'nginx is not installed: apt install nginx-light';
 
 /** Why each unavailable store cannot be used, by store name. */
@@ -177,6 +179,14 @@ export class SitesPart implements MachinePart {
     if (!(await servers.isRunning('nginx'))) return;
     await this.health.failPermanently('this node is shutting down');
     await waitUntilNoVisitors(() => servers.accessLogBytes(), clock);
+  }
+
+  /** While a store moves, every app server can fail its health check. Panic mode then sends visitors back here. */
+  async drainAfterStoreMove(): Promise<void> {
+    const { servers, clock } = this.options;
+    if (!(await servers.isRunning('nginx'))) return;
+    await clock.sleep(PEER_RECOVERY_MS);
+    await this.drain();
   }
 
   /** Lets the open requests end, and stops the servers. The next reconciliation would start them again. */
