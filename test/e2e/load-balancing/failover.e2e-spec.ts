@@ -102,6 +102,17 @@ describe('automatic failover', () => {
     await until('protection again', ({ groups }) => groups[0]?.isProtected === true);
   });
 
+  it('is degraded while both directors hold the address', async () => {
+    const readHealth = async () => (await admin.get('/health')).text;
+    pair.second.carriesSince = new Date().toISOString();
+    try {
+      await expect.poll(readHealth).toContain('director-2 holds the same virtual IPs');
+    } finally {
+      pair.second.carriesSince = null;
+    }
+    await expect.poll(readHealth).not.toContain('holds the same virtual IPs');
+  });
+
   it.each([
     [{}, 'mh', ['mh-fallback', 'mh-port']],
     [{ persistence: { timeoutSeconds: 300 } }, 'mh', ['mh-fallback']],

@@ -27,6 +27,7 @@ import { ObservationsService } from './observations.js';
 import type { DirectorView, MachineStatus, RealServerStatus, VirtualServiceStatus } from './observed-status.js';
 import { APPLY_PATIENCE_MS } from './patience.js';
 import { serviceIn } from './report-index.js';
+import { findRivalDirector } from './rival-director.js';
 import { serviceCondition, type ServiceCondition } from './service-condition.js';
 import { carriersSeen } from './seen-carriers.js';
 import { SinceTracker } from './watch/since-tracker.js';
@@ -82,20 +83,24 @@ export class CurrentObservations extends ObservationsService {
     const applied = new Map(machines.map(({ id }) => [id, this.store.getLatest(id)?.report.appliedRevision ?? 0]));
     const fleet = new Map((await this.observations.fleet(applied)).map((member) => [member.id, member]));
     const now = this.clock.now();
-    const directors = [...fleet.values()].filter(({ isDirector }) => isDirector);
+    const directors = [...fleet.values()]
+      .filter(({ isDirector }) => isDirector)
+      .map(({ id, name }) => ({ id, name, observation: this.store.getLatest(id) }));
     const reports = directors
-      .map(({ id }) => this.store.getLatest(id))
+      .map(({ observation }) => observation)
       .filter((seen) => isFresh(seen, now))
       .map(({ report }) => report);
     return new Map(
       machines.map((machine) => {
         const observation = this.store.getLatest(machine.id);
         const { revision = null, behindSince = null, leftOut = [] } = fleet.get(machine.id) ?? {};
+        const otherDirectors = directors.filter(({ id }) => id !== machine.id);
         const condition = machineCondition(
           machine,
           observation,
           { revision: revision ?? 0, behindSince, leftOut },
           now,
+          findRivalDirector(observation, otherDirectors, now),
         );
         const addresses = machine.addresses.map(({ address }) => address);
         const status: MachineStatus = {

@@ -26,6 +26,7 @@ export function machineCondition(
   observation: Observation | null,
   { revision, behindSince, leftOut = [] }: DesiredRevision,
   now: Date,
+  rivalDirector: string | null = null,
 ): Condition {
   if (machine.state === 'joining') return { state: 'unknown', reason: `${machine.name} is not a member yet.` };
   if (machine.state === 'quarantined') {
@@ -53,6 +54,10 @@ export function machineCondition(
   const trouble = report.failover?.trouble ?? null;
   if (trouble !== null)
     return { state: 'degraded', reason: `This director cannot take over virtual IPs right now: ${trouble}.` };
+  if (rivalDirector !== null) {
+    const reason = `${rivalDirector} holds the same virtual IPs, so connections can fail. Check that VRRP (IP protocol 112) passes between the directors.`;
+    return { state: 'degraded', reason };
+  }
   const failed = report.services.filter(({ state }) => state === 'failed').map(({ name }) => name);
   if (failed.length > 0) return { state: 'degraded', reason: `Failed: ${failed.join(', ')}.` };
   const unknown = leftOut.filter((name) => report.sections?.includes(name) !== true);

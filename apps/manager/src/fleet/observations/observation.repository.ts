@@ -40,7 +40,7 @@ export class ObservationRepository {
   async fleet(applied: ReadonlyMap<string, number>): Promise<FleetMember[]> {
     return preparedRows(
       this.transactor.reader,
-      `SELECT m.id, 'director' = ANY (m.roles) AS "isDirector", s.revision, s.since AS "behindSince",
+      `SELECT m.id, m.name, 'director' = ANY (m.roles) AS "isDirector", s.revision, s.since AS "behindSince",
          coalesce((SELECT left_out FROM machine_state WHERE machine_id = m.id AND revision = s.revision), '{}') AS "leftOut"
        FROM machine m LEFT JOIN unnest($1::text[], $2::int[]) AS a (id, revision) ON a.id = m.id
        LEFT JOIN LATERAL (
@@ -160,6 +160,7 @@ export interface NamedMachine {
 
 export interface FleetMember {
   readonly id: string;
+  readonly name: string;
   readonly isDirector: boolean;
   /** The revision of the node's newest configuration document. Null before the first one. */
   readonly revision: number | null;

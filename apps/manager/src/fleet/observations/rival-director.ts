@@ -1,0 +1,37 @@
+import { isFresh, type Observation } from './freshness.js';
+
+/** During a failover, two directors can hold an address for a moment. */
+const OVERLAP_MS = 5000;
+
+interface Director {
+  readonly name: string;
+  readonly observation: Observation | null;
+}
+
+/** The period in which a director is known to have held a group of virtual IPs, by the manager's clock. */
+interface Claim {
+  readonly routerId: number;
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+function listClaims(observation: Observation | null, now: Date): Claim[] {
+  if (!isFresh(observation, now)) return [];
+  const { at, failover } = observation.report;
+  const untilMs = observation.observedAt.getTime();
+  return (failover?.groups ?? [])
+    .filter(({ isCarried }) => isCarried)
+    .map(({ routerId, since }) => ({ routerId, fromMs: untilMs - (Date.parse(at) - Date.parse(since)), untilMs }));
+}
+
+const overlaps = (one: Claim, other: Claim): boolean =>
+  one.routerId === other.routerId &&
+  Math.min(one.untilMs, other.untilMs) - Math.max(one.fromMs, other.fromMs) >= OVERLAP_MS;
+
+/** Returns the name of another director that keeps holding the same virtual IPs (split brain), or null. */
+export function findRivalDirector(own: Observation | null, others: readonly Director[], now: Date): string | null {
+  const ownClaims = listClaims(own, now);
+  const isRival = ({ observation }: Director): boolean =>
+    ownClaims.some((claim) => listClaims(observation, now).some((other) => overlaps(claim, other)));
+  return others.find(isRival)?.name ?? null;
+}
