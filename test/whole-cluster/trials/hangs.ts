@@ -3,7 +3,7 @@ import type { Machine } from '../../install/support/machine.js';
 import { eventually, expect } from '../../scenarios/support/scenario.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { VRRP_ADVERT_MS } from '../cluster/layout.js';
-import type { Experiment, Trial } from './experiment.js';
+import type { Experiment, Impact, Trial } from './experiment.js';
 
 const printMainPid = (name: string): string => `systemctl show --value --property MainPID 'directorate-${name}-*'`;
 /** Each command prints one process of a program. Its parent and its children keep running while it is frozen. */
@@ -16,6 +16,8 @@ const PID_COMMANDS = {
 };
 /** Long enough for the other director to take the virtual IP, and too short for a writer role to move. */
 const SNAPSHOT_MS = 6 * VRRP_ADVERT_MS;
+/** Requests can fail until the director with the frozen keepalived has given the virtual IP up. */
+const TWO_DIRECTORS_MS = 20_000;
 
 type Target = readonly [program: keyof typeof PID_COMMANDS, machine: Machine];
 
@@ -31,9 +33,9 @@ async function freezeUntilKilled([program, machine]: Target): Promise<void> {
   await eventually(`${program} to end`, RECOVERY_MS, () => machine.run(`test ! -e /proc/${pid} && echo ended`), 2000);
 }
 
-async function freeze(experiment: Experiment, ...targets: readonly Target[]): Promise<void> {
+async function freeze(experiment: Experiment, ...targets: readonly Target[]): Promise<Impact> {
   const names = targets.map(([program, { name }]) => `${program} on ${name}`).join(', ');
-  await experiment.observe(`Frozen for good: ${names}`, () => Promise.all(targets.map(freezeUntilKilled)));
+  return experiment.observe(`Frozen for good: ${names}`, () => Promise.all(targets.map(freezeUntilKilled)));
 }
 
 export const hangs: Trial = {
@@ -43,7 +45,12 @@ export const hangs: Trial = {
     const { cluster } = experiment;
     const director = await findActiveDirector(cluster);
     await experiment.observe(`${director.name} is paused for a snapshot`, () => director.pauseFor(SNAPSHOT_MS));
-    await freeze(experiment, ['keepalived', await findActiveDirector(cluster)]);
+    const untilMs = Date.now() + TWO_DIRECTORS_MS;
+    const { page } = await freeze(experiment, ['keepalived', await findActiveDirector(cluster)]);
+    expect(
+      page.failures.every(({ fromMs }) => fromMs < untilMs),
+      'Pages kept failing after keepalived was frozen.',
+    );
     await freeze(experiment, ['MariaDB', await cluster.findHolder('database-main')]);
     const standby = cluster.otherServer(await cluster.findHolder('database-main'));
     await freeze(experiment, ['MariaDB', standby], ['etcd', standby], ['the SMS gateway', standby]);

@@ -1,7 +1,7 @@
 import { chmod, mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { tmpdir, uptime } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
 import { FakeHost } from '#libs/host-testing';
 import type { OwnAddress } from '../machine/machine-facts.js';
@@ -157,6 +157,24 @@ describe(FailoverPart.name, () => {
     } finally {
       now.mockRestore();
     }
+  });
+
+  it('kills a silent keepalived early once another director has taken its address', async () => {
+    const KILL = 'kill keepalived because it has stopped responding';
+    await carry();
+    addresses.push(own('10.0.0.100'));
+    host.network.addresses = [...addresses];
+    const now = vi.spyOn(systemClock, 'now').mockImplementation(() => new Date(Date.now() + 10_000));
+    onTestFinished(() => now.mockRestore());
+    const stepsAfterSilence = async (seconds: number) => {
+      await writeFile(join(base, 'signs/keepalived'), `${Math.floor(uptime()) - seconds}\n`);
+      return (await carry()).steps;
+    };
+    expect(await stepsAfterSilence(10), 'on a node that is only busy').not.toContain(KILL);
+    host.network.neighbours.set('10.0.0.100', '02:00:00:00:00:03');
+    expect(await stepsAfterSilence(0), 'in a network partition').not.toContain(KILL);
+    expect(await stepsAfterSilence(10)).toContain(KILL);
+    await expect.poll(() => carry().then(() => host.network.addresses)).toEqual([own('10.0.0.2')]);
   });
 
   it('stops keepalived and cleans up when the directors no longer share virtual IPs', async () => {

@@ -54,6 +54,8 @@ const [PID, VRRP_PID] = ['keepalived.pid', 'vrrp.pid'];
  */
 const TRIAL_MS = 30_000;
 const STOP_SECONDS = 5;
+/** How long keepalived may send no heartbeat. It sends one every two seconds. */
+const FROZEN_SECONDS = { afterFailover: 8, otherwise: 2 * SILENT_SECONDS };
 const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
 
 /**
@@ -148,7 +150,7 @@ export class FailoverPart implements MachinePart {
     await signs.prepare();
     await signs.live();
     const macFailures = await this.configure(section, steps);
-    await this.endFrozen(steps);
+    await this.endFrozen(section, steps);
     await this.stopOnRecreatedDevice(section, steps);
     await this.stopIfRestartWanted(section);
     const isRunning = await this.isRunning();
@@ -251,27 +253,39 @@ export class FailoverPart implements MachinePart {
     return (address) => placement(canonicalAddress(address));
   }
 
-  /** Ends a frozen keepalived, because it would keep the addresses after another director has taken them over. */
-  private async endFrozen(steps: string[]): Promise<void> {
+  /**
+   * Ends a frozen keepalived, because it would keep the addresses after another director has taken them over. Two
+   * directors that also serve would then pass packets back and forth.
+   */
+  private async endFrozen(section: FailoverSection, steps: string[]): Promise<void> {
     const process = this.records.process(NAME);
     const age = await this.options.signs.keepalivedAge();
-    if (process === null || age === null || age < SILENT_SECONDS * 2) return;
     const status = this.supervisor.status().find(({ name }) => name === NAME);
-    const runsMs = this.options.clock.now().getTime() - Date.parse(status?.since ?? '');
-    if (!(runsMs > SILENT_SECONDS * 2000)) return;
+    if (process === null || age === null || status === undefined) return;
+    const silentSeconds = Math.min(age, (this.options.clock.now().getTime() - Date.parse(status.since)) / 1000);
+    if (silentSeconds < FROZEN_SECONDS.afterFailover) return;
+    if (silentSeconds < FROZEN_SECONDS.otherwise && (await this.findTaken(section)).length === 0) return;
     steps.push('kill keepalived because it has stopped responding');
     await this.options.processes.signal(process, 'SIGKILL');
   }
 
+  /** Returns the addresses that both this director and another hold. */
+  private async findTaken(section: FailoverSection): Promise<OwnAddress[]> {
+    const carried = this.carried(section);
+    const answers = await Promise.all(
+      carried.map((one) => this.options.network.probeNeighbour(one.address, this.portOf(one))),
+    );
+    return carried.filter((_, index) => answers[index] !== null);
+  }
+
   /** Removes addresses that were left here without a running keepalived and that another director also holds. */
   private async dropTaken(section: FailoverSection, steps: string[]): Promise<void> {
-    const { network } = this.options;
+    const taken = await this.findTaken(section);
     await Promise.all(
-      this.carried(section).map(async ({ device, address, prefixLength }) => {
-        if ((await network.probeNeighbour(address, this.portOf({ device, address }))) === null) return;
+      taken.map(async ({ device, address, prefixLength }) => {
         const step = { kind: 'remove-address', address: { device, address, prefixLength } } as const;
         steps.push(`ip addr del ${address}/${prefixLength} dev ${device}`);
-        await network.apply({ ...step, reason: 'another director holds the address' });
+        await this.options.network.apply({ ...step, reason: 'another director holds the address' });
       }),
     );
   }
