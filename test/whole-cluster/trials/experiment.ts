@@ -13,6 +13,9 @@ import type { Clients } from '../clients/clients.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import type { Options } from '../options.js';
 
+/** Lets the cluster notice an event, so that its health is not read from before it. */
+export const NOTICE_MS = 12_000;
+
 export interface Trial {
   readonly name: string;
   readonly about: string;

@@ -4,7 +4,7 @@ import type { Trial } from './experiment.js';
 import { fillDiskDuring } from './faults.js';
 
 /** Programs can still write into the blocks that they already have, so the clients notice nothing at first. */
-const NOTICE_MS = 3 * OUTAGE_TOLERANCE_SECONDS * 1000;
+const UNNOTICED_MS = 3 * OUTAGE_TOLERANCE_SECONDS * 1000;
 
 export const fullDisk: Trial = {
   name: 'full-disk',
@@ -13,7 +13,7 @@ export const fullDisk: Trial = {
     const manager = await experiment.cluster.findHolder('manager');
     await experiment.observe(`The disk of ${manager.name} is full`, () =>
       fillDiskDuring(manager, async () => {
-        await sleep(NOTICE_MS);
+        await sleep(UNNOTICED_MS);
         await experiment.untilServed();
       }),
     );

@@ -1,9 +1,9 @@
 /** Unlike random faults, these hit a chosen node, and last until the cluster has dealt with them. */
 import type { Machine } from '../../install/support/machine.js';
-import { eventually, expect } from '../../scenarios/support/scenario.js';
+import { eventually, expect, sleep } from '../../scenarios/support/scenario.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { VRRP_ADVERT_MS } from '../cluster/layout.js';
-import type { Experiment, Impact, Trial } from './experiment.js';
+import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experiment.js';
 
 const printMainPid = (name: string): string => `systemctl show --value --property MainPID 'directorate-${name}-*'`;
 /** Each command prints one process of a program. Its parent and its children keep running while it is frozen. */
@@ -31,6 +31,7 @@ async function freezeUntilKilled([program, machine]: Target): Promise<void> {
   expect(pid > 1, `${program} does not run on ${machine.name}.`);
   await machine.run(`kill -STOP ${pid}`);
   await eventually(`${program} to end`, RECOVERY_MS, () => machine.run(`test ! -e /proc/${pid} && echo ended`), 2000);
+  await sleep(NOTICE_MS);
 }
 
 async function freeze(experiment: Experiment, ...targets: readonly Target[]): Promise<Impact> {

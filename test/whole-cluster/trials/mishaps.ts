@@ -3,11 +3,9 @@ import type { Machine } from '../../install/support/machine.js';
 import { eventually, sleep } from '../../scenarios/support/scenario.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import { ROLE_ADDRESSES, VIRTUAL_IP } from '../cluster/layout.js';
-import type { Trial } from './experiment.js';
+import { NOTICE_MS, type Trial } from './experiment.js';
 
 const STORE = keptAt('main');
-/** Lets the cluster notice, so that its health is not read from before the mishap. */
-const NOTICE_MS = 12_000;
 const ADDRESSES = [VIRTUAL_IP, ...Object.values(ROLE_ADDRESSES)];
 
 /** Titles and commands. */
