@@ -4,6 +4,7 @@ import { networkChanges } from './network-changes.js';
 import { privateNetwork } from './private-network.js';
 import { TwoNetworks } from './two-networks.js';
 import { virtualMac } from './virtual-mac.js';
+import { vlan } from './vlan.js';
 
 const NETWORK = ['libs/net', 'apps/node-agent/src/network'];
 
@@ -16,6 +17,7 @@ export const twoNetworks: Suite<TwoNetworks> = {
     { ...privateNetwork, covers: [...NETWORK, 'apps/manager/src/fleet/cluster'] },
     { ...virtualMac, covers: [...NETWORK, ...DIRECTOR_FAILOVER] },
     { ...networkChanges, covers: [...NETWORK, 'apps/manager/src/membership/network'] },
+    { ...vlan, covers: [...NETWORK, ...DIRECTOR_FAILOVER] },
   ],
   up: (place) => TwoNetworks.up(place),
   traces: (networks) => networks.traces(),
