@@ -86,6 +86,14 @@ describe(NodeShutdown.name, () => {
     expect(calls).toContain('stop nginx');
   });
 
+  it('does not drain again if no node took the store', async () => {
+    const calls: string[] = [];
+    const parts = recordingParts(calls);
+    parts.redundancy.holdsRole = () => true;
+    await new NodeShutdown(shutdownStages(parts), new FakeClock(), silent).prepare();
+    expect(calls).not.toContain('drain sites again');
+  });
+
   it('ends before systemd gives up', async () => {
     const timeoutSeconds = Number(/^TimeoutStopSec=(\d+)$/m.exec(await readFile(UNIT_FILE, 'utf8'))?.[1]);
     const limits = shutdownStages(recordingParts([])).map(({ limitSeconds }) => limitSeconds);

@@ -27,14 +27,15 @@ export function shutdownStages(parts: ShutdownParts): ShutdownStage[] {
   const { sites, sms, dns, failover, redundancy, storage, reconciler, programUpdates } = parts;
   let stoppingSites: Promise<void> | undefined;
   const stopSites = (): Promise<void> => (stoppingSites ??= sites.stopServers());
+  const holdsStore = (): boolean => redundancy.holdsRole(({ kind }) => kind === 'store');
   let hasHeldStore = false;
   const handOverServices = async (): Promise<void> => {
-    hasHeldStore = redundancy.holdsRole(({ kind }) => kind === 'store');
+    hasHeldStore = holdsStore();
     await redundancy.handOverRoles(({ kind }) => kind !== 'manager');
     await storage.waitForFailovers();
   };
   const drainAgain = async (): Promise<void> => {
-    if (hasHeldStore) await sites.drainAfterStoreMove();
+    if (hasHeldStore && !holdsStore()) await sites.drainAfterStoreMove();
   };
   return [
     {
