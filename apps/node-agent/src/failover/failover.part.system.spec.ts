@@ -164,15 +164,20 @@ describe(FailoverPart.name, () => {
     await carry();
     addresses.push(own('10.0.0.100'));
     host.network.addresses = [...addresses];
-    const now = vi.spyOn(systemClock, 'now').mockImplementation(() => new Date(Date.now() + 10_000));
-    onTestFinished(() => now.mockRestore());
+    let passedMs = 10_000;
+    vi.spyOn(systemClock, 'now').mockImplementation(() => new Date(Date.now() + passedMs));
+    vi.spyOn(systemClock, 'monotonicMs').mockImplementation(() => performance.now() + passedMs);
+    onTestFinished(() => void vi.restoreAllMocks());
     const stepsAfterSilence = async (seconds: number) => {
       await writeFile(join(base, 'signs/keepalived'), `${Math.floor(uptime()) - seconds}\n`);
+      passedMs += 3000;
       return (await carry()).steps;
     };
+    await stepsAfterSilence(10);
     expect(await stepsAfterSilence(10), 'on a node that is only busy').not.toContain(KILL);
     host.network.neighbours.set('10.0.0.100', '02:00:00:00:00:03');
-    expect(await stepsAfterSilence(0), 'in a network partition').not.toContain(KILL);
+    expect(await stepsAfterSilence(-60), 'in a network partition').not.toContain(KILL);
+    expect(await stepsAfterSilence(10), 'just after a pause of the whole machine').not.toContain(KILL);
     expect(await stepsAfterSilence(10)).toContain(KILL);
     await expect.poll(() => carry().then(() => host.network.addresses)).toEqual([own('10.0.0.2')]);
   });

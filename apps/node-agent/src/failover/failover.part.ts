@@ -55,7 +55,9 @@ const [PID, VRRP_PID] = ['keepalived.pid', 'vrrp.pid'];
 const TRIAL_MS = 30_000;
 const STOP_SECONDS = 5;
 /** How long keepalived may send no heartbeat. It sends one every two seconds. */
-const FROZEN_SECONDS = { afterFailover: 8, otherwise: 2 * SILENT_SECONDS };
+const FROZEN_SECONDS = { afterFailover: 5, otherwise: 2 * SILENT_SECONDS };
+/** After a pause of the whole machine, a healthy keepalived needs this long to send its next heartbeat. */
+const WAKE_UP_MS = 3000;
 const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
 
 /**
@@ -76,6 +78,8 @@ export class FailoverPart implements MachinePart {
   private loadedText: string | null = null;
   private section: FailoverSection | undefined;
   private isRestartWanted = false;
+  /** When the agent first saw that keepalived's heartbeat is late. */
+  private lateSinceMs: number | null = null;
 
   constructor(private readonly options: FailoverPartOptions) {
     const { folder, bootId, processes, clock, random, onChange } = options;
@@ -263,7 +267,9 @@ export class FailoverPart implements MachinePart {
     const status = this.supervisor.status().find(({ name }) => name === NAME);
     if (process === null || age === null || status === undefined) return;
     const silentSeconds = Math.min(age, (this.options.clock.now().getTime() - Date.parse(status.since)) / 1000);
-    if (silentSeconds < FROZEN_SECONDS.afterFailover) return;
+    const nowMs = this.options.clock.monotonicMs();
+    this.lateSinceMs = silentSeconds < FROZEN_SECONDS.afterFailover ? null : (this.lateSinceMs ?? nowMs);
+    if (this.lateSinceMs === null || nowMs - this.lateSinceMs < WAKE_UP_MS) return;
     if (silentSeconds < FROZEN_SECONDS.otherwise && (await this.findTaken(section)).length === 0) return;
     steps.push('kill keepalived because it has stopped responding');
     await this.options.processes.signal(process, 'SIGKILL');

@@ -1,4 +1,5 @@
 import { isFresh, type Observation } from './freshness.js';
+import { listHeldAddresses } from './seen-carriers.js';
 
 /** During a failover, two directors can hold an address for a moment. */
 const OVERLAP_MS = 5000;
@@ -28,10 +29,18 @@ const overlaps = (one: Claim, other: Claim): boolean =>
   one.routerId === other.routerId &&
   Math.min(one.untilMs, other.untilMs) - Math.max(one.fromMs, other.fromMs) >= OVERLAP_MS;
 
+/** While a change is being applied, two directors can use one router id for different groups. */
+function shareAddress(one: Observation | null, other: Observation | null): boolean {
+  if (one === null || other === null) return false;
+  const held = new Set(listHeldAddresses(one));
+  return listHeldAddresses(other).some((address) => held.has(address));
+}
+
 /** Returns the name of another director that keeps holding the same virtual IPs (split brain), or null. */
 export function findRivalDirector(own: Observation | null, others: readonly Director[], now: Date): string | null {
   const ownClaims = listClaims(own, now);
   const isRival = ({ observation }: Director): boolean =>
-    ownClaims.some((claim) => listClaims(observation, now).some((other) => overlaps(claim, other)));
+    ownClaims.some((claim) => listClaims(observation, now).some((other) => overlaps(claim, other))) &&
+    shareAddress(own, observation);
   return others.find(isRival)?.name ?? null;
 }

@@ -1,6 +1,12 @@
 import { isTunnelDevice } from '#libs/net';
 import { isFresh, type Observation } from './freshness.js';
 
+/** Leaves out the virtual IPs that the node has only as a real server. */
+export const listHeldAddresses = ({ report }: Observation): string[] =>
+  report.addresses
+    .filter(({ managed, device }) => managed && device !== 'lo' && !isTunnelDevice(device))
+    .map(({ address }) => address);
+
 /**
  * Maps each shared virtual IP to the director that holds it. Two directors may both claim an address: briefly during a
  * failover, or for longer if one director receives no VRRP advertisements. The most recent claim wins. A director that
@@ -14,9 +20,7 @@ export function carriersSeen(
     const failover = isFresh(observation, now) ? observation.report.failover : undefined;
     const taken = (failover?.groups ?? []).filter(({ isCarried }) => isCarried).map(({ since }) => since);
     if (observation === null || failover === undefined || taken.length === 0) return [];
-    const addresses = observation.report.addresses
-      .filter(({ managed, device }) => managed && device !== 'lo' && !isTunnelDevice(device))
-      .map(({ address }) => address);
+    const addresses = listHeldAddresses(observation);
     return [{ id, addresses, isWell: failover.trouble === null, since: taken.sort().at(-1) ?? '' }];
   });
   claims.sort((one, other) => Number(one.isWell) - Number(other.isWell) || one.since.localeCompare(other.since));
