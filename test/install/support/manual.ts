@@ -17,6 +17,7 @@ const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] =
   { command: 'directorate nodes readmit NAME', why: 'for a node in quarantine: test/e2e' },
   { command: 'directorate-manager backup --scheduled --new-place', why: 'for a replaced disk: test/e2e/setup' },
   { command: 'directorate nodes network', why: 'needs a kernel with bonding: the lab scenario network-changes' },
+  { command: 'systemctl kill --signal KILL UNIT', why: 'for a hung program: the fault kill of npm run chaos' },
   { command: 'systemctl edit', why: 'opens an editor' },
 ];
 
