@@ -21,6 +21,7 @@ import { formatJoinKey } from '#libs/join-key';
 import { createKeyAndCsr, createSelfSigned } from '#libs/pki';
 import { TrafficCollector } from '../../../apps/manager/src/hosting/logs/traffic-collector.js';
 import { EndpointCalls } from '../../../apps/manager/src/membership/following/endpoint-calls.js';
+import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { reportOf } from '../harness/reports.js';
@@ -28,7 +29,6 @@ import type { Stores } from '../harness/stores.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 
 const GIB = 1024 ** 3;
-const AGENT_VERSION = '0.3.0';
 
 /** Starts a manager that does not call the played hosts at their made-up addresses. */
 export async function startManager(stores: Stores): Promise<TestManager> {
