@@ -10,3 +10,4 @@ export { FakeModules } from './fake/fake-modules.js';
 export { FakeIpvs } from './fake/fake-ipvs.js';
 export { FakeSystem } from './fake/fake-system.js';
 export { suspend } from './suspend.js';
+export { swapWhenOpened } from './link-swap.js';

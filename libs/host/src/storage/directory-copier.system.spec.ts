@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import {
   appendFile,
@@ -7,9 +8,12 @@ import {
   link,
   mkdir,
   mkdtemp,
+  readdir,
   readFile,
+  readlink,
   rm,
   stat,
+  symlink,
   truncate,
   utimes,
   writeFile,
@@ -17,7 +21,8 @@ import {
 import { createServer, connect, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { swapWhenOpened } from '#libs/host-testing';
 import { SpawnRunner } from '../command/spawn-runner.js';
 import { DirectoryCopier } from './directory-copier.js';
 import type { CopyRound } from './storage-ports.js';
@@ -130,6 +135,54 @@ describe.skipIf(!canCopy)(DirectoryCopier.name, () => {
     await round('checksums', to);
     expect(await textOf('html/page')).toBe('new TEXT');
   }, 60_000);
+
+  describe.each(['on this node', 'on another node'])('with a site that swaps in links, and a target %s', (place) => {
+    const uid = 30_077;
+    let way: CopyRound['to'];
+    let other: string;
+
+    beforeEach(async () => {
+      other = join(root, 'other');
+      await chmod(root, 0o755);
+      await mkdir(other, { mode: 0o700 });
+      await writeFile(join(other, 'config'), 'the secret of other');
+      await mkdir(join(from, 'html/d'));
+      for (const name of ['a', 'config']) await writeFile(join(from, 'html/d', name), 'own');
+      await symlink('page', join(from, 'html/start'));
+      execFileSync('chown', ['-R', '-h', `${uid}:${uid}`, from]);
+      way = to;
+      if (place === 'on this node') return;
+      const server = createServer((socket) => void copier.receive(to, socket)).listen(0, '127.0.0.1');
+      onTestFinished(() => void server.close());
+      await once(server, 'listening');
+      way = () => Promise.resolve(connect((server.address() as AddressInfo).port, '127.0.0.1'));
+    });
+
+    const copyDuringSwap = async (home: string): Promise<void> => {
+      const swap = { uid, trigger: join(from, 'html/d/a'), directory: join(home, 'html/d'), target: other };
+      const { swapped } = await swapWhenOpened(swap);
+      // A round may fail because of the swap. The caller then starts the next one.
+      await round('times', way).catch(() => undefined);
+      await swapped;
+    };
+
+    it('reads nothing through them, and copies them as links in the next round', async () => {
+      await copyDuringSwap(from);
+      expect(await textOf('html/d/config').catch(() => 'missing')).not.toContain('secret');
+      expect(await round('times', way)).toMatchObject({ isWhole: true });
+      expect([await readlink(join(to, 'html/d')), await readlink(join(to, 'html/start'))]).toEqual([other, 'page']);
+      expect(await textOf('html/d.old/config')).toBe('own');
+    }, 120_000);
+
+    it('writes nothing through them, and replaces them in the next round', async () => {
+      await round('times', way);
+      for (const name of ['a', 'planted']) await writeFile(join(from, 'html/d', name), 'changed');
+      await copyDuringSwap(to);
+      expect(await readdir(other)).toEqual(['config']);
+      expect(await round('times', way)).toMatchObject({ isWhole: true });
+      expect([await textOf('html/d/planted'), await readdir(other)]).toEqual(['changed', ['config']]);
+    }, 120_000);
+  });
 
   it('stops at once when it is aborted, and explains why a copy failed', async () => {
     await expect(round('times', to, AbortSignal.abort(new Error('cancelled')))).rejects.toThrow('cancelled');

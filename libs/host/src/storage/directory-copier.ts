@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
@@ -14,6 +15,7 @@ import { wrapCommand, type RunAs } from '../processes/run-as.js';
 import { freshViewOf } from './fresh-view.js';
 import { missingPackagesOf } from './installed.js';
 import { makeExternalDirectory } from './external-directory.js';
+import { guardAgainstLinks } from './link-guard.js';
 import { AS_ROOT, type Ending, runRsync, serveRsync } from './rsync-process.js';
 import type { CopiedRound, CopyPort, CopyRound } from './storage-ports.js';
 
@@ -42,8 +44,8 @@ export class DirectoryCopier implements CopyPort {
 
   async copy(round: CopyRound): Promise<CopiedRound> {
     const { from, to, compare, asUser } = round;
-    const runAs =
-      asUser === undefined ? AS_ROOT : await userOf(asUser, [from, ...(typeof to === 'string' ? [to] : [])]);
+    const folders = [from, ...(typeof to === 'string' ? [to] : [])];
+    const runAs = asUser === undefined ? await rootIn(folders) : await userOf(asUser, folders);
     const list = typeof compare === 'string' ? '' : await this.changedSince(from, compare.changedSince, runAs);
     if (typeof compare !== 'string' && list === '') return { copiedBytes: 0, isWhole: true };
     const argumentsOf = asUser === undefined ? roundArguments : userRoundArguments;
@@ -86,7 +88,7 @@ export class DirectoryCopier implements CopyPort {
   }
 
   async receive(folder: string, connection: Duplex): Promise<void> {
-    await serveRsync(receiverSettings(folder), connection);
+    await serveRsync(receiverSettings(folder), connection, await rootIn([folder]));
     await this.sync(folder);
     connection.end();
   }
@@ -126,6 +128,11 @@ export class DirectoryCopier implements CopyPort {
       timeoutMs: SYNC_MS,
     });
   }
+}
+
+/** The site can change both the source and the target while root copies. */
+async function rootIn(folders: readonly string[]): Promise<RunAs> {
+  return { ...AS_ROOT, prefix: await guardAgainstLinks(folders.map((folder) => dirname(folder))) };
 }
 
 /** Runs the copy as the site's user, because external NFS servers usually squash root. */

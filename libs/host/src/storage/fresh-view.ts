@@ -21,5 +21,7 @@ export async function freshViewOf(folders: readonly string[]): Promise<string[]>
     const mount = mountAt(mounts, store);
     return mount === undefined ? [] : (freshMount(mount) ?? []);
   });
-  return fresh.length === 0 ? [] : ['unshare', '--mount', '--', '/bin/sh', '-c', MOUNT_AND_GO, 'sh', ...fresh, '--'];
+  if (fresh.length === 0) return [];
+  // In a private namespace, the command would keep a store mounted after this node has given it up.
+  return ['unshare', '--mount', '--propagation', 'slave', '--', '/bin/sh', '-c', MOUNT_AND_GO, 'sh', ...fresh, '--'];
 }

@@ -28,9 +28,11 @@ import {
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 import type { ModulePort } from '../network/network-port.js';
+import { wrapCommand } from '../processes/run-as.js';
 import { projectsOf } from './directory-project.js';
 import { sizeImage } from './image-file.js';
 import { missingPackagesOf } from './installed.js';
+import { guardAgainstLinks } from './link-guard.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
 import { closeSilentConnections } from './silent-connections.js';
@@ -232,13 +234,27 @@ export class LinuxStoreServer implements StoreServerPort {
    */
   private async markDirectory(path: string, uid: number): Promise<void> {
     await this.run('chown', ['-h', String(uid), path]);
-    // Select only files and directories, because chattr(1) fails on links, pipes and sockets. -execdir keeps the site
-    // from redirecting chattr by swapping a directory for a link.
+    // Select only files and directories, because chattr(1) fails on links, pipes and sockets.
     const mark = (...flags: string[]): string[] => ['-execdir', 'chattr', ...flags, '-p', String(uid), '{}', '+'];
     const below = [path, '-mindepth', '1', '-xdev', '-ignore_readdir_race'];
-    await this.run('find', [...below, '-type', 'd', ...mark('+P'), '-o', '-type', 'f', ...mark()], MAKING_MS);
+    await this.runGuarded(dirname(path), 'find', [
+      ...below,
+      '-type',
+      'd',
+      ...mark('+P'),
+      '-o',
+      '-type',
+      'f',
+      ...mark(),
+    ]);
     // Mark the top directory last, because the next check takes that mark to mean that the work is done.
     await this.run('chattr', ['+P', '-p', String(uid), path]);
+  }
+
+  /** Runs a program that walks the files of sites. */
+  private async runGuarded(store: string, program: string, args: readonly string[]): Promise<string> {
+    const command = wrapCommand({ program, args }, { prefix: await guardAgainstLinks([store]), deathSignal: 'KILL' });
+    return this.run(command.program, command.args, MAKING_MS);
   }
 
   private async run(program: string, args: readonly string[], timeoutMs = TIMEOUT_MS, stdin = ''): Promise<string> {

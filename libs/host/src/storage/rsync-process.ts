@@ -76,13 +76,13 @@ export async function runRsync(run: RsyncRun): Promise<Ending> {
 }
 
 /** Runs an rsync daemon with this rsyncd.conf(5) for one connection, which it leaves open. */
-export async function serveRsync(settings: string, connection: Duplex): Promise<void> {
+export async function serveRsync(settings: string, connection: Duplex, runAs = AS_ROOT): Promise<void> {
   const place = await mkdtemp(join(tmpdir(), 'directorate-copy-'));
   try {
     const file = join(place, 'rsyncd.conf');
     await writeFile(file, settings, { mode: 0o600 });
     if (connection.destroyed) return;
-    const line = wrapCommand({ program: 'rsync', args: [`--config=${file}`, '--server', '--daemon', '.'] }, AS_ROOT);
+    const line = wrapCommand({ program: 'rsync', args: [`--config=${file}`, '--server', '--daemon', '.'] }, runAs);
     const child = spawn(line.program, line.args, {
       cwd: '/',
       env: { PATH: FIXED_PATH, LC_ALL: 'C' },

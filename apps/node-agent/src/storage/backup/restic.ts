@@ -6,7 +6,7 @@ import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { StoreBackupConfig } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
-import { pipeProgram, wrapCommand, type PipedProgram } from '#libs/host';
+import { guardAgainstLinks, pipeProgram, wrapCommand, type PipedProgram } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import { canUnlockAfter, explainResticError, renderExclusions } from './restic-text.js';
 import type { Snapshot } from './snapshots.js';
@@ -43,6 +43,8 @@ const snapshots = z
 const repositoryConfig = z.object({ id: z.string() });
 
 export interface NewSnapshot extends Pick<Snapshot, 'path' | 'without' | 'backupName' | 'databaseIds'> {
+  /** Where the store is mounted, if `path` has files of sites. restic cannot follow a link there. */
+  readonly storeRoot?: string;
   /** Absolute paths of files to leave out. */
   readonly skipped: readonly Buffer[];
   /** Files that have not changed since this snapshot are not read again. */
@@ -113,6 +115,7 @@ export class Restic {
       const parsed = line.includes('"summary"') ? summary.safeParse(JSON.parse(line)) : undefined;
       if (parsed?.success === true) result = parsed.data;
     };
+    const guard = snapshot.storeRoot === undefined ? [] : await guardAgainstLinks([snapshot.storeRoot]);
     const exclusions = `${this.folder}/exclusions-${randomUUID()}`;
     const tags = renderTags(snapshot);
     const args = ['backup', path, '--tag', tags.join(), '--host', store, '--json', '--quiet', '--one-file-system'];
@@ -121,7 +124,7 @@ export class Restic {
     try {
       const excluded = [...without.map((name) => Buffer.from(`${path}/${name}`)), ...skipped];
       await writeFile(exclusions, renderExclusions(excluded));
-      await this.run(store, args, limitMs, onLine);
+      await this.run(store, args, limitMs, onLine, guard);
     } catch (error) {
       if (!SOME_UNREAD.test(messageOf(error))) throw error;
       isWhole = false;
@@ -169,13 +172,14 @@ export class Restic {
     args: readonly string[],
     limitMs: number,
     onLine?: (line: string) => void,
+    guard: readonly string[] = [],
   ): Promise<void> {
     const output = async (from: Readable): Promise<void> => {
       for await (const line of createInterface({ input: from })) onLine?.(line);
     };
     const attempt = (words: readonly string[]): Promise<void> =>
       withTimeLimit(this.clock, limitMs, `restic ${words[0]} on ${this.place}`, (signal) =>
-        this.pipe(store, words, { output, signal }),
+        this.pipe(store, words, { output, signal }, guard),
       );
     try {
       await attempt(args).catch(async (error: unknown) => {
@@ -196,12 +200,13 @@ export class Restic {
     store: string,
     args: readonly string[],
     io: Pick<PipedProgram, 'output' | 'signal'>,
+    guard: readonly string[] = [],
   ): Promise<void> {
     await mkdir(this.folder, { recursive: true, mode: 0o700 });
     const command = wrapCommand(
       { program: 'restic', args: [...this.repository(store), ...args] },
       // Run restic at a low priority, so that it does not slow down the sites.
-      { prefix: ['/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
+      { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
     );
     const environment = {
       RESTIC_PASSWORD_FILE: this.access.passwordFile,

@@ -49,6 +49,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   try {
     const shared = await restic.save(store.name, {
       path: root,
+      storeRoot: root,
       backupName,
       without: separate.map(({ name }) => name),
       skipped: [],
@@ -114,6 +115,7 @@ const saveDirectory = (
 ): Promise<SavedFiles> =>
   restic.save(store.name, {
     path: `${root}/${directory.name}`,
+    storeRoot: root,
     backupName,
     without: [],
     skipped: directory.skipped.map((path) => Buffer.concat([Buffer.from(`${root}/`), path])),
