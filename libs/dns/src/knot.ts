@@ -1,4 +1,5 @@
-import { DNS_HEALTH, type DnsSection } from '#libs/contracts';
+import { DNS_HEALTH, DNS_TTL_MAX_SECONDS, type DnsSection } from '#libs/contracts';
+import { SECONDARY_EXPIRY_SECONDS } from './whole-zone.js';
 import { renderZoneFile } from './zone-file.js';
 
 export interface KnotSettings {
@@ -9,6 +10,14 @@ export interface KnotSettings {
   /** False makes the health checks of the directors fail, while all zones are still served. */
   readonly isReady: boolean;
 }
+
+const DAY_SECONDS = 86_400;
+/**
+ * Signatures are renewed when they have this long left. If the cluster fails just before that, they must last until a
+ * secondary gives up the zone, and then until resolvers have dropped its last answers.
+ */
+const SIGNATURE_RESERVE_SECONDS = SECONDARY_EXPIRY_SECONDS + DNS_TTL_MAX_SECONDS + 2 * DAY_SECONDS;
+const RENEWAL_INTERVAL_SECONDS = 7 * DAY_SECONDS;
 
 export const HEALTH_ZONE_FILE = renderZoneFile(DNS_HEALTH.name, [
   { name: '@', type: 'SOA', ttl: 0, value: '. . 1 3600 600 1209600 0' },
@@ -49,6 +58,8 @@ ${transfers === null ? '' : renderTransfers(transfers)}policy:
     manual: on
     single-type-signing: on
     algorithm: ecdsap256sha256
+    rrsig-lifetime: ${SIGNATURE_RESERVE_SECONDS + RENEWAL_INTERVAL_SECONDS}
+    rrsig-refresh: ${SIGNATURE_RESERVE_SECONDS}
 template:
 ${renderTemplate('default', '')}
 ${renderTemplate('unsigned', transferring)}

@@ -5,8 +5,10 @@ import { DEFAULT_TTL_SECONDS, type DnsRecord, readTypedRecord, type TypedRecord 
 
 /** Short, so that visitors follow a site to another virtual IP within minutes. */
 const ADDRESS_TTL_SECONDS = 300;
+/** How long a secondary serves a zone after it has last reached the cluster. */
+export const SECONDARY_EXPIRY_SECONDS = 1_209_600;
 /** Refresh, retry and expiry for secondaries, and how long resolvers remember that a name does not exist. */
-const SOA_TIMES = '3600 600 1209600 300';
+const SOA_TIMES = `3600 600 ${SECONDARY_EXPIRY_SECONDS} 300`;
 
 /** What the derived records of a zone depend on. */
 export interface ZoneContext {

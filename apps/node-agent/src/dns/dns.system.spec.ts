@@ -1,7 +1,7 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readdir, rm, truncate, writeFile } from 'node:fs/promises';
+import { chmod, mkdtemp, readdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,13 +10,12 @@ import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DNS_HEALTH, type DnsSection, dnsSection, observedNameServer, type ServedZone } from '#libs/contracts';
 import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
-import { freePort } from '#libs/free-port';
 import { suspend } from '#libs/host-testing';
 import { NameServerRig } from '../testing/name-server-rig.js';
+import { SecondaryRig } from '../testing/secondary-rig.js';
 
 const run = promisify(execFile);
 const SOON = { timeout: 60_000, interval: 200 };
-const SECRET = Buffer.from('a secret that the two sides share').toString('base64');
 const key = createSigningKey();
 let serial = Math.floor(Date.now() / 1000);
 
@@ -37,7 +36,7 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
   let root: string;
   let first: NameServerRig;
   let second: NameServerRig;
-  let secondary: ChildProcess | undefined;
+  let secondary: SecondaryRig;
   const blog = zoneOf('blog.example', '@ MX 10 mail.example.net.');
 
   async function serve(node: NameServerRig, zones: ServedZone[], transfers: DnsSection['transfers'] = null) {
@@ -70,10 +69,10 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     root = await mkdtemp(join(tmpdir(), 'directorate-dns-'));
     await chmod(root, 0o755);
     [first, second] = [await NameServerRig.create(), await NameServerRig.create()];
+    secondary = await SecondaryRig.create();
   });
   afterAll(async () => {
-    if (secondary?.kill() === true) await once(secondary, 'exit');
-    await Promise.all([first.close(), second.close(), rm(root, { recursive: true })]);
+    await Promise.all([first.close(), second.close(), secondary.close(), rm(root, { recursive: true })]);
   });
 
   it('do not touch a node without the role', async () => {
@@ -198,22 +197,14 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
   });
 
   it('notify a secondary, which alone may copy a zone, and only with the key', async () => {
-    const [port, directory] = [await freePort(), join(root, 'secondary')];
-    const transfers = { secondaries: [{ address: '127.0.0.1', port }], keyName: 'transfer', secret: SECRET };
+    const { port, transfers } = secondary;
     await serve(first, [zoneOf('shop.example', '@ A 192.0.2.9', key.privateKeyPem)], transfers);
-    const withKey = ['-y', `hmac-sha256:transfer:${SECRET}`];
+    const withKey = ['-y', `hmac-sha256:${transfers.keyName}:${transfers.secret}`];
     expect(await first.dig('shop.example', 'AXFR', ...withKey)).toContain('192.0.2.9');
     expect(await first.dig('shop.example', 'AXFR')).toContain('Transfer failed');
     expect(await first.dig('shop.example', 'AXFR', '-b', '127.0.0.9', ...withKey)).toContain('Transfer failed');
 
-    await mkdir(directory);
-    const configuration = `server:\n  rundir: ${directory}\n  listen: 127.0.0.1@${port}\ndatabase:\n  storage: ${directory}
-key:\n  - id: transfer\n    algorithm: hmac-sha256\n    secret: ${SECRET}
-remote:\n  - id: cluster\n    address: 127.0.0.1@${first.port}\n    key: transfer
-acl:\n  - id: cluster\n    key: transfer\n    action: notify
-zone:\n  - domain: shop.example\n    storage: ${directory}\n    master: cluster\n    acl: cluster\n`;
-    await writeFile(join(directory, 'knot.conf'), configuration);
-    secondary = spawn('/usr/sbin/knotd', ['--config', join(directory, 'knot.conf')], { stdio: 'ignore' });
+    await secondary.start('shop.example', first.port);
     const askSecondary = () => first.dig('shop.example', '-p', String(port));
     await expect.poll(askSecondary, SOON).toBe('192.0.2.9');
     await serve(first, [zoneOf('shop.example', '@ A 192.0.2.10', key.privateKeyPem)], transfers);

@@ -17,13 +17,13 @@ export class KnotTools {
   }
 
   /** Returns the domains of the zones that failed to load. They keep their previous contents. */
-  async reloadZones(domains: readonly string[]): Promise<Set<string>> {
-    const refused = new Set<string>();
-    for (const batch of inBatches(domains)) {
-      const output = await this.control(['--blocking', 'zone-reload', ...batch]);
-      for (const [, domain = ''] of output.matchAll(/^error: \[(\S+?)\.?\]/gm)) refused.add(domain);
-    }
-    return refused;
+  reloadZones(domains: readonly string[]): Promise<Set<string>> {
+    return this.changeZones('zone-reload', domains);
+  }
+
+  /** Replaces all signatures, and raises each serial to the present time. Returns the domains of the zones that failed. */
+  signZones(domains: readonly string[]): Promise<Set<string>> {
+    return this.changeZones('zone-sign', domains);
   }
 
   /** Returns the serials of those zones that are loaded. */
@@ -52,6 +52,15 @@ export class KnotTools {
     // A time in the past keeps the key in use when the node's clock is set back.
     const use = ['algorithm=ecdsap256sha256', 'ksk=yes', 'zsk=yes', 'publish=1', 'ready=1', 'active=1'];
     await this.manageKeys([domain, 'import-pem', pemFile, ...use]);
+  }
+
+  private async changeZones(action: string, domains: readonly string[]): Promise<Set<string>> {
+    const refused = new Set<string>();
+    for (const batch of inBatches(domains)) {
+      const output = await this.control(['--blocking', action, ...batch]);
+      for (const [, domain = ''] of output.matchAll(/^error: \[(\S+?)\.?\]/gm)) refused.add(domain);
+    }
+    return refused;
   }
 
   private async control(args: readonly string[], expectedExitCodes = [0, 1]): Promise<string> {

@@ -3,6 +3,7 @@ import { renderKnot } from '#libs/dns';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import type { KnotTools } from './knot-tools.js';
+import { SerialRaises } from './serial-raises.js';
 import { ZoneFiles } from './zone-files.js';
 
 export interface ServedZonesOptions {
@@ -23,6 +24,7 @@ const NOT_LOADED = "Knot has not loaded or signed it. The reason is in Knot's lo
 /** Gives Knot its zones, and finds out which of them it really serves. A zone that fails does not affect the others. */
 export class ServedZones {
   private readonly files: ZoneFiles;
+  private readonly raises: SerialRaises;
   private last: { readonly section: DnsSection; readonly isReady: boolean } | null = null;
   /** An earlier agent can have ended between writing the files and reloading. */
   private isReloadDue = true;
@@ -37,6 +39,7 @@ export class ServedZones {
     private readonly tools: KnotTools,
   ) {
     this.files = new ZoneFiles(options.directory, tools);
+    this.raises = new SerialRaises(options.clock);
   }
 
   listFailed(): ObservedNameServer['failedZones'] {
@@ -75,31 +78,48 @@ export class ServedZones {
 
   /** Makes the running Knot load what was written, and checks the result. */
   async load({ zones }: DnsSection): Promise<void> {
+    const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
+    const signed = due.filter(({ signingKeyPem }) => signingKeyPem !== null).map(({ domain }) => domain);
+    const formerSerials = await this.tools.readSerials(signed);
     if (this.isReloadDue) await this.tools.reload();
     this.isReloadDue = false;
     await this.files.removeExcept(zones);
-    if (this.unloaded.size === 0 && this.unchecked.size === 0) return;
-    const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
     const domains = due.map(({ domain }) => domain);
     const refused = await this.tools.reloadZones(domains.filter((domain) => this.unloaded.has(domain)));
     const serials = await this.tools.readSerials(domains);
     for (const zone of due) {
       // The serial alone proves nothing after a restore of the manager, when the previous contents have a higher one.
       const isLoaded = !refused.has(zone.domain) && (serials.get(zone.domain) ?? -1) >= zone.serial;
-      if (this.failed.has(zone.domain) || isLoaded) continue;
-      const fault = this.failed.size < FAILED_ZONES_REPORTED ? await this.tools.checkZone(zone.domain) : null;
-      this.failed.set(zone.domain, { zone, message: fault ?? NOT_LOADED });
-      // Without its file, the zone is loaded again by the next write, also by another agent.
-      await this.files.distrust(zone);
+      if (!this.failed.has(zone.domain) && !isLoaded) await this.noteFailure(zone);
+    }
+    for (const domain of signed) {
+      // After a start of Knot or of the agent, it is unknown which serial the secondaries have seen.
+      const hasRisen = !this.unchecked.has(domain) && (serials.get(domain) ?? -1) > (formerSerials.get(domain) ?? -1);
+      this.raises.noteLoad(domain, hasRisen);
     }
     this.unloaded.clear();
     this.unchecked.clear();
+    await this.raises.raiseDue(zones, (behind) => this.signAgain(behind));
   }
 
   async removeAll(): Promise<void> {
     await this.files.removeAll();
     this.last = null;
     this.failed.clear();
+  }
+
+  /** A zone that has failed keeps its serial, so that secondaries do not prefer its previous records. */
+  private async signAgain(zones: readonly ServedZone[]): Promise<void> {
+    const loaded = zones.filter(({ domain }) => !this.failed.has(domain));
+    const refused = await this.tools.signZones(loaded.map(({ domain }) => domain));
+    for (const zone of loaded) if (refused.has(zone.domain)) await this.noteFailure(zone);
+  }
+
+  private async noteFailure(zone: ServedZone): Promise<void> {
+    const fault = this.failed.size < FAILED_ZONES_REPORTED ? await this.tools.checkZone(zone.domain) : null;
+    this.failed.set(zone.domain, { zone, message: fault ?? NOT_LOADED });
+    // Without its file, the zone is loaded again by the next write, also by another agent.
+    await this.files.distrust(zone);
   }
 
   private checkAgain({ zones }: DnsSection): void {
