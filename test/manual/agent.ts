@@ -35,10 +35,10 @@ const modules = replaceMethods(real.modules, {
   load: (name): Promise<void> => (name.startsWith('ip_vs') ? Promise.resolve() : modules.load(name)),
 });
 
-replaceMethods(real.storeServer, {
+const storeServer = replaceMethods(real.storeServer, {
   observe: (stores, others) => fake.storeServer.observe(stores, others),
   room: (store) => fake.storeServer.room(store),
-  async apply(step) {
+  async apply(step): Promise<void> {
     if (step.kind === 'mount-file-system') {
       const { store, target, reason } = step;
       await mkdir(target, { recursive: true });
@@ -50,6 +50,7 @@ replaceMethods(real.storeServer, {
       await mkdir(join(site, 'html'), { recursive: true });
       for (const path of [site, join(site, 'html')]) await chown(path, uid, uid);
     }
+    if (step.kind === 'lock-folders' || step.kind === 'reset-folders') await storeServer.apply(step);
     await fake.storeServer.apply(step);
   },
 });

@@ -43,6 +43,8 @@ export const storeDirectory = z.object({
    * by a move. Needs message version 3.
    */
   isCopy: z.boolean().optional(),
+  /** True if the site has moved away from this directory, and must be locked out of it. Needs message version 4. */
+  isOldCopy: z.boolean().optional(),
 });
 
 /**
@@ -92,9 +94,12 @@ export const keptStore = z.object({
   /** The clients that may mount the store. Root is not squashed with `isStore`, which only release 0.2 sets. */
   clients: z.array(z.object({ address: ip, isStore: z.boolean() })).max(4096),
   folders: z.array(storeDirectory).max(10_000),
-  /** Directories to delete for good, both their archives and, if they still exist, the directories themselves. */
+  /**
+   * Directories to delete for good, both their archives and, if they still exist, the directories themselves. An old copy
+   * has `movedAt`, and is kept if it has changed since then. That field needs message version 4.
+   */
   purged: z
-    .array(z.object({ name: directoryName, uid: siteUid }))
+    .array(z.object({ name: directoryName, uid: siteUid, movedAt: instant.optional() }))
     .max(10_000)
     .optional(),
   /** For a replicated store, the only address at which it is served. */

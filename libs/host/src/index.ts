@@ -53,7 +53,7 @@ export {
 export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
 export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
 export { LinuxSites } from './sites/linux-sites.js';
-export type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
+export type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {
   CopiedRound,
   CopyPort,

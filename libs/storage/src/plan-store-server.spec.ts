@@ -24,10 +24,10 @@ const complete: ObservedFileSystem = {
   backing: { kind: 'ours', sizeBytes: 512 * MEBIBYTE, fileSystemBytes: 512 * MEBIBYTE },
   isMounted: true,
   folders: [
-    { name: 'ann', uid: 30_001, projectId: 30_001 },
-    { name: 'lost+found', uid: 0, projectId: 0 },
+    { name: 'ann', uid: 30_001, projectId: 30_001, access: 'site' as const },
+    { name: 'lost+found', uid: 0, projectId: 0, access: 'site' as const },
   ],
-  archives: [{ name: 'bob-2026-01-01', uid: 30_002, projectId: 0 }],
+  archives: [{ name: 'bob-2026-01-01', uid: 30_002, projectId: 0, access: 'site' as const }],
   quotas: store.folders.slice(0, 1).map((folder) => ({ ...quotaOf(folder), usedKib: 0, usedFiles: 1 })),
 };
 const serverWith = (
@@ -123,8 +123,8 @@ describe(planStoreServer.name, () => {
   });
 
   it('archives a deleted directory, under a new name each time', () => {
-    const folders = [...complete.folders, { name: 'bob', uid: 30_002, projectId: 30_002 }];
-    const archives = [{ name: 'bob-2026-01-02', uid: 30_002, projectId: 0 }];
+    const folders = [...complete.folders, { name: 'bob', uid: 30_002, projectId: 30_002, access: 'site' as const }];
+    const archives = [{ name: 'bob-2026-01-02', uid: 30_002, projectId: 0, access: 'site' as const }];
     expect(stepsOf(serverWith({ folders, archives }))).toEqual([
       'mv /srv/exported-stores/s1/bob /srv/exported-stores/s1/.archived/bob-2026-01-02-2',
     ]);
@@ -135,7 +135,7 @@ describe(planStoreServer.name, () => {
     expect(stepsOf(serverWith({}), [again])).toEqual([
       'mv /srv/exported-stores/s1/.archived/bob-2026-01-01 /srv/exported-stores/s1/bob',
     ]);
-    const archives = [{ name: 'bob-2026-01-01', uid: 30_099, projectId: 0 }];
+    const archives = [{ name: 'bob-2026-01-01', uid: 30_099, projectId: 0, access: 'site' as const }];
     expect(stepsOf(serverWith({ archives }), [again])).toEqual(['create directories in /srv/exported-stores/s1: bob']);
   });
 
@@ -143,12 +143,31 @@ describe(planStoreServer.name, () => {
     const archives = ['ann-2026-01-01', 'bob-2026-01-01', 'bob-2026-01-01-2'].map((name, index) => ({
       name,
       projectId: 0,
+      access: 'site' as const,
       uid: 30_001 + index,
     }));
     const purging: KeptStore = { ...store, purged: [{ name: 'bob', uid: 30_002 }] };
     expect(stepsOf(serverWith({ archives }), [purging])).toEqual([
       'rm -r /srv/exported-stores/s1/.archived/bob-2026-01-01',
     ]);
+  });
+
+  it.each([
+    ['other', undefined, ['reset the owner and mode of directories in /srv/exported-stores/s1: ann']],
+    ['locked', undefined, ['reset the owner and mode of directories in /srv/exported-stores/s1: ann']],
+    ['site', true, ['lock old copies in /srv/exported-stores/s1: ann']],
+    ['other', true, ['lock old copies in /srv/exported-stores/s1: ann']],
+    ['locked', true, []],
+  ] as const)('corrects a directory with the access %s (old copy: %s)', (access, isOldCopy, steps) => {
+    const folders = [{ name: 'ann', uid: 30_001, projectId: 30_001, access }];
+    const wanted: KeptStore = { ...store, folders: store.folders.map((one) => ({ ...one, isOldCopy })) };
+    expect(stepsOf(serverWith({ folders }), [wanted])).toEqual(steps);
+  });
+
+  it('deletes an old copy only if it is unchanged since the move', () => {
+    const movedAt = '2026-01-01T10:00:00.000Z';
+    const purging: KeptStore = { ...store, purged: [{ name: 'bob', uid: 30_002, movedAt }] };
+    expect(plan(serverWith({}), [purging]).steps).toMatchObject([{ kind: 'delete-archive', unchangedSince: movedAt }]);
   });
 
   it('leaves unknown directories alone, and unmounts only managed stores', () => {

@@ -1,5 +1,5 @@
-import type { KeptStore } from '#libs/contracts';
-import type { StoreServerStep, ObservedFileSystem, ObservedStoreServer } from './store-server.js';
+import type { KeptStore, StoreDirectory } from '#libs/contracts';
+import type { StoreServerStep, ObservedDirectory, ObservedFileSystem, ObservedStoreServer } from './store-server.js';
 import { missingPackagesText } from './packages.js';
 import { ARCHIVE, exportPath, fileSystemUuid, keptAt, sourceOf } from './places.js';
 import { quotaOf } from './quotas.js';
@@ -130,7 +130,8 @@ function planDirectories(store: KeptStore, found: ObservedFileSystem | undefined
   const present = new Map(found.folders.map((folder) => [folder.name, folder]));
   const wanted = store.folders.filter(({ state }) => state === 'present');
   const absent = wanted.filter(({ name }) => !present.has(name));
-  const steps: StoreServerStep[] = [];
+  // These steps come first, because a moved site waits for them, and other steps can take minutes.
+  const steps = planAccess(base, wanted, present);
   const taken = new Set(found.archives.map(({ name }) => name));
   const putAside = (name: string, reason: string): void => {
     const archive = freeName(`${name}-${today}`, taken);
@@ -147,8 +148,9 @@ function planDirectories(store: KeptStore, found: ObservedFileSystem | undefined
     if (!named.has(name) && present.get(name)?.uid === uid) putAside(name, 'it is no longer needed');
   }
   const purged = found.archives.filter((archive) => store.purged?.some((folder) => isArchiveOf(folder, archive)));
-  for (const { name } of purged) {
-    steps.push({ kind: 'delete-archive', ...base, archive: name, reason: 'it was purged' });
+  for (const archive of purged) {
+    const unchangedSince = store.purged?.find((folder) => isArchiveOf(folder, archive))?.movedAt;
+    steps.push({ kind: 'delete-archive', ...base, archive: archive.name, unchangedSince, reason: 'it was purged' });
   }
   const back = new Map(
     absent.flatMap((folder) => {
@@ -168,9 +170,10 @@ function planDirectories(store: KeptStore, found: ObservedFileSystem | undefined
   const fresh = absent.filter(({ name }) => !back.has(name)).map(({ name, uid }) => ({ name, uid }));
   if (fresh.length > 0) steps.push({ kind: 'make-folders', ...base, folders: fresh, reason: 'their sites are new' });
   const unmarked = wanted
-    .filter(({ name, uid }) => {
+    .filter(({ name, uid, isOldCopy }) => {
       const folder = present.get(name);
-      return folder !== undefined && (folder.projectId !== uid || folder.uid !== uid);
+      // Marking an old copy would unlock it, and make all its files count as changed.
+      return folder !== undefined && isOldCopy !== true && (folder.projectId !== uid || folder.uid !== uid);
     })
     .map(({ name, uid }) => ({ name, uid }));
   if (unmarked.length > 0) {
@@ -188,6 +191,24 @@ function planDirectories(store: KeptStore, found: ObservedFileSystem | undefined
   });
   if (quotas.length > 0) steps.push({ kind: 'set-quotas', ...base, quotas, reason: 'these limits differ' });
   return steps;
+}
+
+function planAccess(
+  base: { readonly store: string; readonly target: string },
+  wanted: readonly StoreDirectory[],
+  present: ReadonlyMap<string, ObservedDirectory>,
+): StoreServerStep[] {
+  const lacking = (access: ObservedDirectory['access']): { name: string; uid: number }[] =>
+    wanted.flatMap(({ name, uid, isOldCopy }) => {
+      const folder = present.get(name);
+      const isWanted = access === (isOldCopy === true ? 'locked' : 'site');
+      return isWanted && folder?.uid === uid && folder.access !== access ? [{ name, uid }] : [];
+    });
+  const steps = [
+    { kind: 'lock-folders', ...base, folders: lacking('locked'), reason: 'their sites have moved to another store' },
+    { kind: 'reset-folders', ...base, folders: lacking('site'), reason: 'only the site and nginx may enter' },
+  ] as const;
+  return steps.filter(({ folders }) => folders.length > 0);
 }
 
 /** Matches by uid too, so that a later site with the same name never gets the archive of an earlier one. */

@@ -13,8 +13,11 @@ export type Backing =
 
 export interface ObservedDirectory {
   readonly name: string;
+  /** The user of the site that the directory belongs to, also while it is locked. */
   readonly uid: number;
   readonly projectId: number;
+  /** `site` admits the site and the web server, and `locked` only root. Any other group or mode is `other`. */
+  readonly access: 'site' | 'locked' | 'other';
 }
 
 export interface ObservedFileSystem {
@@ -53,12 +56,18 @@ export type StoreServerStep = { readonly store?: string; readonly reason: string
   | { readonly kind: 'grow-file-system'; readonly target: string }
   | { readonly kind: 'unmount-file-system'; readonly target: string }
   | {
-      readonly kind: 'make-folders' | 'mark-folders';
+      readonly kind: 'make-folders' | 'mark-folders' | 'reset-folders' | 'lock-folders';
       readonly target: string;
       readonly folders: readonly { readonly name: string; readonly uid: number }[];
     }
   | { readonly kind: 'move-folder'; readonly target: string; readonly from: string; readonly to: string }
-  | { readonly kind: 'delete-archive'; readonly target: string; readonly archive: string }
+  /** With `unchangedSince`, the step fails and deletes nothing if a file has changed since that instant. */
+  | {
+      readonly kind: 'delete-archive';
+      readonly target: string;
+      readonly archive: string;
+      readonly unchangedSince?: string | undefined;
+    }
   | { readonly kind: 'set-quotas'; readonly target: string; readonly quotas: readonly ProjectQuota[] }
   | { readonly kind: 'write-settings' | 'write-exports'; readonly text: string }
 );
@@ -92,6 +101,10 @@ export function describeStoreServerStep(step: StoreServerStep): string {
       return `create directories in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
     case 'mark-folders':
       return `assign quota projects to directories in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
+    case 'reset-folders':
+      return `reset the owner and mode of directories in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
+    case 'lock-folders':
+      return `lock old copies in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
     case 'move-folder':
       return `mv ${step.target}/${step.from} ${step.target}/${step.to}`;
     case 'delete-archive':

@@ -164,13 +164,22 @@ async function prove(cluster: ScenarioCluster, measure: Measure): Promise<void> 
   const [planned] = forecast.items;
   measure(`forecast: ${planned?.seconds ?? 0} s, of them ${planned?.pauseSeconds ?? 0} s of pause`);
 
+  const expectLockedOut = async (store: string): Promise<void> => {
+    // In an emulated guest, the lock can take longer than the app servers wait for it.
+    await eventually(`the lock on the old copy on ${store}`, LIMIT_MS, async () => {
+      const [status] = await asUser(node, site.uid, `test -w /srv/stores/${store}/moving/html/page`);
+      return status !== 0;
+    });
+  };
   const writing = Promise.all(SERVING.map((member) => write(cluster, end, member)));
   const reading = ask(cluster, end, `http://${NODE_B.ipv4}/page`);
   try {
     measure(`${former.name} → ${next.name}, another machine: paused for ${await move(cluster, site, next.name, 7)}`);
+    await expectLockedOut(former.name);
     measure(`and back: paused for ${await move(cluster, site, former.name, 0)}`);
     measure(`to an external NFS server: paused for ${await move(cluster, site, outside.name, 0)}`);
     measure(`and back: paused for ${await move(cluster, site, former.name, 0)}`);
+    await expectLockedOut(outside.name);
     measure(`the whole store together: paused for ${await move(cluster, site, next.name, 0, former.id)}`);
     expectEqual(
       await asSecond('readlink /srv/www/beside; cat /srv/www/beside/html/page'),

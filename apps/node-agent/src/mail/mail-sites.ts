@@ -1,5 +1,6 @@
 import type { MailSection, ServedSite } from '#libs/contracts';
 import type { MailSite } from '#libs/mail';
+import { isBeingMoved } from '../shared/site-states.js';
 import { limitsOf } from '../sites/php/resource-limits.js';
 
 /** What this node has found out about the places of the mailboxes. */
@@ -29,5 +30,3 @@ export function toMailSites(
   });
   return new Map(served.filter(({ id }) => siteIds.has(id)).map((site) => [site.id, toMailSite(site)]));
 }
-
-export const isBeingMoved = ({ state, isMoving }: ServedSite): boolean => state === 'paused' || isMoving === true;

@@ -14,13 +14,13 @@ import type { RoleDriver } from '#libs/redundancy';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../programs/running-program.js';
 import { oneLine } from '../shared/one-line.js';
+import { isBeingMoved } from '../shared/site-states.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { MailConfiguration, type MailConfigurationOptions } from './mail-configuration.js';
 import { MailHolder } from './mail-holder.js';
 import { rotateMailLogs } from './mail-logs.js';
 import { MailQueue } from './mail-queue.js';
 import { MailServers, type MailServersOptions } from './mail-servers.js';
-import { isBeingMoved } from './mail-sites.js';
 import { ServerChecks } from './server-checks.js';
 
 export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {

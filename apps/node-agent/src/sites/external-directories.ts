@@ -1,18 +1,25 @@
 import type { ServedSite } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import type { SitePort } from '#libs/host';
+import type { OwnedDirectory, SitePort } from '#libs/host';
+import type { Log } from '../shared/log.js';
+import { isBeingMoved } from '../shared/site-states.js';
 
 /**
- * Creates the directories of sites on external NFS servers, where no agent runs to create them. Each is created once.
+ * Creates the directories of sites on external NFS servers, where no agent runs to create them, and keeps them closed to
+ * other sites.
  */
 export class ExternalDirectories {
   private readonly made = new Set<string>();
   /** Paths that are occupied by a file or directory that does not belong to the site. */
   private readonly foreign = new Set<string>();
+  /** The paths of the sites that are served from an external server and are not being moved. */
+  private watched: ReadonlySet<string> = new Set();
+  private isChecking = false;
 
   constructor(
     private readonly port: SitePort,
     private readonly storesFolder: string,
+    private readonly log: Pick<Log, 'warn'>,
   ) {}
 
   /** Creates the missing directories. Returns the reason for each failure, by site id. */
@@ -37,14 +44,47 @@ export class ExternalDirectories {
       try {
         await this.port.makeExternalDirectory(uid, path);
         this.made.add(path);
+        this.foreign.delete(path);
         steps.push(`mkdir ${path}`);
       } catch (error) {
         faults.set(id, messageOf(error));
         // A conflict affects only this site, so the other sites of the store are still tried.
-        if (error instanceof DomainError && error.code === 'conflict') this.foreign.add(path);
+        if (isConflict(error)) this.foreign.add(path);
         else refused.set(store, messageOf(error));
       }
     }
+    this.checkInBackground(served.filter((site) => site.isOutside === true && !isBeingMoved(site)));
     return faults;
   }
+
+  /** Runs in the background, because it asks the NFS server about every site. */
+  private checkInBackground(sites: readonly ServedSite[]): void {
+    const directories = sites
+      .map(({ store, user, uid }) => ({ path: `${this.storesFolder}/${store}/${user}`, uid }))
+      .filter(({ path }) => this.made.has(path));
+    this.watched = new Set(directories.map(({ path }) => path));
+    if (this.isChecking || directories.length === 0) return;
+    this.isChecking = true;
+    void this.repair(directories)
+      .catch((error: unknown) => {
+        this.log.warn('checking the directories on external NFS servers failed', { error: messageOf(error) });
+      })
+      .finally(() => (this.isChecking = false));
+  }
+
+  private async repair(directories: readonly OwnedDirectory[]): Promise<void> {
+    for (const { path, uid } of await this.port.findAlteredDirectories(directories)) {
+      // The site may have moved meanwhile, and its old copy must stay closed.
+      if (!this.watched.has(path)) continue;
+      this.log.warn("resetting the group and mode of a site's directory", { path });
+      await this.port.makeExternalDirectory(uid, path).catch((error: unknown) => {
+        if (!isConflict(error)) throw error;
+        // The next pass reports the conflict, and stops serving the site.
+        this.made.delete(path);
+        this.foreign.add(path);
+      });
+    }
+  }
 }
+
+const isConflict = (error: unknown): boolean => error instanceof DomainError && error.code === 'conflict';

@@ -36,8 +36,8 @@ export interface SiteDirectories {
 }
 
 export interface SitePlan {
-  /** Stores that a site has moved to. */
-  readonly movedTo: ReadonlySet<string>;
+  /** The users of the sites that have moved, by their new store. */
+  readonly movedTo: ReadonlyMap<string, readonly string[]>;
   /** Steps that must run before the sites are served. */
   readonly links: readonly PlannedStep[];
   /**
@@ -64,7 +64,7 @@ export function planSites(
   const owners = new Map([...accounts.users].map(([name, uid]) => [uid, name]));
   const groups = new Map([...accounts.groups].map(([name, gid]) => [gid, name]));
   const faults = new Map<string, string>();
-  const movedTo = new Set<string>();
+  const movedTo = new Map<string, string[]>();
   const [linkSteps, users]: [PlannedStep[], PlannedStep[]] = [[], []];
   for (const { id, user, uid, store } of served) {
     const [path, target] = [`${folders.www}/${user}`, `${folders.stores}/${store}/${user}`];
@@ -82,7 +82,7 @@ export function planSites(
       const reason =
         present === undefined ? 'the site is new on this node' : `the site has moved from ${present ?? ''}`;
       linkSteps.push({ kind: 'set-link', siteId: id, path, target, reason });
-      if (present !== undefined) movedTo.add(store);
+      if (present !== undefined) movedTo.set(store, [...(movedTo.get(store) ?? []), user]);
     }
     if (!accounts.users.has(account)) {
       users.push({

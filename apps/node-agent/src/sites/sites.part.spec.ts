@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
@@ -191,7 +192,7 @@ describe(SitesPart.name, () => {
     await serve(one, two);
     await serve({ ...one, store: 's2' }, { ...two, store: 's2' });
     expect(host.sites.history.filter((line) => /^refresh|^link .*\/s2\//.test(line))).toEqual([
-      'refresh /srv/stores/s2',
+      'refresh /srv/stores/s2: one two',
       'link /srv/www/one -> /srv/stores/s2/one',
       'link /srv/www/two -> /srv/stores/s2/two',
     ]);
@@ -204,6 +205,68 @@ describe(SitesPart.name, () => {
     expect((await serve({ ...one, store: 's2' })).failures).toEqual([]);
     expect(host.sites.paths.get('/srv/www/one')).toBe('/srv/stores/s2/one');
     expect(warn).toHaveBeenCalledWith(expect.stringContaining('switching'), { store: 's2', error: 'stat was killed' });
+  });
+
+  it('resets the mode of a directory on an external server, and stops a site that made it a link', async () => {
+    const outside = { ...one, isOutside: true };
+    const make = vi.spyOn(host.sites, 'makeExternalDirectory');
+    const passMinute = async (): Promise<unknown> => {
+      clock.pass(60_000);
+      const { failures } = await part.reconcile(document);
+      await setImmediate();
+      return failures;
+    };
+    await serve(outside);
+    await passMinute();
+    expect(make).toHaveBeenCalledTimes(1);
+    host.sites.alteredPaths.add('/srv/stores/s1/one');
+    expect(await passMinute()).toEqual([]);
+    expect(make).toHaveBeenCalledTimes(2);
+    host.sites.alteredPaths.add('/srv/stores/s1/one');
+    make.mockRejectedValue(new DomainError('conflict', 'It is a symbolic link.'));
+    await passMinute();
+    expect(await passMinute()).toMatchObject([{ subject: 'site one', message: 'It is a symbolic link.' }]);
+  });
+
+  describe('after a move', () => {
+    const switchStores = async (former: ServedSite): Promise<void> => {
+      stores.see('s2', null);
+      await serve(former);
+      await serve({ ...former, state: 'paused' });
+      await serve({ ...two, state: 'paused', store: 's2' });
+    };
+
+    it('resumes the site only once the old copy is locked', async () => {
+      await switchStores(two);
+      const changesWhilePaused = host.sites.history.length;
+      const isResumed = (): boolean =>
+        host.sites.history.slice(changesWhilePaused).some((line) => line.endsWith('-> /run/web/pools/two.sock'));
+      const seen: boolean[] = [];
+      vi.spyOn(host.sites, 'findOpenCopies').mockImplementation((copies) => {
+        expect(copies).toMatchObject([{ path: '/srv/stores/s1/two', uid: two.uid }]);
+        seen.push(isResumed());
+        return Promise.resolve(seen.length < 3 ? copies : []);
+      });
+      await serve({ ...two, store: 's2' });
+      await serve({ ...two, store: 's2' });
+      expect([seen, isResumed()]).toEqual([[false, false, false], true]);
+    });
+
+    it('resumes the site with a warning if the old copy does not get locked', async () => {
+      await switchStores(two);
+      vi.spyOn(host.sites, 'findOpenCopies').mockImplementation((copies) => Promise.resolve(copies));
+      expect((await serve({ ...two, store: 's2' })).failures).toEqual([]);
+      expect(warn).toHaveBeenCalledWith(expect.stringContaining('old copy'), { paths: '/srv/stores/s1/two' });
+    });
+
+    it.each([
+      ['s2', ['close /srv/stores/s1/two as 30002']],
+      ['s1', []],
+    ])('closes the copy on an external server only if the site has left it (resumes on %s)', async (store, closed) => {
+      await switchStores({ ...two, isOutside: true });
+      await serve({ ...two, store, isOutside: store === 's1' });
+      expect(host.sites.history.filter((line) => line.startsWith('close'))).toEqual(closed);
+    });
   });
 
   it('removes the link and user of a deleted site, and no others', async () => {

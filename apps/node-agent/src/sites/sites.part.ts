@@ -22,6 +22,7 @@ import { ApacheSecrets } from './htaccess/apache-secrets.js';
 import { HtaccessWatch } from './htaccess/htaccess-watch.js';
 import { ExternalDirectories } from './external-directories.js';
 import { OutgoingMail } from './mail/outgoing-mail.js';
+import { OldCopies } from './old-copies.js';
 import { PeerHealth } from './peer-health.js';
 import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
 import { describeMissingProgram, findPhpProgram } from './php/php-versions.js';
@@ -105,6 +106,7 @@ export class SitesPart implements MachinePart {
   private readonly steps: SiteSteps;
   private readonly serving: SiteServing;
   private readonly outside: ExternalDirectories;
+  private readonly oldCopies: OldCopies;
   private readonly htaccess: HtaccessWatch;
   private readonly apacheSecrets: ApacheSecrets;
   private readonly mail: OutgoingMail;
@@ -139,7 +141,8 @@ export class SitesPart implements MachinePart {
     this.mail = new OutgoingMail(servers, port, places, clock);
     this.pools = new PhpPools(port, places, (user) => this.cgroupFilesOf(user));
     this.serving = new SiteServing(servers, this.pools, new PhpSocketLinks(port, places.run), places, clock);
-    this.outside = new ExternalDirectories(port, options.storesFolder);
+    this.outside = new ExternalDirectories(port, options.storesFolder, options.log);
+    this.oldCopies = new OldCopies(options);
   }
 
   async load(): Promise<void> {
@@ -267,8 +270,9 @@ export class SitesPart implements MachinePart {
 
     const plan = await this.plan(served, accounts);
     const reachable = served.filter(({ id, store }) => !plan.faults.has(id) && !troubles.has(store));
+    await this.oldCopies.close(served);
     const homeless = await this.outside.ensure(reachable, steps);
-    await this.refreshCache([...plan.movedTo].filter((store) => !troubles.has(store)));
+    await this.refreshCache([...plan.movedTo].filter(([store]) => !troubles.has(store)));
     const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.applyAll(plan.links, steps))]);
     const certificateFaults = await this.certificates.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
@@ -373,12 +377,12 @@ export class SitesPart implements MachinePart {
   /**
    * Refreshes the NFS cache of these stores. A site that returns to a store has a new directory there, but this node
    * may still have the deleted directory cached. nginx resolves a path one name at a time, and would then answer 500.
-   * An unresponsive store does not delay the site's move.
+   * If the old copy was kept, this node may have cached that it is locked. An unresponsive store does not delay the site's move.
    */
-  private async refreshCache(stores: readonly string[]): Promise<void> {
+  private async refreshCache(stores: readonly (readonly [string, readonly string[]])[]): Promise<void> {
     const { port, storesFolder, log } = this.options;
-    const refresh = (store: string): Promise<void> =>
-      port.refreshCache(`${storesFolder}/${store}`).catch((error: unknown) => {
+    const refresh = ([store, users]: (typeof stores)[number]): Promise<void> =>
+      port.refreshCache(`${storesFolder}/${store}`, users).catch((error: unknown) => {
         log.warn('switching a site without refreshing the NFS cache of its store', { store, error: messageOf(error) });
       });
     await Promise.all(stores.map(refresh));

@@ -11,6 +11,12 @@ import { oneLine } from '../shared/one-line.js';
  */
 const RETRY_MS = 60_000;
 const MAX_REPORTED = 100;
+const GOALS = {
+  'make-folders': 'created',
+  'mark-folders': 'put under its quota',
+  'reset-folders': 'given its owner and mode',
+  'lock-folders': 'locked',
+} as const;
 
 interface DirectoryStep {
   readonly name: string;
@@ -75,8 +81,8 @@ export class DirectorySteps {
 const keyOf = ({ name, step }: DirectoryStep): string => `${step.store}/${step.kind}/${name}`;
 
 function splitByDirectory(step: StoreServerStep): DirectoryStep[] {
-  if (step.kind === 'make-folders' || step.kind === 'mark-folders') {
-    const goal = step.kind === 'make-folders' ? 'created' : 'put under its quota';
+  if ('folders' in step) {
+    const goal = GOALS[step.kind];
     return step.folders.map((folder) => ({ name: folder.name, goal, step: { ...step, folders: [folder] } }));
   }
   if (step.kind === 'move-folder') {

@@ -103,6 +103,17 @@ describe(composeStorage.name, () => {
     expect(failuresOf(await reconcile(documentWith([{ ...kept, folders: limited }], [])))).toEqual(['not to be asked']);
   });
 
+  it('locks an old copy as soon as the document says so, and unlocks it for a move back', async () => {
+    const readAccess = async (): Promise<unknown> =>
+      (await host.storeServer.observe([kept], [])).fileSystems[kept.name]?.folders[0]?.access;
+    await reconcile(documentWith([kept], []));
+    const folders = kept.folders.map((folder) => ({ ...folder, isCopy: true, isOldCopy: true }));
+    await reconcile(documentWith([{ ...kept, folders }], []));
+    expect(await readAccess()).toBe('locked');
+    await reconcile(documentWith([kept], []));
+    expect(await readAccess()).toBe('site');
+  });
+
   it('hosts a store, uses it locally, and reports the usage of each directory', async () => {
     host.storeServer.used.set(30_001, 4096);
     expect(failuresOf(await reconcile(documentWith([kept], [own])))).toEqual([]);

@@ -67,8 +67,8 @@ export const storageContract: readonly ContractCase<StorageBench>[] = [
       deepEqual(
         found?.folders.filter(({ uid }) => uid !== 0),
         [
-          { name: 'one', uid: 30_001, projectId: 30_001 },
-          { name: 'two', uid: 30_002, projectId: 30_002 },
+          { name: 'one', uid: 30_001, projectId: 30_001, access: 'site' },
+          { name: 'two', uid: 30_002, projectId: 30_002, access: 'site' },
         ],
       );
       ok(((await bench.storeServer.room(NAME))?.freeBytes ?? 0) > 32 * MEBIBYTE);
@@ -80,6 +80,14 @@ export const storageContract: readonly ContractCase<StorageBench>[] = [
       const larger: KeptStore = { ...store, backing: { kind: 'image', sizeBytes: 96 * MEBIBYTE } };
       deepEqual(await bring(bench, [larger]), ['grow-image', 'grow-file-system']);
       ok(((await bench.storeServer.room(NAME))?.totalBytes ?? 0) > 70 * MEBIBYTE);
+    },
+  },
+  {
+    name: 'locks an old copy, and gives it back to its site',
+    run: async (bench) => {
+      const moved = { ...store, folders: store.folders.map((one) => ({ ...one, isOldCopy: true })) };
+      deepEqual(await bring(bench, [moved]), ['lock-folders']);
+      deepEqual(await bring(bench, [store]), ['reset-folders']);
     },
   },
   {

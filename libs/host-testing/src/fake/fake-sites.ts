@@ -4,6 +4,7 @@ import type {
   CgroupCounters,
   CgroupLimits,
   CgroupPort,
+  OwnedDirectory,
   PortHolder,
   SitePort,
   UserProcess,
@@ -22,6 +23,8 @@ export class FakeSites implements SitePort {
   installed: WebPrograms = { nginx: '/usr/sbin/nginx', phpFpm: new Map([['8.2', '/usr/sbin/php-fpm8.2']]) };
   /** If set, creating a directory on an external NFS server fails with this message. */
   outsideRefusal: string | null = null;
+  /** The directories on external NFS servers whose owner or mode is wrong. */
+  readonly alteredPaths = new Set<string>();
   /** The errors that nginx reports for the next configuration tests. */
   objections: (string | null)[] = [];
   listening: PortHolder[] = [];
@@ -88,7 +91,21 @@ export class FakeSites implements SitePort {
 
   makeExternalDirectory(uid: number, path: string): Promise<void> {
     if (this.outsideRefusal !== null) return Promise.reject(new DomainError('command-failed', this.outsideRefusal));
+    this.alteredPaths.delete(path);
     return this.did(`mkdir outside ${path} as ${uid}`);
+  }
+
+  findAlteredDirectories(directories: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]> {
+    return Promise.resolve(directories.filter(({ path }) => this.alteredPaths.has(path)));
+  }
+
+  closeExternalCopy(uid: number, path: string): Promise<void> {
+    this.alteredPaths.add(path);
+    return this.did(`close ${path} as ${uid}`);
+  }
+
+  findOpenCopies(_copies: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]> {
+    return Promise.resolve([]);
   }
 
   programs(): Promise<WebPrograms> {
@@ -130,8 +147,8 @@ export class FakeSites implements SitePort {
     return this.did(`flush ${store}`);
   }
 
-  refreshCache(store: string): Promise<void> {
-    return this.did(`refresh ${store}`);
+  refreshCache(store: string, names: readonly string[]): Promise<void> {
+    return this.did(`refresh ${store}: ${names.join(' ')}`);
   }
 
   putLogAside(): Promise<boolean> {

@@ -230,8 +230,11 @@ export class FakeKeeper implements StoreServerPort {
         return;
       case 'make-folders':
       case 'mark-folders':
+      case 'reset-folders':
+      case 'lock-folders':
         for (const { name, uid } of step.folders) {
-          this.diskAt(step.target)?.folders.set(name, { name, uid, projectId: uid });
+          const access = step.kind === 'lock-folders' ? 'locked' : 'site';
+          this.diskAt(step.target)?.folders.set(name, { name, uid, projectId: uid, access });
         }
         return;
       case 'move-folder': {

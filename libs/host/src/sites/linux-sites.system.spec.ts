@@ -143,13 +143,43 @@ describe.runIf(process.getuid?.() === 0)('the directory of a site on an external
     expect([await shown(target), await readdir(target)]).toEqual(['0:0 700', []]);
   });
 
-  it('has its permissions restricted if other sites could write to it', async () => {
-    const path = join(folder, 'shared', 'open');
+  it.each([0o777, 0o755, 0o710, 0])('is closed to other sites and opened to nginx, from mode %i', async (mode) => {
+    const path = join(folder, 'shared', `open-${mode}`);
     await mkdir(path);
     await chown(path, uid, uid);
-    await chmod(path, 0o777);
+    await chmod(path, mode);
     await real.makeExternalDirectory(uid, path);
-    expect(await shown(path)).toBe(`${uid}:${uid} 775`);
+    expect(await shown(path)).toBe(`${uid}:33 710`);
+  });
+
+  it('is found by the check once its site has opened it, or replaced it with a link', async () => {
+    const directories = ['sound', 'opened', 'swapped', 'gone'].map((name) => ({
+      path: join(folder, 'shared', name),
+      uid,
+    }));
+    const [sound = '', opened = '', swapped = '', gone = ''] = directories.map(({ path }) => path);
+    for (const { path } of directories) await real.makeExternalDirectory(uid, path);
+    expect(await real.findAlteredDirectories(directories)).toEqual([]);
+    await chmod(opened, 0o755);
+    for (const path of [swapped, gone]) await rm(path, { recursive: true });
+    await symlink(sound, swapped);
+    expect((await real.findAlteredDirectories(directories)).map(({ path }) => path)).toEqual([opened, swapped]);
+  });
+
+  it('refuses writes once the site has moved away, until it moves back', async () => {
+    const path = join(folder, 'shared', 'moved');
+    await real.makeExternalDirectory(uid, path);
+    await real.closeExternalCopy(uid, path);
+    await expect(real.makeFolderAs(uid, join(path, 'html/orders'))).rejects.toThrow('Permission denied');
+    await real.makeExternalDirectory(uid, path);
+    await real.makeFolderAs(uid, join(path, 'html/orders'));
+  });
+
+  it('counts as an open copy only while it belongs to the site', async () => {
+    const directories = ['left', 'locked', 'deleted'].map((name) => ({ path: join(folder, 'shared', name), uid }));
+    for (const { path } of directories.slice(0, 2)) await real.makeExternalDirectory(uid, path);
+    await chown(join(folder, 'shared', 'locked'), 0, uid);
+    expect(await real.findOpenCopies(directories)).toEqual(directories.slice(0, 1));
   });
 
   it('says what to do when the NFS server lets nobody create it', async () => {

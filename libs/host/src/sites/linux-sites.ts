@@ -7,13 +7,14 @@ import { mountAt } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { wrapCommand } from '../processes/run-as.js';
-import { makeExternalDirectory } from '../storage/external-directory.js';
+import { closeExternalCopy, makeExternalDirectory } from '../storage/external-directory.js';
 import { readMounts } from '../storage/linux-mounts.js';
 import { hasSystemd } from '../systemd/system-state.js';
+import { findAlteredDirectories, findOpenCopies } from './directory-checks.js';
 import { readHtaccessFiles } from './htaccess-files.js';
 import { portHolders } from './port-holders.js';
 import { type CgroupPort, SiteCgroups } from './site-cgroups.js';
-import type { Accounts, PortHolder, SitePort, UserProcess, WebPrograms } from './site-port.js';
+import type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './site-port.js';
 
 const NGINX = '/usr/sbin/nginx';
 const APACHE = '/usr/sbin/apache2';
@@ -114,6 +115,18 @@ export class LinuxSites implements SitePort {
     return makeExternalDirectory(this.commands, path, uid);
   }
 
+  findAlteredDirectories(directories: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]> {
+    return findAlteredDirectories(this.commands, directories);
+  }
+
+  closeExternalCopy(uid: number, path: string): Promise<void> {
+    return closeExternalCopy(this.commands, path, uid);
+  }
+
+  findOpenCopies(copies: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]> {
+    return findOpenCopies(this.commands, copies);
+  }
+
   async programs(): Promise<WebPrograms> {
     const phpFpm = (await atOnce(() => readdirSync('/usr/sbin')).catch(() => []))
       .filter((name) => /^php-fpm\d{1,2}\.\d{1,2}$/.test(name))
@@ -203,10 +216,11 @@ export class LinuxSites implements SitePort {
     });
   }
 
-  async refreshCache(store: string): Promise<void> {
+  async refreshCache(store: string, names: readonly string[]): Promise<void> {
     if (!(await isByNfs(store))) return;
     // When the kernel sees that a directory has changed, it looks up all cached names in it again; see nfs(5).
-    await this.commands.run({ program: 'stat', args: ['--cached=never', store], timeoutMs: FOLDER_TIMEOUT_MS });
+    const args = ['--cached=never', store, ...names.map((name) => `${store}/${name}`)];
+    await this.commands.run({ program: 'stat', args, timeoutMs: FOLDER_TIMEOUT_MS });
   }
 
   async putLogAside(path: string, maxBytes: number): Promise<boolean> {

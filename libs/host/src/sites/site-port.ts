@@ -41,6 +41,12 @@ export interface WebPrograms {
  * The system operations needed to serve sites. They never follow a symbolic link in the agent's own process, because
  * the link may lead to an unresponsive NFS server, which would block the whole agent.
  */
+/** The directory of a site on a store, with the site's user. */
+export interface OwnedDirectory {
+  readonly path: string;
+  readonly uid: number;
+}
+
 export interface SitePort {
   accounts(): Promise<Accounts>;
   /** Creates a user who cannot log in, and a group with the same id. The home directory is not touched. */
@@ -70,6 +76,12 @@ export interface SitePort {
    * server.
    */
   makeExternalDirectory(uid: number, path: string): Promise<void>;
+  /** Returns the directories whose owner, group or mode is wrong, or that were replaced with something else. */
+  findAlteredDirectories(directories: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]>;
+  /** Takes all permissions from a moved site's directory on an external NFS server, until it is created again. */
+  closeExternalCopy(uid: number, path: string): Promise<void>;
+  /** Returns the old copies that still belong to their sites. This node no longer lets a site into the others. */
+  findOpenCopies(copies: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]>;
   programs(): Promise<WebPrograms>;
   /** Runs a server's configuration test. Returns its error message, or null if the configuration is valid. */
   objection(program: string, args: readonly string[]): Promise<string | null>;
@@ -87,9 +99,10 @@ export interface SitePort {
   /** Flushes cached writes to a store's NFS server and waits for them. Does nothing for a local store. */
   flush(store: string): Promise<void>;
   /**
-   * Refreshes the list of a store's directories from its NFS server. The client otherwise caches it for up to a minute.
+   * Refreshes the list of a store's directories, and the permissions of the named ones, from its NFS server. The client
+   * otherwise caches them for up to a minute.
    */
-  refreshCache(store: string): Promise<void>;
+  refreshCache(store: string, names: readonly string[]): Promise<void>;
   /**
    * Renames a log to `.1` if it exceeds `maxBytes`. Returns true if it did, in which case its writer must reopen it.
    */

@@ -1,13 +1,13 @@
 import { DomainError, messageOf } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
-import { WEB_GROUP } from './site-directory.js';
+import { SITE_MODE, WEB_GROUP } from './site-directory.js';
 
 const TIMEOUT_MS = 5000;
-const OTHERS_WRITE = 0o002;
 
 interface Found {
   readonly owner: number;
+  readonly group: number;
   readonly mode: number;
   /** The file type as stat(1) prints it, such as `directory` or `symbolic link`. */
   readonly kind: string;
@@ -16,7 +16,8 @@ interface Found {
 /**
  * Creates a site's directory, with `html` in it, on an external NFS server. Most servers squash root, so the directory
  * is created as the site's user. If that fails, it is created as root. Every site can create entries in the export, so
- * an existing entry may belong to another site. Such an entry is refused with the error code `conflict`.
+ * an existing entry may belong to another site. Such an entry is refused with the error code `conflict`. The
+ * site's own directory gets its group and mode back.
  */
 export async function makeExternalDirectory(runner: CommandRunner, path: string, uid: number): Promise<void> {
   const run = async (command: CommandLine): Promise<string> =>
@@ -24,9 +25,9 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
   const runAsSite = (gid: number, program: string, ...args: string[]): Promise<string> =>
     run(wrapCommand({ program, args }, { user: { uid, gid }, deathSignal: 'KILL' }));
   const inspect = async (entry: string): Promise<Found> => {
-    const line = await runAsSite(uid, '/usr/bin/stat', '-c', '%u %a %F', entry);
-    const [owner = '', mode = '', ...kind] = line.trim().split(' ');
-    return { owner: Number(owner), mode: Number.parseInt(mode, 8), kind: kind.join(' ') };
+    const line = await runAsSite(uid, '/usr/bin/stat', '-c', '%u %g %a %F', entry);
+    const [owner = '', group = '', mode = '', ...kind] = line.trim().split(' ');
+    return { owner: Number(owner), group: Number(group), mode: Number.parseInt(mode, 8), kind: kind.join(' ') };
   };
   // mkdir runs without -p, and chown with -h, so that neither accepts or follows a link that a site has put there.
   const giveToSite = (): Promise<string> =>
@@ -52,7 +53,16 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
   }
   if (home.kind !== 'directory') throw conflict(`${path} is a ${home.kind}, not a directory`, uid);
   if (home.owner !== uid) throw conflict(`${path} belongs to the user ${home.owner}`, uid);
-  if ((home.mode & OTHERS_WRITE) !== 0) await runAsSite(uid, '/usr/bin/chmod', 'o-w', path);
+  const resetAccess = async (): Promise<void> => {
+    // The group comes first, because nginx may so far have entered with the permissions for others.
+    if (home.group !== WEB_GROUP) await runAsSite(WEB_GROUP, '/usr/bin/chgrp', '-h', String(WEB_GROUP), path);
+    if ((home.mode & 0o777) !== SITE_MODE) await runAsSite(uid, '/usr/bin/chmod', '0710', path);
+  };
+  const accessFailure = await failureOf(resetAccess());
+  if (accessFailure !== null) {
+    const remedy = `On the NFS server, give it the group ${WEB_GROUP} and the mode 0710.`;
+    throw new DomainError('conflict', `${path} cannot be closed to other sites (${accessFailure}). ${remedy}`);
+  }
 
   const html = `${path}/html`;
   const htmlFailure = await failureOf(runAsSite(uid, '/usr/bin/mkdir', '-p', '-m', '0755', html));
@@ -61,6 +71,12 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
   if (htmlFailure !== null) throw conflict(`${html} cannot be created (${htmlFailure})`, uid);
   const { owner } = await inspect(html);
   if (owner !== uid && owner !== 0) throw conflict(`${html} belongs to the user ${owner}`, uid);
+}
+
+/** Only the site's user can change the directory, because the server squashes root. So the site could undo this. */
+export async function closeExternalCopy(runner: CommandRunner, path: string, uid: number): Promise<void> {
+  const chmod = { program: '/usr/bin/chmod', args: ['0', path] };
+  await runner.run({ ...wrapCommand(chmod, { user: { uid, gid: uid }, deathSignal: 'KILL' }), timeoutMs: TIMEOUT_MS });
 }
 
 const isLate = (error: unknown): boolean => error instanceof DomainError && error.code === 'command-timeout';

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { chmod, lstat, mkdir, readdir, readFile, stat, statfs, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { KeptStore } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
 import {
   ARCHIVE,
   EXPORT_ROOT,
@@ -36,7 +37,7 @@ import { guardAgainstLinks } from './link-guard.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
 import { closeSilentConnections } from './silent-connections.js';
-import { makeSiteDirectory } from './site-directory.js';
+import { lockSiteDirectory, makeSiteDirectory, readOwnership, resetSiteDirectory } from './site-directory.js';
 import { readBacking } from './store-backing.js';
 import type { StoreServerPort } from './storage-ports.js';
 import { testWrite } from './test-write.js';
@@ -126,12 +127,18 @@ export class LinuxStoreServer implements StoreServerPort {
       case 'mark-folders':
         for (const { name, uid } of step.folders) await this.markDirectory(`${step.target}/${name}`, uid);
         return;
+      case 'reset-folders':
+        for (const { name, uid } of step.folders) await resetSiteDirectory(`${step.target}/${name}`, uid);
+        return;
+      case 'lock-folders':
+        for (const { name, uid } of step.folders) await lockSiteDirectory(`${step.target}/${name}`, uid);
+        return;
       case 'move-folder':
         await this.run('mkdir', ['-p', '-m', '0700', `${step.target}/${ARCHIVE}`]);
         await this.run('mv', ['-n', '-T', `${step.target}/${step.from}`, `${step.target}/${step.to}`]);
         return;
       case 'delete-archive':
-        await this.run('rm', ['-r', '-f', '--one-file-system', `${step.target}/${ARCHIVE}/${step.archive}`], MAKING_MS);
+        await this.deleteArchive(step.target, step.archive, step.unchangedSince);
         return;
       case 'set-quotas':
         // On this node, the owner of a file can take it out of its project. The user quota has the same id, and still holds.
@@ -216,8 +223,8 @@ export class LinuxStoreServer implements StoreServerPort {
     const projects = hasProjects ? await projectsOf(this.runner, parent, names) : null;
     return Promise.all(
       names.map(async (name) => {
-        const { uid } = await lstat(`${parent}/${name}`);
-        return { name, uid, projectId: projects?.get(name) ?? 0 };
+        const ownership = readOwnership(await lstat(`${parent}/${name}`));
+        return { name, ...ownership, projectId: projects?.get(name) ?? 0 };
       }),
     );
   }
@@ -249,6 +256,23 @@ export class LinuxStoreServer implements StoreServerPort {
     ]);
     // Mark the top directory last, because the next check takes that mark to mean that the work is done.
     await this.run('chattr', ['+P', '-p', String(uid), path]);
+  }
+
+  private async deleteArchive(store: string, archive: string, unchangedSince: string | undefined): Promise<void> {
+    const path = `${store}/${ARCHIVE}/${archive}`;
+    if (unchangedSince !== undefined) {
+      // A program can set a file's modification time, but not its change time. Locking has changed the top directory.
+      const tests = ['-xdev', '!', '-type', 'd', '-newerct', unchangedSince];
+      const changed = await this.run('find', [path, ...tests, '-printf', '%P', '-quit'], MAKING_MS);
+      if (changed !== '') {
+        const remedy = `Copy what the site needs from ${path}, then delete that directory.`;
+        throw new DomainError(
+          'conflict',
+          `it has files that changed after the move. ${remedy} One of them is ${changed}`,
+        );
+      }
+    }
+    await this.run('rm', ['-r', '-f', '--one-file-system', path], MAKING_MS);
   }
 
   /** Runs a program that walks the files of sites. */

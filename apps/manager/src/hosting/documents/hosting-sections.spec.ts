@@ -117,6 +117,19 @@ describe(hostingSections.name, () => {
   });
 
   it.each([
+    ['kept', new Date(9000), [{ isOldCopy: true }], undefined],
+    ['arriving', null, [{ isOldCopy: undefined }], undefined],
+    ['released', new Date(9000), [], [{ name: 'shop', uid: 30_000, movedAt: '1970-01-01T00:00:05.000Z' }]],
+    ['released', null, [], [{ name: 'shop', uid: 30_000 }]],
+  ] as const)('has only a copy that the site left locked and checked (%s until %s)', (state, until, marks, purged) => {
+    const copies = [{ name: 'shop', uid: 30_000, storeId: idOf('main'), state, since: new Date(5000), until }];
+    const machines = [{ ...FILER, messages: 4 }];
+    const sections = hostingSections({ ...VIEW, sites: [], machines, moving: { moves: [], copies } });
+    const [kept] = documentSections.parse(sections.get(FILER.id)).stores ?? [];
+    expect([kept?.folders.map(({ isOldCopy }) => ({ isOldCopy })), kept?.purged]).toEqual([marks, purged]);
+  });
+
+  it.each([
     ['copying', undefined],
     ['pausing', true],
   ] as const)('stops the mail of a suspended site only for the end of its move (%s)', (phase, isMoving) => {

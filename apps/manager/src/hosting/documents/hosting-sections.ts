@@ -129,10 +129,12 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
     )
     .filter((machine) => usesStore(machine, store, view) || machine.roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
-  const released = moving.copies.filter(({ state }) => state === 'released');
-  const gone = [...purged, ...released]
-    .filter(({ storeId }) => storeId === id)
-    .map(({ name: folder, uid }) => ({ name: folder, uid }));
+  const gone = [
+    ...purged.filter(({ storeId }) => storeId === id).map(({ name: folder, uid }) => ({ name: folder, uid })),
+    ...moving.copies
+      .filter(({ storeId, state }) => storeId === id && state === 'released')
+      .map((copy) => releasedDirectory(copy, host)),
+  ];
   return {
     id,
     name,
@@ -147,6 +149,16 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
     ...(gone.length === 0 ? {} : { purged: gone }),
   };
 }
+
+/** Only a copy that its site has left has an `until`. The copy of an unfinished move is deleted without a check. */
+const releasedDirectory = (
+  { name, uid, since, until }: SiteCopyRow,
+  host: ViewedMachine,
+): NonNullable<KeptStore['purged']>[number] => ({
+  name,
+  uid,
+  ...(until !== null && host.messages >= 4 ? { movedAt: since.toISOString() } : {}),
+});
 
 /** A flood of mail that cannot be delivered must not take the space of the sites. */
 const QUEUE_QUOTA_BYTES = 4 * 2 ** 30;
@@ -168,7 +180,7 @@ function copiedDirectories(
   const storeNodes = new Map(stores.map((store) => [store.id, hostNodeIdOf(store)]));
   return moving.copies
     .filter(({ storeId, state }) => storeId === id && state !== 'released')
-    .map(({ name, uid }): StoreDirectory => {
+    .map(({ name, uid, state }): StoreDirectory => {
       const { quotaBytes = 0, quotaFiles = 0 } = sites.find((site) => site.name === name) ?? {};
       const move = moving.moves.find((one) => one.name === name && one.toStore === id && isCopied(one.phase));
       const machineId = move === undefined ? null : (storeNodes.get(move.fromStore) ?? null);
@@ -179,6 +191,7 @@ function copiedDirectories(
         quotaFiles,
         state: 'present',
         ...(host.messages >= 3 ? { isCopy: true } : {}),
+        ...(host.messages >= 4 && state === 'kept' ? { isOldCopy: true } : {}),
         ...(move === undefined || machineId === null ? {} : { arrival: { copyId: move.id, machineId } }),
       };
     });
