@@ -39,7 +39,7 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directora
   directorate-agent backup [--new-repository] [--resume]
                                         back up this server's stores and databases now; --new-repository: accept a new
                                         disk or destination; --resume: also back up a store that was recreated
-  directorate-agent restore SITE|--all [--day 2026-12-20] [--replace]
+  directorate-agent restore SITE|--all [--day 2026-12-20|--backup NAME] [--replace]
                                         restore a site's files from a backup; --replace: replace its current pages
   directorate-agent import SITE SOURCE [--from DIRECTORY]
                                         import a site's files from another hosting panel (directory or tar archive)
@@ -68,6 +68,7 @@ async function main(args: readonly string[]): Promise<number> {
       now: { type: 'boolean' },
       from: { type: 'string' },
       day: { type: 'string' },
+      backup: { type: 'string' },
       replace: { type: 'boolean' },
       'other-is-off': { type: 'boolean' },
       'new-repository': { type: 'boolean' },
@@ -116,7 +117,13 @@ async function main(args: readonly string[]): Promise<number> {
     return print(await backUpNode({ config, clock: systemClock, log, rootOf: keptAt }, consent));
   }
   if (command === 'restore') {
-    const asked = { site: rest[0], all: values.all === true, day: values.day, replaces: values.replace === true };
+    const asked = {
+      site: rest[0],
+      all: values.all === true,
+      day: values.day,
+      backup: values.backup,
+      replaces: values.replace === true,
+    };
     return print(await restoreFiles({ config, clock: systemClock, log, rootOf: keptAt }, asked));
   }
   if (command === 'import')

@@ -10,12 +10,12 @@ export const backupSchedule = z.object({
 });
 
 /**
- * A nightly backup is named after its day. A backup that a user has requested is named after the time of the request, in
- * UTC. The files and the databases of a site can be on different nodes, and belong together by this name.
+ * A nightly backup is named after its day. Any other backup is named after its time, in UTC.
+ * The files and the databases of a site can be on different nodes, and belong together by this name.
  */
 export const BACKUP_NAME = /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\dZ)?$/;
 const backupName = z.string().regex(BACKUP_NAME);
-/** How many of its newest backups a node lists for the files or for one database. */
+/** How many backups a node lists for the files or for one database. */
 export const BACKUPS_LISTED = 100;
 
 /** The parts of one site that a node has. */

@@ -1,7 +1,8 @@
 import { type PageFixture, PASSWORD, type Step } from '../fixture.js';
 import { OUTSIDE, startSshServer } from '../outside.js';
 
-const TODAY = { '2026-12-20': 'date +%F' };
+/** The day comes from the list, because midnight may have passed since the backup. */
+const NEWEST_DAY = `directorate sites backups list shop | grep -m 1 -oE '^[0-9-]{10} ' | tr -d ' '`;
 const ON_FIRST_NODE: Step = { on: 'storage-1' };
 const ON_SECOND_NODE: Step = { on: 'storage-2' };
 
@@ -35,8 +36,9 @@ export const SITE_BACKUPS: PageFixture = {
         );
       },
     },
-    'directorate sites backups restore': { fill: TODAY },
-    'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: TODAY },
+    'directorate sites backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
+    // `--day` selects the last backup up to that day, so any later day will do.
+    'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: { '2026-12-20': 'date -d tomorrow +%F' } },
     'directorate nodes remove': {
       before: async (hosts) => {
         await hosts.mustRun(

@@ -106,6 +106,17 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
       expect(await rig.read('shop', 'html/index.html')).toBe('shop');
     });
 
+    it('restores the first of two backups of a day by its name', async () => {
+      await rig.backUp();
+      await rig.write('shop', 'html/index.html', 'defaced');
+      await rig.backUp();
+      const { hint } = (await rig.restore({ site: 'shop', backup: 'x' }).catch((error: unknown) => error)) as {
+        hint: string;
+      };
+      await rig.restore({ site: 'shop', backup: /([\d-]{10})\.$/.exec(hint)?.[1] });
+      expect(await rig.read('shop', 'html/index.html')).toBe('shop');
+    });
+
     it('restores a read-only html directory with its permissions', async () => {
       await chmod(join(rig.root, 'shop/html/index.html'), 0o440);
       await chmod(join(rig.root, 'shop/html'), 0o555);
@@ -273,6 +284,7 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
 
     it('is usable despite stale locks from a power cut', async () => {
       await rig.backUp();
+      for (const day of ['2020-01-01', '2020-01-02']) await backUpAsRelease02(`${day} 12:00:00`);
       const locks = join(rig.repository, 'locks');
       const child = spawn('restic', ['--no-cache', '-r', rig.repository, '-p', rig.passwordFile, 'backup', '--stdin']);
       onTestFinished(() => void child.kill('SIGKILL'));
@@ -282,7 +294,7 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
       await writeFile(join(locks, 'a'.repeat(64)), '');
       await rig.restore({ site: 'shop' });
       await rig.backUp();
-      expect(await listSnapshotDays()).toHaveLength(1);
+      expect(await listSnapshotDays()).not.toContain('2020-01-01');
     });
   });
 });

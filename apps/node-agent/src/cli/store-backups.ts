@@ -9,10 +9,12 @@ import { DocumentStore } from '../machine-state/document.store.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
+import { nameSnapshots, selectListed } from '../storage/backup/backup-names.js';
 import { composeBackups, resticOf } from '../storage/backup/compose-backups.js';
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../storage/backup/nightly-backups.js';
 import { restoreSite } from '../storage/backup/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../storage/backup/restored-copies.js';
+import { coversDirectory, type Snapshot } from '../storage/backup/snapshots.js';
 import { StoreBackups } from '../storage/backup/store-backups.js';
 
 export interface BackupContext {
@@ -91,10 +93,11 @@ export async function backUpNode(
     onChange: () => undefined,
     onPassword: (message) => lines.push(message),
   });
+  const requestedAt = clock.now();
   const backUp = async <T extends BackupSubject>(backups: NightlyBackups<T>, subjects: readonly T[]): Promise<void> => {
     await backups.load();
     for (const subject of subjects) {
-      await backups.make(subject, consent);
+      await backups.make(subject, consent, requestedAt);
       const { state, detail } = backups.statusOf(subject.id);
       if (state === 'done') lines.push(`${subject.name}: ${detail}`);
       else failures.push(`The backup of ${subject.name} failed: ${detail}`);
@@ -113,6 +116,8 @@ export interface AskedRestore {
   /** Restore every site on this node's stores. */
   readonly all: boolean;
   readonly day: string | undefined;
+  /** The name of a backup, which distinguishes it from the others of its day. */
+  readonly backup?: string | undefined;
   readonly replaces: boolean;
 }
 
@@ -121,7 +126,9 @@ export async function restoreFiles(
   { config, clock, log, rootOf }: BackupContext,
   asked: AskedRestore,
 ): Promise<string> {
-  const { site, all, day } = asked;
+  const { site, all, day, backup } = asked;
+  if (day !== undefined && backup !== undefined)
+    throw new DomainError('invalid-input', 'Give either --day or --backup.');
   if ((site === undefined) !== all) {
     const hint = 'For example: directorate-agent restore shop --day 2026-12-20';
     throw new DomainError('invalid-input', 'Name one site, or give --all.', { hint });
@@ -141,7 +148,8 @@ export async function restoreFiles(
     for (const folder of folders) {
       try {
         const { name, uid } = folder;
-        const restored = await restoreSite({ restic, snapshots, store, root, site: name, uid, day, replaces });
+        const chosen = backup === undefined ? snapshots : [findBackup(snapshots, root, name, backup)];
+        const restored = await restoreSite({ restic, snapshots: chosen, store, root, site: name, uid, day, replaces });
         const loans = await lendQuotaForCopies(new StateDirectory(config.stateDir), folder, restored, clock.now());
         lines.push(describeRestore({ site: name, root, replaces: asked.replaces }, restored, loans));
       } catch (error) {
@@ -150,6 +158,14 @@ export async function restoreFiles(
     }
   }
   return summarize(lines, failures);
+}
+
+function findBackup(snapshots: readonly Snapshot[], root: string, site: string, name: string): Snapshot {
+  const named = nameSnapshots(snapshots.filter((one) => coversDirectory(one, root, site)));
+  const found = named.get(name);
+  if (found !== undefined) return found;
+  const hint = `Its backups are: ${selectListed([...named.keys()]).join(', ') || 'none'}.`;
+  throw new DomainError('not-found', `There is no backup ${name} of ${site}.`, { hint });
 }
 
 /**

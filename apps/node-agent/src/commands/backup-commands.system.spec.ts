@@ -2,11 +2,14 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { backupList, type SiteParts } from '#libs/contracts';
+import { DatabaseBackups } from '../databases/backup/database-backups.js';
 import { DatabaseNode, newDatabase, newServer, newUser } from '../databases/testing/database-node.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { asSiteUser } from '../shared/site-user.js';
+import { StateDirectory } from '../shared/state-directory.js';
 import { composeBackups } from '../storage/backup/compose-backups.js';
+import type { BackupOptions } from '../storage/backup/nightly-backups.js';
 import { StoreBackups } from '../storage/backup/store-backups.js';
 import { BackupRig, run } from '../testing/backup-rig.js';
 import { backupCommands } from './backup-commands.js';
@@ -19,6 +22,8 @@ const INBOX = 'mail/shop.example/ada/Maildir/cur';
 
 let rig: BackupRig;
 let node: DatabaseNode;
+let options: BackupOptions;
+let stores: StoreBackups;
 let commands: ReturnType<typeof backupCommands>;
 const lines: string[] = [];
 const context = { commandId: 'command', origin: {}, progress: (_: number, line: string) => void lines.push(line) };
@@ -33,7 +38,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     rig = await BackupRig.create();
     await rig.addSite('shop');
     const ignore = () => undefined;
-    const options = composeBackups(rig.config.backup!, {
+    options = composeBackups(rig.config.backup!, {
       folder: rig.state,
       document: () => null,
       clock: systemClock,
@@ -43,8 +48,9 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     });
     node = await DatabaseNode.create('127.0.0.1', options);
     expect(await node.apply(server)).toEqual([]);
+    stores = new StoreBackups({ ...options, stores: () => [rig.store], rootOf: () => rig.root });
     commands = backupCommands({
-      storeBackups: new StoreBackups({ ...options, stores: () => [rig.store], rootOf: () => rig.root }),
+      storeBackups: stores,
       databaseBackups: node.agent.backups,
       databaseTransfers: node.agent.transfers,
       clock: systemClock,
@@ -162,6 +168,59 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
       [empty.id]: [],
     });
     expect(await readdir(dumps)).toEqual([]);
+  });
+
+  describe('that is made twice on one day', () => {
+    const parts = { ...SITE, databaseIds: [blog.id] };
+    const list = async () => backupList.parse(await commands['backup.list'](parts, context));
+    const readState = async () => [
+      await rig.read('shop', 'html/index.html'),
+      (await node.asUser('bert', 'SELECT id FROM blog.posts')).length,
+    ];
+
+    it('can be restored from either time', async () => {
+      const databases = node.agent.backups!;
+      await rig.write('shop', 'html/index.html', 'night');
+      await stores.make(rig.store);
+      await rig.write('shop', 'html/index.html', 'noon');
+      await node.asUser('bert', 'INSERT INTO blog.posts VALUES (1)');
+      await databases.make(databases.select([blog.id]));
+      await stores.make(rig.store);
+
+      const { files, databases: dumps } = await list();
+      expect(dumps[blog.id]).toHaveLength(2);
+      for (const [index, expected] of [
+        [1, ['night', 0]],
+        [0, ['noon', 1]],
+      ] as const) {
+        await restore({ databaseIds: [], backup: files[index] });
+        await restore({ store: null, databaseIds: [blog.id], backup: dumps[blog.id]?.[index] });
+        expect(await readState()).toEqual(expected);
+      }
+    });
+
+    it('is not made again by a node that takes over', async () => {
+      const before = await list();
+      const folder = new StateDirectory(join(rig.base, 'new-writer'));
+      await folder.prepare();
+      // The last scheduled time is half a day ago, whenever this test runs.
+      const schedule = () => ({ atMinute: ((new Date().getHours() + 12) % 24) * 60, keptDays: 30 });
+      const fresh = { ...options, folder, schedule };
+      const service = node.agent.backups!.select([blog.id, empty.id]);
+      const successors = [
+        [
+          service.id,
+          new DatabaseBackups({ ...fresh, services: () => [service], databasesDir: join(node.directory, 'db') }),
+        ],
+        [rig.store.id, new StoreBackups({ ...fresh, stores: () => [rig.store], rootOf: () => rig.root })],
+      ] as const;
+      for (const [id, backups] of successors) {
+        backups.start();
+        await expect.poll(() => backups.statusOf(id).state, { timeout: 200_000 }).toBe('done');
+        await backups.stop();
+      }
+      expect(await list()).toEqual(before);
+    });
   });
 
   it('is not given to another site that gets the name of the database after a purge', async () => {

@@ -1,9 +1,10 @@
-import { type BackupList, BACKUPS_LISTED, type SiteParts } from '#libs/contracts';
+import { type BackupList, type SiteParts } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import type { DatabaseBackups } from '../databases/backup/database-backups.js';
+import { type DatabaseBackups, nameDumps } from '../databases/backup/database-backups.js';
 import type { DatabaseTransfers } from '../databases/transfers/database-transfers.js';
 import type { Clock } from '../shared/clock.js';
-import { backupNameOf, type Snapshot } from '../storage/backup/snapshots.js';
+import { selectListed } from '../storage/backup/backup-names.js';
+import type { Snapshot } from '../storage/backup/snapshots.js';
 import type { StoreBackups } from '../storage/backup/store-backups.js';
 import type { CommandHandlers } from './command-handlers.js';
 
@@ -60,24 +61,18 @@ function requireBackups<T>(backups: T | null): T {
   throw new DomainError('conflict', 'This node has no backup destination. Set DIRECTORATE_AGENT_BACKUP_TO.');
 }
 
-const listNames = (snapshots: readonly Snapshot[]): string[] =>
-  [...new Set(snapshots.map(backupNameOf))].slice(0, BACKUPS_LISTED);
-
-/** A restore uses the newest snapshot of a name, which is listed first. */
-function listTimes(snapshots: readonly Snapshot[]): Record<string, string> {
-  const names = new Set(listNames(snapshots));
-  const listed = snapshots.filter((one) => names.has(backupNameOf(one)));
-  return Object.fromEntries(listed.toReversed().map((one) => [backupNameOf(one), one.at.toISOString()]));
-}
-
 async function listBackups(parts: BackupParts, { site, store, databaseIds }: SiteParts): Promise<BackupList> {
-  const files = store === null ? [] : await requireBackups(parts.storeBackups).listSnapshotsOf(store, site);
-  const list: BackupList = { files: listNames(files), databases: {}, times: listTimes(files) };
+  const times: Record<string, string> = {};
+  const listNames = (snapshots: ReadonlyMap<string, Snapshot>): string[] => {
+    const names = selectListed([...snapshots.keys()]);
+    for (const [name, { at }] of snapshots) if (names.includes(name)) times[name] ??= at.toISOString();
+    return names;
+  };
+  const files = store === null ? [] : listNames(await requireBackups(parts.storeBackups).listSnapshotsOf(store, site));
+  const list: BackupList = { files, databases: {}, times };
   if (databaseIds.length === 0) return list;
   const databases = requireBackups(parts.databaseBackups);
   const snapshots = await databases.listSnapshots(databases.select(databaseIds));
-  for (const id of databaseIds)
-    list.databases[id] = listNames(snapshots.filter((one) => one.databaseIds?.includes(id)));
-  const own = snapshots.filter((one) => one.databaseIds?.some((id) => databaseIds.includes(id)));
-  return { ...list, times: { ...listTimes(own), ...list.times } };
+  for (const id of databaseIds) list.databases[id] = listNames(nameDumps(snapshots, id));
+  return list;
 }

@@ -2,9 +2,10 @@ import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DatabaseServer, HostedDatabase } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { nameSnapshots } from '../../storage/backup/backup-names.js';
 import { type BackupOptions, NightlyBackups, type SavedBackup } from '../../storage/backup/nightly-backups.js';
 import { describeFailure } from '../../storage/backup/save-store.js';
-import { backupNameOf, selectExpiredDumps, type Snapshot } from '../../storage/backup/snapshots.js';
+import { type BackupLabel, selectExpiredDumps, type Snapshot } from '../../storage/backup/snapshots.js';
 import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
 import { readOwnedIds } from '../accounts/observe-accounts.js';
 import type { SqlAccess } from '../server/sql.js';
@@ -47,6 +48,10 @@ export const toServedService = ({ id, databases }: DatabaseServer, access: SqlAc
 
 const fileIn = (directory: string, { name }: HostedDatabase): string => join(directory, `${name}.sql`);
 
+/** Lists the snapshots that have a dump of the database by their names, in the same order. */
+export const nameDumps = (snapshots: readonly Snapshot[], databaseId: string): Map<string, Snapshot> =>
+  nameSnapshots(snapshots.filter(({ databaseIds }) => databaseIds?.includes(databaseId)));
+
 /** Backs up dumps of the databases that this node serves. */
 export class DatabaseBackups extends NightlyBackups<ServedService> {
   constructor(protected override readonly options: DatabaseBackupsOptions) {
@@ -65,7 +70,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
   /** Backs up the selected databases now, and returns a summary. */
   async backUpSelected(selection: ServedService, backupName: string): Promise<string> {
     await this.prepareRepository(selection);
-    const { detail, isPartial } = await this.saveDumps(selection, backupName);
+    const { detail, isPartial } = await this.saveDumps(selection, { backupName });
     if (isPartial) throw new DomainError('command-failed', detail);
     return detail;
   }
@@ -77,10 +82,10 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     use: (database: HostedDatabase, path: string) => Promise<void>,
   ): Promise<void> {
     const { restic, databasesDir } = this.options;
-    const snapshots = (await this.listSnapshots(selection)).filter((one) => backupNameOf(one) === backupName);
+    const snapshots = await this.listSnapshots(selection);
     await withDumpDirectory(databasesDir, async (directory) => {
       for (const database of selection.databases) {
-        const snapshot = snapshots.find(({ databaseIds }) => databaseIds?.includes(database.id));
+        const snapshot = nameDumps(snapshots, database.id).get(backupName);
         if (snapshot === undefined)
           throw new DomainError('not-found', `The backup ${backupName} does not have the database ${database.name}.`);
         await restic.dump(selection.name, snapshot.id, fileIn(snapshot.path, database), (sql) =>
@@ -91,15 +96,22 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     });
   }
 
-  protected save(service: ServedService): Promise<SavedBackup> {
-    return this.saveDumps(service, this.nameNightlyBackup());
+  protected save(service: ServedService, label: BackupLabel): Promise<SavedBackup> {
+    return this.saveDumps(service, label);
+  }
+
+  protected async isCovered({ access, databases }: ServedService, snapshots: readonly Snapshot[]): Promise<boolean> {
+    const savedIds = new Set(snapshots.flatMap(({ databaseIds = [] }) => databaseIds));
+    for (const { id, name } of databases)
+      if (!savedIds.has(id) && !(await inspectDatabase(access, name)).isEmpty) return false;
+    return true;
   }
 
   protected selectExpired({ databases }: ServedService, snapshots: readonly Snapshot[], days: number): Snapshot[] {
     return selectExpiredDumps(snapshots, { databaseIds: databases.map(({ id }) => id), days });
   }
 
-  private async saveDumps({ name, access, databases }: ServedService, backupName: string): Promise<SavedBackup> {
+  private async saveDumps({ name, access, databases }: ServedService, label: BackupLabel): Promise<SavedBackup> {
     const { restic, databasesDir } = this.options;
     await assertClientInstalled();
     // An external server can have a database of the same name that belongs to someone else.
@@ -111,7 +123,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
         const databaseIds = await this.dumpNext(access, waiting, path, tally);
         if (databaseIds.length === 0) return;
         const whole = { without: [], skipped: [], parentId: undefined, limitMs: LIMIT_MS };
-        const saved = await restic.save(name, { ...whole, path, databaseIds, backupName });
+        const saved = await restic.save(name, { ...whole, ...label, path, databaseIds });
         if (saved.files !== databaseIds.length) throw new Error('restic could not read all dumps');
       });
     }

@@ -6,12 +6,13 @@ import type { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
+import { FIRST_BACKUP, formatTimeName, isDayName } from './backup-names.js';
 import { formatLocalDay } from './local-time.js';
 import { ensureRepository } from './repositories.js';
 import type { Restic } from './restic.js';
 import { describeFailure, isDiskFull } from './save-store.js';
-import { isBackupDue } from './schedule.js';
-import type { Snapshot } from './snapshots.js';
+import { findLastScheduledTime, isBackupDue } from './schedule.js';
+import { type BackupLabel, backupNameOf, type Snapshot } from './snapshots.js';
 
 const POLL_MS = 60_000;
 const lastBackup = z.object({
@@ -50,6 +51,8 @@ export interface BackupConsent {
   readonly resume: boolean;
 }
 
+const NO_CONSENT: BackupConsent = { newRepository: false, resume: false };
+
 export interface BackupOptions {
   readonly restic: Pick<
     Restic,
@@ -85,7 +88,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
       // An admin may have made a backup with the `backup` command.
       if (this.running === null) await this.load();
       const due = this.running === null ? this.due() : undefined;
-      if (due !== undefined) void this.make(due);
+      if (due !== undefined) void this.makeScheduled(due);
     };
     this.loop = new WakeableLoop({ name: `backing up ${kind}s`, intervalMs: POLL_MS, clock, log, work });
   }
@@ -113,8 +116,42 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
     return { state: known.isGood && known.isPartial !== true ? 'done' : 'failed', detail: known.detail, at };
   }
 
-  /** Backs up a subject now. The outcome is recorded in its status, not thrown. */
-  async make(subject: Subject, consent: BackupConsent = { newRepository: false, resume: false }): Promise<void> {
+  /**
+   * Backs up a subject now, at an admin's request. The outcome is recorded in its status, not thrown. Subjects with the
+   * same `requestedAt` are listed as one backup.
+   */
+  make(subject: Subject, consent = NO_CONSENT, requestedAt = this.options.clock.now()): Promise<void> {
+    return this.run(subject, consent, formatTimeName(requestedAt));
+  }
+
+  private async makeScheduled(subject: Subject): Promise<void> {
+    const last = this.known[subject.id];
+    this.running = subject.id;
+    // If the repository cannot be read, the backup fails too, and reports why.
+    if (last?.isGood !== false && (await this.adoptBackup(subject).catch(() => false))) {
+      this.running = null;
+      this.options.onChange();
+    } else {
+      await this.run(subject, NO_CONSENT, last === undefined ? FIRST_BACKUP : undefined);
+    }
+  }
+
+  /** After a handover, the other node may have made the backup that is due. If so, records it and returns true. */
+  private async adoptBackup(subject: Subject): Promise<boolean> {
+    const { restic, clock, schedule } = this.options;
+    const since = findLastScheduledTime(clock.now(), schedule().atMinute);
+    await this.prepareRepository(subject);
+    const recent = (await restic.snapshots(subject.name)).filter(
+      (one) => one.at >= since && one.at <= clock.now() && isDayName(backupNameOf(one)),
+    );
+    const at = recent[0]?.at.toISOString();
+    if (at === undefined || !(await this.isCovered(subject, recent))) return false;
+    const detail = `The day's backup is already in ${restic.place}.`;
+    await this.note(subject.id, { begunAt: at, isGood: true, goodAt: at, detail });
+    return true;
+  }
+
+  private async run(subject: Subject, consent: BackupConsent, occasion: string | undefined): Promise<void> {
     const { clock, log, onChange } = this.options;
     const { id, name } = subject;
     const begunAt = clock.now().toISOString();
@@ -123,7 +160,9 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
     onChange();
     try {
       await this.prepareRepository(subject, consent.newRepository);
-      const { detail, isPartial } = await this.save(subject, consent).catch(async (error: unknown) => {
+      // All snapshots of a backup get the day on which it began, also those that are made after midnight.
+      const label = { backupName: formatLocalDay(clock.now()), occasion };
+      const { detail, isPartial } = await this.save(subject, label, consent).catch(async (error: unknown) => {
         // Expired backups are normally removed only after a successful backup, so a full disk would stay full.
         if (isDiskFull(error)) await this.removeExpired(subject, true);
         throw error;
@@ -155,14 +194,12 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
     return restic.snapshots(name);
   }
 
-  protected abstract save(subject: Subject, consent: BackupConsent): Promise<SavedBackup>;
+  protected abstract save(subject: Subject, label: BackupLabel, consent: BackupConsent): Promise<SavedBackup>;
+
+  /** Whether these snapshots, newest first, together have everything that a backup of the subject would have. */
+  protected abstract isCovered(subject: Subject, snapshots: readonly Snapshot[]): Promise<boolean>;
 
   protected abstract selectExpired(subject: Subject, snapshots: readonly Snapshot[], days: number): Snapshot[];
-
-  /** All snapshots of a backup get the day on which it began, also those that are made after midnight. */
-  protected nameNightlyBackup(): string {
-    return formatLocalDay(this.options.clock.now());
-  }
 
   protected async prepareRepository(subject: Subject, newRepository = false): Promise<void> {
     const { restic, folder, preparing, prepare } = this.options;

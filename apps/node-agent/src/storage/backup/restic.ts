@@ -15,6 +15,7 @@ import { HOUR_MS, withTimeLimit } from './time-limit.js';
 const TAG = 'directorate';
 const WITHOUT_TAG = 'without:';
 const BACKUP_TAG = 'backup:';
+const OCCASION_TAG = 'occasion:';
 const DATABASE_TAG = 'database:';
 /** restic's error message for a repository that does not exist yet. */
 const NO_REPOSITORY = /(does not exist|no such file or directory)\s+Is there a repository at/;
@@ -42,7 +43,7 @@ const snapshots = z
   .nullable();
 const repositoryConfig = z.object({ id: z.string() });
 
-export interface NewSnapshot extends Pick<Snapshot, 'path' | 'without' | 'backupName' | 'databaseIds'> {
+export interface NewSnapshot extends Pick<Snapshot, 'path' | 'without' | 'backupName' | 'occasion' | 'databaseIds'> {
   /** Where the store is mounted, if `path` has files of sites. restic cannot follow a link there. */
   readonly storeRoot?: string;
   /** Absolute paths of files to leave out. */
@@ -59,19 +60,25 @@ export interface SavedFiles {
 
 type Access = Pick<StoreBackupConfig, 'to' | 'passwordFile' | 'sshKeyFile'>;
 
-type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'databaseIds'>;
+type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'occasion' | 'databaseIds'>;
 
-const renderTags = ({ without, backupName, databaseIds = [] }: Tagged): string[] => [
+const renderTags = ({ without, backupName, occasion, databaseIds = [] }: Tagged): string[] => [
   TAG,
   ...without.map((name) => WITHOUT_TAG + encodeURIComponent(name)),
   ...(backupName === undefined ? [] : [BACKUP_TAG + backupName]),
+  ...(occasion === undefined ? [] : [OCCASION_TAG + occasion]),
   ...databaseIds.map((id) => DATABASE_TAG + id),
 ];
 
 function parseTags(tags: readonly string[]): Tagged {
   const valuesOf = (prefix: string): string[] =>
     tags.filter((tag) => tag.startsWith(prefix)).map((tag) => decodeURIComponent(tag.slice(prefix.length)));
-  return { without: valuesOf(WITHOUT_TAG), backupName: valuesOf(BACKUP_TAG)[0], databaseIds: valuesOf(DATABASE_TAG) };
+  return {
+    without: valuesOf(WITHOUT_TAG),
+    backupName: valuesOf(BACKUP_TAG)[0],
+    occasion: valuesOf(OCCASION_TAG)[0],
+    databaseIds: valuesOf(DATABASE_TAG),
+  };
 }
 
 /** Runs restic(1), which encrypts and deduplicates the files. Every store and database service has its own repository. */

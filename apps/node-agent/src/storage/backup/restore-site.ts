@@ -76,7 +76,7 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     if (!/not found in snapshot/.test(messageOf(error))) throw error;
     if (replaces === 'mail') throw new DomainError('not-found', `The backup of ${date} has no mail.`, { cause: error });
     throw new DomainError('not-found', `The backup of ${date} has no site ${site}.`, {
-      hint: 'The site may have been created later, or had another name. Try another day.',
+      hint: 'The site may have been created later, or had another name. Try a later backup.',
       cause: error,
     });
   }

@@ -4,7 +4,7 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import type { Restic, SavedFiles } from './restic.js';
 import { MAX_SKIPPED_FILES, scanStore, type ScannedDirectory } from './scan-store.js';
-import { coversDirectory, type Snapshot } from './snapshots.js';
+import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
 import { HOUR_MS, isTimeout, withTimeLimit } from './time-limit.js';
 
 const GIB = 1024 ** 3;
@@ -16,7 +16,7 @@ const BYTES_PER_HOUR = 20 * GIB;
 const MAX_FAILURES_IN_A_ROW = 3;
 const TOO_MANY_HOLES = `it has more than ${MAX_SKIPPED_FILES} sparse files that exceed its quota.`;
 
-export interface StoreToSave {
+export interface StoreToSave extends BackupLabel {
   readonly restic: Pick<Restic, 'save' | 'snapshots'>;
   readonly clock: Clock;
   readonly store: Pick<KeptStore, 'name' | 'folders'>;
@@ -24,7 +24,6 @@ export interface StoreToSave {
   readonly root: string;
   /** The admin has confirmed that a recreated store is to be backed up as it is. */
   readonly resume: boolean;
-  readonly backupName?: string;
 }
 
 export interface SavedStore extends SavedFiles {
@@ -40,7 +39,7 @@ export interface SavedStore extends SavedFiles {
  * of time, each of those sites gets its own snapshot.
  */
 export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
-  const { restic, store, root, resume, backupName } = wanted;
+  const { restic, store, root, resume, backupName, occasion } = wanted;
   const earlier = await restic.snapshots(store.name);
   if (!resume) await refuseRecreatedStore(root, earlier[0]);
   const scanned = await scan(wanted);
@@ -51,6 +50,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
       path: root,
       storeRoot: root,
       backupName,
+      occasion,
       without: separate.map(({ name }) => name),
       skipped: [],
       parentId: earlier.find(({ path }) => path === root)?.id,
@@ -109,7 +109,7 @@ const scan = ({ clock, store, root }: Saving, onlySite?: string): Promise<Scanne
   );
 
 const saveDirectory = (
-  { restic, store, root, backupName }: Saving,
+  { restic, store, root, backupName, occasion }: Saving,
   directory: ScannedDirectory,
   earlier: readonly Snapshot[],
 ): Promise<SavedFiles> =>
@@ -117,6 +117,7 @@ const saveDirectory = (
     path: `${root}/${directory.name}`,
     storeRoot: root,
     backupName,
+    occasion,
     without: [],
     skipped: directory.skipped.map((path) => Buffer.concat([Buffer.from(`${root}/`), path])),
     parentId: earlier.find((snapshot) => coversDirectory(snapshot, root, directory.name))?.id,
@@ -147,10 +148,10 @@ async function addEmptyDirectories(root: string, scanned: readonly ScannedDirect
 }
 
 /**
- * Refuses to back up a store that was created after its last backup, as happens when a disk or node was lost. Only the
- * last backup of each day is kept, so a backup of the empty store could replace one that has the sites' files.
+ * Refuses to back up a store that was created after its last backup, as happens when a disk or node was lost. A backup
+ * of the empty store would become the newest one, and in time make those expire that have the sites' files.
  */
-async function refuseRecreatedStore(root: string, newest: Snapshot | undefined): Promise<void> {
+export async function refuseRecreatedStore(root: string, newest: Snapshot | undefined): Promise<void> {
   const { birthtime } = await stat(root);
   // A creation time in the future comes from a wrong clock, and does not show that the store was recreated.
   if (newest === undefined || birthtime <= newest.at || birthtime > new Date()) return;

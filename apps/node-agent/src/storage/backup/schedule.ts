@@ -10,8 +10,12 @@ export function isBackupDue(now: Date, atMinute: number, last: LastBackup | null
   if (last === null) return true;
   const begunAt = new Date(last.begunAt);
   if (!last.isGood) return now.getTime() - begunAt.getTime() >= HOUR_MS || begunAt > now;
-  const turn = new Date(now);
-  turn.setHours(0, atMinute, 0, 0);
-  if (turn > now) turn.setDate(turn.getDate() - 1);
-  return begunAt < turn;
+  return begunAt < findLastScheduledTime(now, atMinute);
+}
+
+export function findLastScheduledTime(now: Date, atMinute: number): Date {
+  const time = new Date(now);
+  time.setHours(0, atMinute, 0, 0);
+  if (time > now) time.setDate(time.getDate() - 1);
+  return time;
 }

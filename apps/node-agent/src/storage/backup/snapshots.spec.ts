@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { selectExpired, selectExpiredDumps, type Snapshot } from './snapshots.js';
 
 const snapshot = (id: string, time: string, path = '/main', without: string[] = []): Snapshot => ({
@@ -12,7 +12,7 @@ describe(selectExpired.name, () => {
   const expiredOf = (snapshots: Snapshot[]): string[] =>
     selectExpired(snapshots, { root: '/main', sites: ['shop', 'blog'], days: 2 }).map(({ id }) => id);
 
-  it('keeps the last snapshot of each path and day, and ages out a path that is no longer used', () => {
+  it('keeps every snapshot of the last days, and ages out a path that is no longer used', () => {
     const snapshots = [
       snapshot('evening', '20T18:00'),
       snapshot('morning', '20T02:30'),
@@ -21,7 +21,7 @@ describe(selectExpired.name, () => {
       snapshot('old shop', '09T02:31', '/main/shop'),
       snapshot('old rest', '09T02:30', '/main', ['shop']),
     ];
-    expect(expiredOf(snapshots)).toEqual(['morning', 'old shop', 'old rest']);
+    expect(expiredOf(snapshots)).toEqual(['old shop', 'old rest']);
   });
 
   it('keeps the last backup of a site that has failed since', () => {
@@ -42,6 +42,13 @@ const named = (backupName: string, databaseIds: string[] = []): Snapshot => ({
 it('keeps the nightly backup when a user makes another one on that day', () => {
   const snapshots = [named('2026-12-20T14:05:00Z'), named('2026-12-20'), named('2026-12-19T09:00:00Z')];
   expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], days: 1 })).toEqual([snapshots[2]]);
+});
+
+it('keeps the nightly backup when a later one of that day has another day in UTC', () => {
+  vi.stubEnv('TZ', 'Asia/Tokyo');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const snapshots = [named('2026-12-19T23:00:00Z'), named('2026-12-20')];
+  expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], days: 1 })).toEqual([]);
 });
 
 it('keeps the newest dump of each current database, however old it is', () => {

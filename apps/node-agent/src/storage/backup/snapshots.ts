@@ -12,14 +12,25 @@ export interface Snapshot {
   readonly without: readonly string[];
   /** The backup that the snapshot belongs to. Release 0.2 did not record it. */
   readonly backupName?: string | undefined;
+  /**
+   * Set if a backup of the whole node was made outside the schedule: `first`, or the time at which an admin started it,
+   * in the form of a name.
+   */
+  readonly occasion?: string | undefined;
   /** The databases whose dumps the snapshot has. */
   readonly databaseIds?: readonly string[];
 }
 
+export type BackupLabel = Pick<Snapshot, 'backupName' | 'occasion'>;
+
+/** The name under which the snapshot was saved. Several snapshots can have the same one; see `nameSnapshots`. */
 export const backupNameOf = ({ backupName, at }: Snapshot): string => backupName ?? formatLocalDay(at);
 
-/** Every name of a backup begins with a day. */
-const dayOf = (snapshot: Snapshot): string => backupNameOf(snapshot).slice(0, 10);
+/** A name with a time is in UTC, where the day can differ from that of the node's nightly backup. */
+function dayOf(snapshot: Snapshot): string {
+  const name = backupNameOf(snapshot);
+  return name.includes('T') ? formatLocalDay(new Date(name)) : name;
+}
 
 const listKeptDays = (snapshots: readonly Snapshot[], days: number): Set<string> =>
   new Set([...new Set(snapshots.map(dayOf))].slice(0, days));
@@ -29,9 +40,8 @@ export const coversDirectory = ({ path, without }: Snapshot, root: string, name:
   path === `${root}/${name}` || (path === root && !without.includes(name));
 
 /**
- * Selects the expired snapshots from `snapshots`, which is sorted newest first. For each of the last `days` days that
- * have a backup, the last snapshot of each path is kept, and so is each backup that a user has requested. The newest
- * backup of each of the `sites` is also kept, however old it is.
+ * Selects the expired snapshots from `snapshots`, which is sorted newest first. All snapshots of the last `days` days
+ * that have a backup are kept. The newest backup of each of the `sites` is also kept, however old it is.
  *
  * restic's own retention policies cannot do this. They count days per path, so the snapshots of a path that is no
  * longer backed up would be kept forever.
@@ -42,13 +52,7 @@ export function selectExpired(
 ): Snapshot[] {
   const keptDays = listKeptDays(snapshots, days);
   const kept = new Set(sites.map((site) => snapshots.find((snapshot) => coversDirectory(snapshot, root, site))));
-  const seen = new Set<string>();
-  for (const snapshot of snapshots) {
-    const key = `${backupNameOf(snapshot)} ${snapshot.path}`;
-    if (keptDays.has(dayOf(snapshot)) && !seen.has(key)) kept.add(snapshot);
-    seen.add(key);
-  }
-  return snapshots.filter((snapshot) => !kept.has(snapshot));
+  return snapshots.filter((snapshot) => !kept.has(snapshot) && !keptDays.has(dayOf(snapshot)));
 }
 
 /** Like `selectExpired`, for dumps. All snapshots of the last `days` days are kept, and the newest of each database. */

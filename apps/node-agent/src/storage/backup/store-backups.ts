@@ -1,10 +1,11 @@
 import type { KeptStore, RestoredFiles, StoreDirectory } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { nameSnapshots } from './backup-names.js';
 import { type BackupConsent, type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
 import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
 import { restoreSite } from './restore-site.js';
-import { saveSite, saveStore, type SavedStore } from './save-store.js';
-import { backupNameOf, coversDirectory, selectExpired, type Snapshot } from './snapshots.js';
+import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
+import { type BackupLabel, coversDirectory, selectExpired, type Snapshot } from './snapshots.js';
 
 type Store = Pick<KeptStore, 'id' | 'name' | 'folders'>;
 
@@ -21,10 +22,10 @@ export class StoreBackups extends NightlyBackups<Store> {
     super(options, 'store', options.stores);
   }
 
-  /** Lists the snapshots that have the site's files, newest first. */
-  async listSnapshotsOf(storeName: string, site: string): Promise<Snapshot[]> {
+  /** Lists the snapshots that have the site's files by their names, newest first. */
+  async listSnapshotsOf(storeName: string, site: string): Promise<Map<string, Snapshot>> {
     const { store, root } = this.findSite(storeName, site);
-    return (await this.listSnapshots(store)).filter((snapshot) => coversDirectory(snapshot, root, site));
+    return nameSnapshots((await this.listSnapshots(store)).filter((one) => coversDirectory(one, root, site)));
   }
 
   /** Backs up one site now, and returns a summary. */
@@ -39,11 +40,11 @@ export class StoreBackups extends NightlyBackups<Store> {
   async restoreFiles(store: string, site: string, backupName: string, replaces: RestoredFiles): Promise<string> {
     const { restic, folder, clock } = this.options;
     const { root, directory } = this.findSite(store, site);
-    const snapshots = (await this.listSnapshotsOf(store, site)).filter((one) => backupNameOf(one) === backupName);
+    const snapshot = (await this.listSnapshotsOf(store, site)).get(backupName);
     const { uid } = directory;
     const restored = await restoreSite({
       restic,
-      snapshots,
+      snapshots: snapshot === undefined ? [] : [snapshot],
       store,
       root,
       site,
@@ -58,7 +59,7 @@ export class StoreBackups extends NightlyBackups<Store> {
     ].join(' ');
   }
 
-  protected async save(store: Store, { resume }: BackupConsent): Promise<SavedBackup> {
+  protected async save(store: Store, label: BackupLabel, { resume }: BackupConsent): Promise<SavedBackup> {
     const { restic, clock, log, rootOf } = this.options;
     const saved = await saveStore({
       restic,
@@ -66,11 +67,19 @@ export class StoreBackups extends NightlyBackups<Store> {
       store,
       root: rootOf(store.name),
       resume,
-      backupName: this.nameNightlyBackup(),
+      ...label,
     });
     for (const path of saved.skipped) log.warn('a sparse file was not backed up', { store: store.name, path });
     for (const { name, reason } of saved.failures) log.error('a site was not backed up', { site: name, error: reason });
     return { detail: this.describe(saved), isPartial: saved.failures.length > 0 };
+  }
+
+  protected async isCovered({ name, folders }: Store, snapshots: readonly Snapshot[]): Promise<boolean> {
+    const root = this.options.rootOf(name);
+    await refuseRecreatedStore(root, snapshots[0]);
+    return folders.every(
+      (folder) => folder.state !== 'present' || snapshots.some((one) => coversDirectory(one, root, folder.name)),
+    );
   }
 
   protected selectExpired({ name, folders }: Store, snapshots: readonly Snapshot[], days: number): Snapshot[] {
