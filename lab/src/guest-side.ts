@@ -16,7 +16,7 @@ import { mustRun, Runner } from './programs/runner.js';
 export const GUEST_NAMESPACE_FOLDER = '/run/lab-namespaces';
 
 const RUNNER_FILE = fileURLToPath(new URL('./guest/runner.js', import.meta.url));
-const BOOT_LIMIT_MS = 90_000;
+const STALL_LIMIT_MS = 90_000;
 
 export interface GuestPlan {
   readonly stateDir: string;
@@ -61,7 +61,7 @@ export async function bootGuest(plan: GuestPlan, own?: MachineLayout): Promise<G
   const guest = await Guest.boot({
     argv: argvInNetwork(plan.layout.switchNamespace, argv),
     consoleLog,
-    timeoutMs: BOOT_LIMIT_MS,
+    stallLimitMs: STALL_LIMIT_MS,
     signal: plan.signal,
   });
   await setClock(new Runner(guest.channel));

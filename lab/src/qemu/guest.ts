@@ -5,17 +5,20 @@ import { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LabError } from '../errors.js';
 import { tiedToOwner } from '../machines/namespace-exec.js';
+import { measureStallMs, sampleBoot } from './boot-progress.js';
 import { GuestChannel } from './guest-channel.js';
 import type { ReadyMessage } from '../wire/messages.js';
 
 /** QEMU's first free file descriptor after its standard streams. It carries the control channel. */
 export const CONTROL_FD = 3;
+const SAMPLE_EVERY_MS = 1000;
 
 export interface GuestLaunch {
   /** QEMU's argv; it finds the control channel's socket at `CONTROL_FD`. */
   readonly argv: readonly string[];
   readonly consoleLog: string;
-  readonly timeoutMs: number;
+  /** How long the guest may boot without any sign of progress. The boot as a whole has no limit. */
+  readonly stallLimitMs: number;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -40,7 +43,7 @@ export class Guest {
     qemu.once('error', (cause) => channel.fail(new LabError('lab-boot-failed', cause.message, { cause })));
     qemu.once('exit', () => channel.fail(new LabError('lab-guest-gone', 'QEMU has ended, and the guest with it.')));
     try {
-      const ready = await answered(channel, launch);
+      const ready = await answered(channel, qemu.pid ?? 0, launch);
       return new Guest(qemu, channel, ready);
     } catch (cause) {
       await endProcess(qemu);
@@ -57,11 +60,21 @@ export class Guest {
   }
 }
 
-async function answered(channel: GuestChannel, launch: GuestLaunch): Promise<ReadyMessage> {
+async function failWhenStalled(pid: number, launch: GuestLaunch, signal: AbortSignal): Promise<never> {
+  let lastProgress = await sampleBoot(pid, launch.consoleLog);
+  for (;;) {
+    await sleep(SAMPLE_EVERY_MS, undefined, { signal });
+    const sample = await sampleBoot(pid, launch.consoleLog);
+    const stallMs = measureStallMs(lastProgress, sample);
+    if (stallMs === null) lastProgress = sample;
+    else if (stallMs >= launch.stallLimitMs)
+      throw new LabError('lab-boot-failed', `it made no progress for ${launch.stallLimitMs / 1000} s.`);
+  }
+}
+
+async function answered(channel: GuestChannel, pid: number, launch: GuestLaunch): Promise<ReadyMessage> {
   const stop = new AbortController();
-  const late = sleep(launch.timeoutMs, undefined, { signal: stop.signal }).then(() => {
-    throw new LabError('lab-boot-failed', `it did not answer within ${launch.timeoutMs / 1000} s.`);
-  });
+  const late = failWhenStalled(pid, launch, stop.signal);
   const aborted = new Promise<never>((_resolve, reject) => {
     const onAbort = () => reject(new LabError('lab-aborted', 'The lab was stopped while its guest was starting.'));
     launch.signal?.addEventListener('abort', onAbort, { signal: stop.signal });
