@@ -1,11 +1,13 @@
 /** Brings the cluster up and runs the trials. usage: main.js GROUNDS-AS-JSON [ARGUMENTS OF run.js] */
 import { messageOf } from '#libs/errors';
 import type { Grounds } from '../install/support/grounds.js';
+import { runUnit } from '../units/report-result.js';
 import { Clients } from './clients/clients.js';
 import { WholeCluster } from './cluster/cluster.js';
 import { installCluster } from './cluster/install.js';
 import { setUpCluster } from './cluster/setup.js';
-import { followTwoServerGuides } from './guide/two-servers.js';
+import { planStages, readProgress } from './guide/progress.js';
+import { TwoServerGuides } from './guide/two-servers.js';
 import { readOptions } from './options.js';
 import { selectTrials } from './trials/catalogue.js';
 import { Experiment } from './trials/experiment.js';
@@ -26,7 +28,7 @@ async function runTrials(): Promise<void> {
   for (const trial of selectTrials(options)) {
     say(`▶ ${trial.name}: ${trial.about}`);
     try {
-      await trial.run(experiment, options);
+      await runUnit(`whole-cluster:${trial.name}`, () => trial.run(experiment, options));
     } catch (error) {
       await cluster.saveJournals();
       throw new Error(`${trial.name}: ${messageOf(error)}\nThe logs are in ${cluster.directory}.`, { cause: error });
@@ -37,9 +39,14 @@ async function runTrials(): Promise<void> {
 }
 
 async function followGuides(): Promise<void> {
-  await followTwoServerGuides(grounds, say);
-  say('✓ guides');
-  counts.passed += 1;
+  const stages = planStages(options.trials, readProgress()?.finished ?? []);
+  const guides = new TwoServerGuides(grounds, stages[0], say);
+  for (const stage of stages) {
+    say(`▶ ${stage.name}: ${stage.about}`);
+    await runUnit(`two-servers:${stage.name}`, () => guides.runStage(stage), guides.commit);
+    say(`✓ ${stage.name}`);
+    counts.passed += 1;
+  }
 }
 
 try {

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
-       npm run whole-cluster -- --guides [OPTIONS]
+       npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials
@@ -12,7 +12,7 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
   --keep           leave the machines running at the end, until Ctrl-C`;
 
 export interface Options {
-  /** The trials to run. An empty list means all except `store-gaps` and `chaos`. */
+  /** The trials to run, or the stages of the guides. An empty list means all except `store-gaps` and `chaos`. */
   readonly trials: readonly string[];
   /** A directory with built packages. If undefined, the packages are built first. */
   readonly packages: string | undefined;
@@ -54,8 +54,8 @@ export function readOptions(args: readonly string[]): Options {
       only: text,
     },
   });
-  if (values.guides && (values.resume || positionals.length > 0))
-    throw new RangeError('--guides starts from empty hosts, so it cannot be combined with --resume or a trial.');
+  if (values.guides && values.resume)
+    throw new RangeError('--guides cannot be combined with --resume. To continue a run, name its next stages.');
   const faults = readWholeNumber('faults', values.faults);
   return {
     trials: positionals,

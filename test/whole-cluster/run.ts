@@ -1,6 +1,7 @@
 /** Tests all parts of the product together, installed from the packages. See `README.md`. */
 import { messageOf } from '#libs/errors';
 import { runIsolated } from '../install/support/isolation.js';
+import { planStages } from './guide/progress.js';
 import { readOptions, USAGE } from './options.js';
 import { selectTrials } from './trials/catalogue.js';
 
@@ -8,7 +9,9 @@ const args = process.argv.slice(2);
 
 function areArgumentsValid(): boolean {
   try {
-    selectTrials(readOptions(args));
+    const options = readOptions(args);
+    if (options.followsGuides) planStages(options.trials, []);
+    else selectTrials(options);
     return true;
   } catch (error) {
     console.error(`${messageOf(error)}\n${USAGE}`);

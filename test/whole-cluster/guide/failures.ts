@@ -8,7 +8,7 @@ const TOLERANCE_MS = OUTAGE_TOLERANCE_SECONDS * 1000;
 /** The wait makes sure that the failure lasts long enough for the cluster to act on it. */
 async function untilAlone(pair: VisitedPair, survivor: Machine): Promise<void> {
   await sleep(TOLERANCE_MS);
-  await pair.untilServedBy(survivor);
+  await pair.untilServed(survivor);
 }
 
 /** A server that was fenced stays off until an admin powers it on. */
@@ -58,6 +58,6 @@ export async function rebootActive(pair: VisitedPair): Promise<void> {
   const [active, standby] = await pair.listActiveFirst();
   await survive(pair, `The active ${active.name} is rebooted`, async () => {
     await active.shutDown();
-    await pair.untilServedBy(standby);
+    await pair.untilServed(standby);
   });
 }

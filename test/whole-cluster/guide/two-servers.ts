@@ -4,6 +4,7 @@ import { Machine } from '../../install/support/machine.js';
 import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
 import { type Examples, guideCommand, listCommands } from '../../scenarios/support/guides.js';
 import { expect, expectEqual } from '../../scenarios/support/scenario.js';
+import { TESTED_COMMIT } from '../../units/report-result.js';
 import { SITE_WRITERS } from '../clients/write-during.js';
 import { baseOf, RECOVERY_MS, WholeCluster } from '../cluster/cluster.js';
 import { installWitness, removeLastRun, saveCredentials } from '../cluster/install.js';
@@ -13,9 +14,10 @@ import { slowHealthChecks } from '../cluster/setup.js';
 import { obtainCertificate, publishSite } from '../cluster/site.js';
 import { cutEachPower, pullAllCables, pullEachCable, rebootActive } from './failures.js';
 import { describeMemory } from './memory.js';
+import { discardProgress, type Progress, readProgress, saveProgress, type Stage, STAGES } from './progress.js';
 import { VisitedPair } from './visited-pair.js';
-import { expectFenced, untilResetByWatchdog, useFenceDevices, useTieBreaker } from './without-witness.js';
-import { hostWordpress } from './wordpress.js';
+import { expectFenced, startBoards, untilResetByWatchdog, useFenceDevices, useTieBreaker } from './without-witness.js';
+import { createCommentWriter, hostWordpress } from './wordpress.js';
 
 type Say = (line: string) => void;
 
@@ -91,7 +93,7 @@ async function replaceFirstServer(pair: VisitedPair): Promise<void> {
   const { cluster } = pair;
   const [dead, survivor] = cluster.servers;
   await dead.cutPower();
-  const [replacement] = await Promise.all([installServer(cluster.grounds, REPLACEMENT), pair.untilServedBy(survivor)]);
+  const [replacement] = await Promise.all([installServer(cluster.grounds, REPLACEMENT), pair.untilServed(survivor)]);
   const key = await readJoinKey(replacement, fromTwoServers('directorate-setup --standby'));
   const [, ...words] = fromTwoServers('directorate ha replace', { "'KEY'": key }).split(' ');
   await cluster.cli(words);
@@ -100,7 +102,16 @@ async function replaceFirstServer(pair: VisitedPair): Promise<void> {
     expectEqual(candidates.map((one) => one.name).sort(), [survivor.name, replacement.name], `the nodes of ${name}`);
 }
 
-export async function followTwoServerGuides(grounds: Grounds, say: Say): Promise<void> {
+/** The two servers with their visitors, and the key with which the second server has joined. */
+interface Guided {
+  readonly pair: VisitedPair;
+  readonly secondServerKey: string;
+}
+
+const visitPair = (cluster: WholeCluster, say: Say): VisitedPair =>
+  new VisitedPair(cluster, [...SITE_WRITERS, createCommentWriter()], say);
+
+async function buildPair(grounds: Grounds, say: Say): Promise<Guided> {
   say('Install the packages on two servers and a witness');
   const [first, second, witness] = await installHosts(grounds);
   say('Host a site on the first server');
@@ -109,31 +120,90 @@ export async function followTwoServerGuides(grounds: Grounds, say: Say): Promise
   cluster.managerAddress = first.address;
   for (const step of [publishSite, allowForSlowHosts, obtainCertificate]) await step(cluster);
   say('Install WordPress');
-  const pair = new VisitedPair(cluster, [...SITE_WRITERS, await hostWordpress(first)], say);
-  const key = await readJoinKey(second, fromDeployment('directorate-setup --standby'));
-  await pair.observe('Add the second server', () => addSecondServer(cluster, key));
+  await hostWordpress(first);
+  const pair = visitPair(cluster, say);
+  const secondServerKey = await readJoinKey(second, fromDeployment('directorate-setup --standby'));
+  await pair.observe('Add the second server', () => addSecondServer(cluster, secondServerKey));
   await reportEffort(cluster, say);
+  await startBoards(cluster);
+  return { pair, secondServerKey };
+}
 
-  say('Failures with the tie-breaker');
-  await useTieBreaker(pair);
-  await cutEachPower(pair);
-  await pullEachCable(pair, untilResetByWatchdog);
-  await pullAllCables(pair);
-  await rebootActive(pair);
+async function resumePair(grounds: Grounds, { secondServerKey }: Progress, say: Say): Promise<Guided> {
+  say('Boot the disks of the last run');
+  const pair = visitPair(await WholeCluster.resume(grounds), say);
+  await startBoards(pair.cluster);
+  await pair.untilServed();
+  return { pair, secondServerKey };
+}
 
-  say('Failures with fence devices');
-  await useFenceDevices(pair);
-  await cutEachPower(pair);
-  await pullEachCable(pair, expectFenced);
-  await pullAllCables(pair);
+const LATER_STAGES: Readonly<Record<Exclude<Stage['name'], 'pair'>, (guided: Guided) => Promise<void>>> = {
+  async 'tie-breaker'({ pair }) {
+    await useTieBreaker(pair);
+    await cutEachPower(pair);
+    await pullEachCable(pair, untilResetByWatchdog);
+    await pullAllCables(pair);
+    await rebootActive(pair);
+  },
+  async 'fence-devices'({ pair }) {
+    await useFenceDevices(pair);
+    await cutEachPower(pair);
+    await pullEachCable(pair, expectFenced);
+    await pullAllCables(pair);
+  },
+  'add-witness': ({ pair, secondServerKey }) =>
+    pair.observe('Add the witness', () => addWitness(pair.cluster, secondServerKey)),
+  async witness({ pair }) {
+    await cutEachPower(pair);
+    await pullEachCable(pair);
+    await pullAllCables(pair);
+  },
+  async replacement({ pair }) {
+    await resumeCancelledRun(pair.cluster);
+    await pair.observe('Cut the power of the first server, and replace it', () => replaceFirstServer(pair));
+  },
+};
 
-  await pair.observe('Add the witness', () => addWitness(cluster, key));
-  say('Failures with the witness');
-  await cutEachPower(pair);
-  await pullEachCable(pair);
-  await pullAllCables(pair);
+/** Follows the guides stage by stage. If the first stage is not `pair`, it continues on the disks of the last run. */
+export class TwoServerGuides {
+  private guided: Guided | undefined;
+  private progress: Progress | null;
 
-  say('Resume a cancelled run');
-  await resumeCancelledRun(cluster);
-  await pair.observe('Cut the power of the first server, and replace it', () => replaceFirstServer(pair));
+  constructor(
+    private readonly grounds: Grounds,
+    firstStage: Stage | undefined,
+    private readonly say: Say,
+  ) {
+    this.progress = firstStage?.name === 'pair' ? null : readProgress();
+  }
+
+  /** The commit whose packages the stages test. */
+  get commit(): string {
+    return this.progress?.commit ?? TESTED_COMMIT ?? 'unknown';
+  }
+
+  async runStage(stage: Stage): Promise<void> {
+    try {
+      const guided = (this.guided ??= await this.startPair());
+      if (!stage.isRepeatable) discardProgress();
+      if (stage.name !== 'pair') await LATER_STAGES[stage.name](guided);
+      if (stage !== STAGES.at(-1)) await this.recordStage(stage, guided);
+    } catch (error) {
+      // The disks have the packages that failed, so the next attempt must install again.
+      discardProgress();
+      throw error;
+    }
+  }
+
+  private startPair(): Promise<Guided> {
+    const { grounds, progress, say } = this;
+    return progress === null ? buildPair(grounds, say) : resumePair(grounds, progress, say);
+  }
+
+  private async recordStage({ name }: Stage, { pair, secondServerKey }: Guided): Promise<void> {
+    // The end of a run is a power cut for the servers.
+    for (const server of pair.cluster.servers) await server.run('sync');
+    this.progress = { commit: this.commit, secondServerKey, finished: [...(this.progress?.finished ?? []), name] };
+    saveProgress(this.progress);
+  }
 }

@@ -36,15 +36,17 @@ export class VisitedPair {
     return (await this.cluster.findHolder('manager')) === first ? [first, second] : [second, first];
   }
 
-  /** Waits until one server holds every role, and every visitor can write. */
-  async untilServedBy({ name }: Machine): Promise<void> {
+  /** Waits until every role is active and every visitor can write. If `holder` is given, it must hold every role. */
+  async untilServed(holder?: Machine): Promise<void> {
     const isServing = async (): Promise<boolean> => {
-      for (const role of await this.cluster.readRoles())
-        waitUnless(role.state === 'active' && role.holder?.name === name, `${role.name} is not active there`);
+      for (const role of await this.cluster.readRoles()) {
+        const isInPlace = holder === undefined || role.holder?.name === holder.name;
+        waitUnless(role.state === 'active' && isInPlace, `${role.name} is not active there`);
+      }
       await this.writeOnce();
       return true;
     };
-    await eventually(`${name} to serve alone`, RECOVERY_MS, isServing, POLL_MS);
+    await eventually(`${holder?.name ?? 'the pair'} to serve`, RECOVERY_MS, isServing, POLL_MS);
   }
 
   /** Waits until every visitor can write, and the next failure would be survived. */

@@ -2,7 +2,7 @@
 import { type Machine, SWITCH_ADDRESS } from '../../install/support/machine.js';
 import { BOARD_USER, startRedfishBoard } from '../../scenarios/support/redfish-board.js';
 import { eventually, expect } from '../../scenarios/support/scenario.js';
-import { RECOVERY_MS } from '../cluster/cluster.js';
+import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import type { VisitedPair } from './visited-pair.js';
 
 const FIRST_BOARD_PORT = 8441;
@@ -21,13 +21,20 @@ export async function untilResetByWatchdog(server: Machine): Promise<void> {
   await server.cutPower();
 }
 
-/** Debian's fence agent talks to simulated management boards, which cut the power of the machines. */
+/** Starts simulated management boards, which can cut the power of the servers. */
+export async function startBoards({ servers }: WholeCluster): Promise<void> {
+  for (const [place, server] of servers.entries()) {
+    const power = { isOn: () => server.isOn, switchOff: () => void server.cutPower() };
+    await startRedfishBoard(SWITCH_ADDRESS, FIRST_BOARD_PORT + place, power);
+  }
+}
+
+/** Lets Debian's fence agent use the boards. */
 export async function useFenceDevices(pair: VisitedPair): Promise<void> {
   const { cluster } = pair;
   await cluster.cli('redundancy update --tie-breaker none');
   for (const [place, server] of cluster.servers.entries()) {
     const port = FIRST_BOARD_PORT + place;
-    await startRedfishBoard(SWITCH_ADDRESS, port, { isOn: () => server.isOn, switchOff: () => void server.cutPower() });
     const device = `--host ${SWITCH_ADDRESS} --port ${port} --user-name ${BOARD_USER.userName} --insecure`;
     await cluster.cli(`redundancy set-fence ${server.name} ${device}`, `${BOARD_USER.password}\n`);
   }

@@ -15,16 +15,20 @@ const DOMAIN = 'blog.example';
 
 export const fetchWordpress = (): Promise<string> => fetchWordpressArchive(join(INSTALL_STATE, '..'));
 
-/** Installs WordPress, and returns a writer of comments. It logs in once, so its session must survive every failure. */
-export async function hostWordpress(server: Machine): Promise<Writer> {
+const surroundings = { client: outside, directory: CLUSTER_DIRECTORY, ca: { rootFile: SITE_ROOT_FILE } };
+const blog = new Blog(new SiteClient(surroundings, DOMAIN, VIRTUAL_IP));
+
+/** Installs WordPress and logs in. That is the only login, so its session must survive every failure. */
+export async function hostWordpress(server: Machine): Promise<void> {
   await server.receive([await fetchWordpress()]);
   await server.run('install -D -m 644 -t /srv/imports wordpress.tar.gz');
   const output = await server.run(
     `directorate sites add ${DOMAIN} --with-wordpress wordpress.tar.gz --admin-email owner@${DOMAIN} --wait 2>&1`,
   );
-  const surroundings = { client: outside, directory: CLUSTER_DIRECTORY, ca: { rootFile: SITE_ROOT_FILE } };
-  const blog = new Blog(new SiteClient(surroundings, DOMAIN, VIRTUAL_IP));
   await eventually('the login', RECOVERY_MS, () => blog.logIn(readWordpressLogin(output)).then(() => true), 3000);
+}
+
+export function createCommentWriter(): Writer {
   return {
     title: 'WordPress comments',
     kind: 'row',

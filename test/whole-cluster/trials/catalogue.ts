@@ -29,7 +29,7 @@ const DEFAULT_TRIALS = [
   fullDisk,
   schedulers,
 ];
-const TRIALS = [...DEFAULT_TRIALS, storeGaps, chaos];
+export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos];
 
 /** Returns the trials that the options name, in that order. Throws for an unknown trial or kind of fault. */
 export function selectTrials({ trials, chaos: { kinds } }: Options): readonly Trial[] {

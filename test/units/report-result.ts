@@ -1,0 +1,30 @@
+import { appendFileSync } from 'node:fs';
+
+export interface UnitResult {
+  readonly id: string;
+  readonly hasPassed: boolean;
+  readonly seconds: number;
+  /** The commit that was tested, if it is not the one that is checked out. */
+  readonly commit?: string | undefined;
+}
+
+/** The commit that the test runner is testing. It is undefined if a test was started without the runner. */
+export const TESTED_COMMIT = process.env['DIRECTORATE_TESTED_COMMIT'];
+
+/** Passes a result to the test runner as soon as it is known, so that an interrupted run keeps its earlier results. */
+export function reportResult(result: UnitResult): void {
+  const file = process.env['DIRECTORATE_RESULTS_FILE'];
+  if (file !== undefined) appendFileSync(file, `${JSON.stringify(result)}\n`);
+}
+
+/** Runs a unit and reports its result. The unit's error is thrown again. */
+export async function runUnit(id: string, work: () => Promise<unknown>, commit?: string): Promise<void> {
+  const begunMs = performance.now();
+  let hasPassed = false;
+  try {
+    await work();
+    hasPassed = true;
+  } finally {
+    reportResult({ id, hasPassed, seconds: (performance.now() - begunMs) / 1000, commit });
+  }
+}
