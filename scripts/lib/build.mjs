@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { bin, logFile, PROJECT, Refusal } from './project.mjs';
 import { run, tail } from './process.mjs';
 import { sourceFiles } from './sources.mjs';
+import { LEDGER } from './test/ledger.mjs';
 
 const FILES = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'nest-cli.json'];
 const STAMP = join(PROJECT, 'dist', '.built-from');
@@ -11,7 +12,9 @@ const STAMP = join(PROJECT, 'dist', '.built-from');
 /** A hash of everything that the build reads. */
 function sourceHash() {
   const hash = createHash('sha256').update(process.versions.node);
-  const sources = sourceFiles(/(?<!\.spec|\.e2e-spec)\.(ts|tsx|mjs|json|css|html)$/).map(({ file }) => file);
+  const sources = sourceFiles(/(?<!\.spec|\.e2e-spec)\.(ts|tsx|mjs|json|css|html)$/)
+    .map(({ file }) => file)
+    .filter((file) => file !== LEDGER);
   for (const file of [...FILES, ...sources].sort()) {
     hash.update(`\0${file}\0`).update(readFileSync(join(PROJECT, file)));
   }

@@ -52,8 +52,25 @@ async function findMissing(packages) {
 }
 
 /**
+ * Installs the Debian packages that are missing. Unlike `prepare`, it never builds, so a run that is under way keeps its
+ * programs even if somebody edits the sources.
+ */
+export async function prepareDebian(steps, packages) {
+  const { missing } = await findMissing(packages);
+  if (missing.length > 0)
+    await steps.step(
+      'Install Debian packages',
+      () => installPackages(missing),
+      () => missing.join(' '),
+    );
+}
+
+/**
  * Brings Debian packages, npm dependencies and the build up to date; a second run does nothing. `packages` are needed
  * in addition to those of a cluster. With null, no Debian package is needed at all.
+ *
+ * @param {import('./steps.mjs').Steps} steps
+ * @param {{ package: string, anyOf: string[] }[] | null} packages
  */
 export async function prepare(steps, packages = []) {
   const { missing, needsDependencies } = await steps.step('Check this machine', async () => {

@@ -44,13 +44,18 @@ export const CHAPTERS: readonly Chapter[] = [
   rolling,
 ];
 
+/** Selects the default chapters, and the check that they have run every command of the manuals. */
+export const MANUALS = 'manuals';
+
+export const checksManuals = (names: readonly string[]): boolean => names.length === 0 || names.includes(MANUALS);
+
 /** Returns the named chapters with their prerequisites, or the default chapters. Throws for an unknown name. */
 export function chaptersNamed(names: readonly string[]): readonly Chapter[] {
-  const strange = names.find((name) => !CHAPTERS.some((chapter) => chapter.name === name));
-  if (strange !== undefined) {
-    throw new Error(`There is no chapter ${strange}. Choose from ${CHAPTERS.map(({ name }) => name).join(', ')}.`);
-  }
-  return CHAPTERS.filter(({ name, isGround, isByName }) =>
-    names.length === 0 ? isByName !== true : isGround === true || names.includes(name),
+  const known = [...CHAPTERS.map(({ name }) => name), MANUALS];
+  const strange = names.find((name) => !known.includes(name));
+  if (strange !== undefined) throw new Error(`There is no chapter ${strange}. Choose from ${known.join(', ')}.`);
+  return CHAPTERS.filter(
+    ({ name, isGround, isByName }) =>
+      isGround === true || names.includes(name) || (checksManuals(names) && isByName !== true),
   );
 }

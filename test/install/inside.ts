@@ -1,5 +1,6 @@
 /** The installation test itself. It runs as the first process in the namespaces that run.ts creates. */
-import { chaptersNamed } from './chapters.js';
+import { reportResult, runUnit } from '../units/report-result.js';
+import { chaptersNamed, checksManuals, MANUALS } from './chapters.js';
 import { prepare } from './support/grounds.js';
 import { type Chapter, Installation } from './support/installation.js';
 import { makeSwitch } from './support/machine.js';
@@ -25,7 +26,7 @@ async function runOne(installation: Installation, chapter: Chapter): Promise<str
   const begun = performance.now();
   say(`▶ ${chapter.name}: ${chapter.about}`);
   try {
-    await chapter.run(installation, (text) => say(`    ${text}`));
+    await runUnit(`install:${chapter.name}`, () => chapter.run(installation, (text) => say(`    ${text}`)));
     say(`✓ ${chapter.name} (${((performance.now() - begun) / 1000).toFixed(1)} s)`);
     return null;
   } catch (error) {
@@ -39,10 +40,12 @@ async function runOne(installation: Installation, chapter: Chapter): Promise<str
 function compareWithManuals(): string[] {
   for (const line of leftOut()) say(`not run here: ${line}`);
   const { untested, untold } = differences();
-  return [
+  const failures = [
     ...untested.map((one) => `✗ no chapter runs this command from the manuals: ${one}`),
     ...untold.map((one) => `✗ left out here, but in no manual any more: ${one}`),
   ];
+  reportResult({ id: `install:${MANUALS}`, hasPassed: failures.length === 0, seconds: 0 });
+  return failures;
 }
 
 async function runAll(): Promise<boolean> {
@@ -61,7 +64,7 @@ async function runAll(): Promise<boolean> {
     failures.push(failure);
     if (chapter.isGround) break;
   }
-  if (wishes.chapters.length === 0) failures.push(...compareWithManuals());
+  if (checksManuals(wishes.chapters)) failures.push(...compareWithManuals());
   for (const failure of failures) console.log(failure);
   if (tried < chapters.length)
     console.log(

@@ -8,6 +8,7 @@ import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LocalPrograms, Runner, tiedToOwner } from '../../lab/src/index.js';
 import { fetchWordpressArchive } from '../../lab/src/programs/wordpress-archive.js';
+import { reportResult } from '../units/report-result.js';
 import { STATE } from './hosts.js';
 import { TOURS } from './tours.js';
 
@@ -32,6 +33,7 @@ for (const name of process.argv.length > 2 ? process.argv.slice(2) : TOURS.map((
     countLine(`✗ There is no tour ${name}. The tours are: ${TOURS.map((one) => one.name).join(', ')}.`);
     continue;
   }
+  const [begunMs, failedBefore] = [performance.now(), totals.failed];
   const directory = resolve('.state/manual', name);
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(join(directory, 'imports'), { recursive: true, mode: 0o755 });
@@ -42,6 +44,8 @@ for (const name of process.argv.length > 2 ? process.argv.slice(2) : TOURS.map((
     await new Runner(new LocalPrograms()).spawn(tiedToOwner(argv), { cwd: process.cwd(), onLine: countLine })
   ).exited;
   if (code !== 0) countLine(`✗ The tour ${name} ended early. Its logs are in ${directory}.`);
+  const seconds = (performance.now() - begunMs) / 1000;
+  reportResult({ id: `manual:${name}`, hasPassed: totals.failed === failedBefore, seconds });
 }
 console.log(`${totals.passed} passed, ${totals.failed} failed`);
 process.exitCode = totals.failed === 0 ? 0 : 1;

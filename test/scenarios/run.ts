@@ -1,14 +1,14 @@
 /** The lab's scenarios. Each prints its measurements; the exit status is 0 only when all passed. */
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { reportResult } from '../units/report-result.js';
 import { CORE, selectScenarios, SUITES } from './runner/catalogue.js';
 import { ScenarioRunner } from './runner/runner.js';
-import { renderSummary } from './runner/summary.js';
-import { findTouchedScenarios } from './runner/touched.js';
+import { renderSummary, type ScenarioResult } from './runner/summary.js';
 import { currentAttempt, type Timing } from './support/attempt.js';
 import type { Suite } from './support/scenario.js';
 
-const USAGE = 'usage: npm run lab -- list | run NAME… | run core | run all | touched PATH…';
+const USAGE = 'usage: npm run lab -- list | run NAME… | run core | run all';
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
 const started = performance.now();
 
@@ -20,9 +20,13 @@ function reportIfSlow(name: string, { what, ms, limitMs }: Timing): void {
   if (ms > limitMs) say(`    ${name}: slow: ${what} took ${ms} ms; the bench core-times allows ${limitMs} ms`);
 }
 
+function onResult({ name, failure }: ScenarioResult, seconds: number): void {
+  reportResult({ id: `lab:${name}`, hasPassed: failure === null, seconds });
+}
+
 async function runSuites(suites: readonly Suite<unknown>[]): Promise<number> {
   const stateDir = resolve(process.env['DIRECTORATE_STATE'] ?? join(projectDir, '.state'));
-  const runner = new ScenarioRunner({ projectDir, stateDir, core: CORE, onTiming: reportIfSlow, say });
+  const runner = new ScenarioRunner({ projectDir, stateDir, core: CORE, onTiming: reportIfSlow, onResult, say });
   const stopping = new AbortController();
   const stop = (): void => {
     stopping.abort();
@@ -48,10 +52,6 @@ async function main([verb, ...words]: readonly string[]): Promise<number> {
     for (const { name, about } of SUITES.flatMap(({ scenarios }) => scenarios)) {
       console.log(`${name.padEnd(20)} ${CORE.includes(name) ? 'core' : '    '}  ${about}`);
     }
-    return 0;
-  }
-  if (verb === 'touched') {
-    for (const name of findTouchedScenarios(SUITES, projectDir, words)) console.log(name);
     return 0;
   }
   throw new RangeError(USAGE);

@@ -1,41 +1,102 @@
-import { TIERS } from './tiers.mjs';
+// @ts-check
+import { Refusal } from '../project.mjs';
+import { GATE_UNITS } from './gate.mjs';
+import { rankByAge } from './rank-by-age.mjs';
+import { findRelatedSpecs, rankByChange } from './rank-by-change.mjs';
+import { findTier, PURE_SPECS, QUICK_TIERS } from './tiers.mjs';
+import { isNamedBy, listPureSpecs } from './units.mjs';
 
-const selectStages = (...stages) =>
-  Object.fromEntries(TIERS.filter(({ stage }) => stages.includes(stage)).map(({ name }) => [name, []]));
+/** @import { Unit } from '../../../test/units/unit.js' */
+/** @import { Candidate } from './batches.mjs' */
+/** @import { History } from './history.mjs' */
+/** @import { Ledger } from './ledger.mjs' */
+/** @import { Options } from './options.mjs' */
+/** @import { Tier } from './tiers.mjs' */
+
+/** @typedef {{ ledger: Ledger, history: History, changedFiles: readonly string[] }} Past */
 
 /**
- * The test tiers that each command runs, with the arguments that select their tests. `test:changed` also runs the tiers
- * that the changed files affect.
+ * @typedef {object} Plan
+ * @property {Tier[]} tiers The quick tiers to run first.
+ * @property {Candidate[]} candidates The units to run afterwards, as far as the time allows.
+ * @property {{ name: string, reason: string }[]} skipped
  */
-const SELECTIONS = {
-  quick: selectStages('quick'),
-  changed: selectStages('quick'),
-  gate: { ...selectStages('quick', 'system', 'e2e'), lab: ['core'] },
-  all: { ...selectStages('quick', 'system', 'e2e', 'lab'), lab: ['all'] },
-};
 
 /**
- * Decides which test tiers run and with which commands, and why other tiers of the scope are skipped. `touched` holds
- * the tiers that the changed files affect, with their arguments. `--only` can also name a tier outside of the scope.
+ * @param {Options} options
+ * @param {Past | undefined} past
+ * @returns {readonly Tier[]}
  */
-export function planTiers({ scope, only, skip }, { isRoot, touched = {} }) {
-  const selection = { ...SELECTIONS[scope], ...touched };
-  const tiers = [];
-  const skipped = [];
-  for (const tier of TIERS) {
-    if (!(only?.includes(tier.name) ?? tier.name in selection)) continue;
-    if (skip?.includes(tier.name)) skipped.push({ name: tier.name, reason: 'left out by --skip' });
-    else if (tier.needsRoot && !isRoot) skipped.push({ name: tier.name, reason: 'needs root for network namespaces' });
-    else {
-      const args = selection[tier.name] ?? SELECTIONS.gate[tier.name] ?? [];
-      tiers.push({ ...tier, args, command: [...tier.command, ...args] });
-    }
-  }
-  return { tiers, skipped };
+function selectQuickTiers({ scope, only }, past) {
+  if (only !== undefined) return QUICK_TIERS.filter(({ name }) => only.includes(name));
+  if (past === undefined) return QUICK_TIERS;
+  const specs = scope === 'changed' ? findRelatedSpecs(listPureSpecs(), past.changedFiles) : [];
+  const what = `${specs.length} files of pure specs that are changed or import changed code`;
+  return specs.length === 0 ? [] : [{ ...PURE_SPECS, what, command: [...PURE_SPECS.command, ...specs] }];
 }
 
-/** The Debian packages that these tiers need beyond those of `npm start`; null if they need none at all. */
-export function listPackages(tiers) {
-  const lists = tiers.map(({ packages }) => packages).filter((packages) => packages !== undefined);
-  return lists.length === 0 ? null : [...new Set(lists.flat())];
+/**
+ * @param {Options} options
+ * @param {readonly Unit[]} units
+ * @param {Past | undefined} past
+ * @returns {Candidate[]}
+ */
+function selectUnits({ scope, only, repeatsPassed }, units, past) {
+  if (past === undefined) {
+    const fixed = scope === 'gate' ? units.filter(({ id }) => GATE_UNITS.includes(id)) : [];
+    return (only === undefined ? fixed : units).map((unit) => ({ unit, isUrgent: false }));
+  }
+  const { ledger, history, changedFiles } = past;
+  const ranked = scope === 'all' ? rankByAge(units, ledger, history) : rankByChange(units, changedFiles);
+  /** @type {(candidate: Candidate) => boolean} */
+  const isDone = ({ unit: { id } }) => ledger[id]?.result === 'passed' && history.isCurrent(ledger[id].commit);
+  return ranked.filter((candidate) => repeatsPassed || !isDone(candidate));
+}
+
+/**
+ * Decides what a command runs, and why it skips other tests of its scope. `npm test` and `test:quick` get no `past`, so
+ * they always run the same.
+ *
+ * @param {Options} options
+ * @param {{ units: readonly Unit[], isRoot: boolean, past?: Past | undefined }} context
+ * @returns {Plan}
+ */
+export function planTests(options, { units, isRoot, past }) {
+  const { only, skip } = options;
+  const unknown = [...(only ?? []), ...skip].find(
+    (word) => !QUICK_TIERS.some(({ name }) => name === word) && !units.some((unit) => isNamedBy(word, unit)),
+  );
+  if (unknown !== undefined) {
+    throw new Refusal(
+      `There is no tier or unit "${unknown}". \`npm run test:all -- --again --dry-run\` lists the units.`,
+    );
+  }
+  const wanted = selectUnits(options, units, past).filter(
+    ({ unit }) => (only?.some((word) => isNamedBy(word, unit)) ?? true) && !skip.some((word) => isNamedBy(word, unit)),
+  );
+  const impossible = wanted.filter(({ unit }) => !isRoot && findTier(unit).needsRoot === true);
+  return {
+    tiers: selectQuickTiers(options, past).filter(({ name }) => !skip.includes(name)),
+    candidates: wanted.filter((candidate) => !impossible.includes(candidate)),
+    skipped: [
+      ...skip.map((name) => ({ name, reason: 'left out by --skip' })),
+      ...[...new Set(impossible.map(({ unit }) => unit.tier))].map((name) => ({
+        name,
+        reason: 'needs root for network namespaces',
+      })),
+    ],
+  };
+}
+
+/**
+ * The Debian packages that can be installed while the project is being built, because they are certain to be needed.
+ * The others are installed before the batch that needs them.
+ *
+ * @param {Options} options
+ * @param {boolean} isRoot
+ * @returns {{ package: string, anyOf: string[] }[] | null} Null if not even those of `npm start` are certain.
+ */
+export function listEarlyPackages({ scope, only, skip, isDryRun }, isRoot) {
+  if (scope !== 'gate' || only !== undefined || skip.length > 0 || isDryRun || !isRoot) return null;
+  return [...new Set(['e2e', 'lab', 'system'].flatMap((tier) => findTier({ tier }).packages))];
 }

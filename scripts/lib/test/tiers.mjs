@@ -1,3 +1,4 @@
+// @ts-check
 import { join } from 'node:path';
 import { fetchContents } from '../package/contents.mjs';
 import {
@@ -18,50 +19,73 @@ import {
   UPLOADS,
   WHOLE_CLUSTER,
 } from '../packages.mjs';
-import { bin, STATE } from '../project.mjs';
+import { bin, Refusal, STATE } from '../project.mjs';
 import { countScenarios, countSpecs } from './counts.mjs';
 import { withoutLeftovers } from './no-leftovers.mjs';
 import { inOwnNetwork } from './own-network.mjs';
 
+/**
+ * @typedef {object} Tier A group of tests that one command runs.
+ * @property {string} name
+ * @property {string} what
+ * @property {string[]} command
+ * @property {Record<string, string | undefined>} [env]
+ * @property {number} timeoutMinutes Only ends a tier that hangs.
+ * @property {string} [lane] The lanes of the quick tiers run in parallel, the tiers of a lane in order.
+ * @property {string} [report] A file that `count` reads.
+ * @property {(output: string) => { passed: number, failed: number }} [count] Absent: the tier counts as one check.
+ * @property {RegExp} [progress] The lines of its output that are shown while it runs.
+ */
+
+/**
+ * @typedef {object} UnitTierFields
+ * @property {{ package: string, anyOf: string[] }[]} packages The Debian packages beyond those of `npm start`.
+ * @property {() => Promise<unknown>} [fetch] Downloads what else the tier needs.
+ * @property {boolean} [needsRoot]
+ * @property {number} setupSeconds The estimated time before the first unit of a batch starts.
+ * @property {number} typicalSeconds The estimate for a unit that has not passed yet.
+ * @property {number} [workers] How many units run at the same time.
+ * @property {boolean} [isOneUnit] True if the command accepts no names, and its exit status is the result.
+ * @property {boolean} [isStaged] True if each unit continues from the state that the previous one left on the disk.
+ */
+
+/** @typedef {Tier & UnitTierFields} UnitTier Its command accepts the names of the units to run. */
+
+/** @type {(...args: string[]) => string[]} */
 const node = (...args) => [process.execPath, '--enable-source-maps', ...args];
 
-export const LAB_COMMAND = node('dist/test/scenarios/run.js');
-
+/** @param {string} project */
 function vitest(project) {
   const report = join(STATE, 'log', `vitest-${project}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const reporters = ['default', 'json', './dist/test/units/vitest-reporter.js'].map((name) => `--reporter=${name}`);
   return {
-    command: [bin('vitest'), '--run', '--project', project, ...reporters],
+    command: [bin('vitest'), '--run', '--project', project, ...reporters, `--outputFile.json=${report}`],
     report,
     count: () => countSpecs(report),
   };
 }
 
-const check = (name, what, command, lane = 'checks') => ({ name, what, stage: 'quick', lane, command });
+/** @type {(name: string, what: string, command: string[], lane?: string) => Tier} */
+const check = (name, what, command, lane = 'checks') => ({ name, what, lane, command, timeoutMinutes: 20 });
+/** @type {(config: string, ...more: string[]) => string[]} */
 const depcruise = (config, ...more) => [bin('depcruise'), '--config', config, 'apps', 'libs', 'lab', 'bench', ...more];
-const scenarios = { needsRoot: true, count: countScenarios, progress: /^ *[\d.]+ s +([✓✗] .*)$/, timeoutMinutes: 60 };
-const installation = (name, what, ...chapters) => ({
-  name,
-  what,
-  stage: 'lab',
-  packages: INSTALL,
-  command: node('dist/test/install/run.js', ...chapters),
-  ...scenarios,
-});
+const scenarios = { needsRoot: true, count: countScenarios, progress: /^ *[\d.]+ s +([✓✗] .*)$/ };
 const system = vitest('system');
 const e2e = vitest('e2e');
 
+/** @type {Tier} */
+export const PURE_SPECS = {
+  ...check('unit', 'pure specs, golden files and the simulator', [], 'specs'),
+  ...vitest('unit'),
+};
+
 /**
- * Every tier of the tests, cheapest first.
+ * The tiers that need only Node.js, and always run whole.
  *
- * - `stage`: stages run one after the other.
- * - `lane`: the lanes of a stage run in parallel, the tiers of a lane in order.
- * - `packages`: the Debian packages that the tier needs beyond those of `npm start`. Absent: it needs only Node.js.
- * - `count`: reads the number of tests from the result. Absent: the tier counts as one check.
- * - `progress`: the lines of its output that are shown while it runs.
+ * @type {readonly Tier[]}
  */
-export const TIERS = [
-  check('lint', 'lint rules and types (oxlint)', [bin('oxlint'), '--type-check']),
+export const QUICK_TIERS = [
+  check('lint', 'lint rules (oxlint)', [bin('oxlint'), '--type-check']),
   check('format', 'formatting (oxfmt)', [bin('oxfmt'), '--check']),
   check('words', 'no retired word in docs, messages or comments', node('scripts/check-words.mjs')),
   check('api-breaks', 'clients of earlier releases keep working', node('scripts/api-breaks.mjs')),
@@ -70,95 +94,122 @@ export const TIERS = [
     'the OpenAPI document and the client match the code',
     node('scripts/api-document.mjs', '--check'),
   ),
-  {
-    name: 'unit',
-    what: 'pure specs, golden files and the simulator',
-    stage: 'quick',
-    lane: 'specs',
-    ...vitest('unit'),
-  },
+  PURE_SPECS,
   check('architecture', 'imports point one way', depcruise('.dependency-cruiser.cjs', 'migrations', 'test'), 'specs'),
   check('folders', 'no import cycles between directories', depcruise('.dependency-cruiser.folders.cjs'), 'specs'),
   check('unused', 'no unused file, export or dependency (knip)', [bin('knip'), '--no-progress']),
+  check('types', 'types in sources and tests (tsc)', ['npm', 'run', '--silent', 'types']),
+];
+
+/**
+ * The tiers that consist of units, cheapest first.
+ *
+ * @type {readonly UnitTier[]}
+ */
+export const UNIT_TIERS = [
   {
     name: 'system',
     what: 'specs that need root or real programs',
-    stage: 'system',
-    lane: 'specs',
     packages: [...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MAIL, ...MODEMS, DRBD, ETCD, KEEPALIVED, PEBBLE, RSYNC],
     ...system,
     command: withoutLeftovers(system.command),
+    setupSeconds: 15,
+    typicalSeconds: 40,
+    workers: 4,
+    timeoutMinutes: 40,
   },
   {
     name: 'packages',
     what: 'the Debian packages, unpacked',
-    stage: 'system',
-    lane: 'packages',
     packages: [],
     fetch: fetchContents,
     ...vitest('packages'),
+    setupSeconds: 5,
+    typicalSeconds: 60,
+    timeoutMinutes: 20,
   },
   {
     name: 'e2e',
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
-    stage: 'e2e',
     packages: [...E2E, ...DNS, ETCD],
-    timeoutMinutes: 60,
     ...e2e,
-    command: inOwnNetwork(e2e.command),
+    command: withoutLeftovers(inOwnNetwork(e2e.command)),
+    setupSeconds: 40,
+    typicalSeconds: 50,
+    workers: 4,
+    timeoutMinutes: 90,
   },
   {
     name: 'lab',
     what: 'scenarios with real packets',
-    stage: 'lab',
     packages: LAB,
-    command: [...LAB_COMMAND, 'run'],
+    command: node('dist/test/scenarios/run.js', 'run'),
     ...scenarios,
-    timeoutMinutes: 240,
+    setupSeconds: 75,
+    typicalSeconds: 120,
+    timeoutMinutes: 180,
   },
   {
     name: 'lab-self-test',
     what: 'the lab itself, and that it leaves nothing behind',
-    stage: 'lab',
     packages: [],
     needsRoot: true,
+    isOneUnit: true,
     command: node('dist/lab/src/self-test.js', join(STATE, 'lab-self-test')),
+    setupSeconds: 0,
+    typicalSeconds: 90,
+    timeoutMinutes: 20,
   },
   {
     name: 'manual',
     what: 'the commands of the guides, as written',
-    stage: 'lab',
     packages: MANUAL,
     command: node('dist/test/manual/run.js'),
     ...scenarios,
     progress: /^(✗ .*)$/,
+    setupSeconds: 0,
+    typicalSeconds: 240,
     timeoutMinutes: 120,
   },
-  installation('install', 'fresh Debian hosts, from apt install to apt purge'),
-  installation('install-pairs', 'a director pair and a manager pair under systemd', 'director-pair', 'manager-pair'),
-  installation('install-shutdown', 'updates of programs and a clean shutdown under systemd', 'shutdown'),
-  installation('install-hosting', 'PHP, databases, SFTP and cron jobs under systemd', 'hosting'),
-  installation('install-guides', "the guides' commands for apt and systemd", 'former-balancers', 'guides', 'checkout'),
-  installation('install-rolling', 'rolling reboots and a rolling upgrade under systemd', 'rolling'),
+  {
+    name: 'install',
+    what: 'fresh Debian hosts under systemd, from apt install to apt purge',
+    packages: INSTALL,
+    command: node('dist/test/install/run.js'),
+    ...scenarios,
+    setupSeconds: 300,
+    typicalSeconds: 90,
+    timeoutMinutes: 60,
+  },
   {
     name: 'whole-cluster',
     what: 'two servers that do everything, through power cuts, reboots and upgrades',
-    stage: 'lab',
     packages: WHOLE_CLUSTER,
-    command: node('dist/test/whole-cluster/run.js'),
+    command: node('dist/test/whole-cluster/run.js', '--faults', '15'),
     ...scenarios,
-    timeoutMinutes: 120,
+    setupSeconds: 780,
+    typicalSeconds: 600,
+    timeoutMinutes: 240,
   },
   {
     name: 'two-servers',
     what: 'the guides for two servers, from empty hosts to the replacement of a dead server',
-    stage: 'lab',
     packages: WHOLE_CLUSTER,
     command: node('dist/test/whole-cluster/run.js', '--guides'),
     ...scenarios,
-    timeoutMinutes: 180,
+    isStaged: true,
+    setupSeconds: 240,
+    typicalSeconds: 1200,
+    timeoutMinutes: 90,
   },
-].map((tier) => ({ timeoutMinutes: 20, ...tier }));
+];
 
-/** A failure in one of these stages ends the run at once. */
-export const CHEAP_STAGES = ['quick', 'system'];
+/**
+ * @param {{ tier: string }} unit
+ * @returns {UnitTier}
+ */
+export function findTier({ tier }) {
+  const found = UNIT_TIERS.find(({ name }) => name === tier);
+  if (found === undefined) throw new Refusal(`There is no tier "${tier}".`);
+  return found;
+}

@@ -3,7 +3,14 @@ import { join } from 'node:path';
 import { PROJECT } from './wishes.js';
 
 /** The manuals from which the test takes its commands, so that the manuals and the test cannot diverge. */
-const PAGES = ['installation.md', 'packages.md', 'configuration.md', 'network.md', 'backup.md', 'troubleshooting.md'];
+export const PAGES = [
+  'installation.md',
+  'packages.md',
+  'configuration.md',
+  'network.md',
+  'backup.md',
+  'troubleshooting.md',
+];
 const BLOCK = /^```\n(.*?)\n```$/gms;
 const TYPED =
   /^directorate-setup$|^(directorate|directorate-[a-z]+|apt|systemctl|journalctl|ufw|npm|node|redis-server) /;

@@ -40,7 +40,7 @@ export const SUITES: readonly Suite<unknown>[] = [
 ];
 
 /**
- * The scenarios that `npm test` runs. They check what happens, not how fast. The benchmark `core-times`
+ * The scenarios that check only what happens, and not how fast, so `npm test` may run them. The benchmark `core-times`
  * enforces their time limits.
  */
 export const CORE: readonly string[] = [

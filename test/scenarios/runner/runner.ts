@@ -13,6 +13,8 @@ export interface RunnerOptions {
   /** The scenarios whose time limits are reported to `onTiming` and not enforced. */
   readonly core: readonly string[];
   readonly onTiming: (scenarioName: string, timing: Timing) => void;
+  /** Called as soon as a scenario has its final result. `seconds` is the duration of its last attempt. */
+  readonly onResult?: (result: ScenarioResult, seconds: number) => void;
   readonly say: (line: string) => void;
 }
 
@@ -80,7 +82,7 @@ export class ScenarioRunner {
     }
     if ('failure' in started) {
       const failure = { ...started.failure, details: `The cluster did not come up. ${started.failure.details}` };
-      for (const job of queue.splice(0)) this.#finish(job, failure);
+      for (const job of queue.splice(0)) this.#finish(job, failure, 0);
       return;
     }
     const { cluster } = started;
@@ -146,7 +148,7 @@ export class ScenarioRunner {
     const { seconds, outcome } = this.#recordStep('scenario', name, begunMs, errors);
     if (outcome === 'ok') {
       say(`✓ ${name} (${seconds.toFixed(1)} s)`);
-      this.#finish(job, null);
+      this.#finish(job, null, seconds);
       return 'passed';
     }
     const failure = describeFailure(errors, await suite.traces(cluster).catch(String));
@@ -154,7 +156,7 @@ export class ScenarioRunner {
     say(`${willRepeat ? `↻ ${name} ran out of time, and is repeated` : `✗ ${name}`}: ${failure.details}`);
     say(failure.traces);
     if (!willRepeat) {
-      this.#finish(job, failure);
+      this.#finish(job, failure, seconds);
       return 'failed';
     }
     job.hasRunOutOfTime = true;
@@ -184,7 +186,9 @@ export class ScenarioRunner {
     return step;
   }
 
-  #finish({ scenario, retryReasons }: Job, failure: Failure | null): void {
-    this.#results.push({ name: scenario.name, failure, retryReasons });
+  #finish({ scenario, retryReasons }: Job, failure: Failure | null, seconds: number): void {
+    const result = { name: scenario.name, failure, retryReasons };
+    this.#results.push(result);
+    this.options.onResult?.(result, seconds);
   }
 }

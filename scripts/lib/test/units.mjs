@@ -1,0 +1,59 @@
+// @ts-check
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { PROJECT } from '../project.mjs';
+import { sourceFiles } from '../sources.mjs';
+import { E2E_COVERS, PACKAGING } from './covers.mjs';
+
+/** @import { Unit } from '../../../test/units/unit.js' */
+
+/**
+ * @param {string} file
+ * @returns {string | undefined} The tier of a spec file, unless that is the tier of the pure specs.
+ */
+function findTier(file) {
+  if (/\.(e2e|browser)-spec\.ts$/.test(file)) return 'e2e';
+  if (/\.system\.spec\.\w+$/.test(file)) return 'system';
+  return file.startsWith('test/packages/') ? 'packages' : undefined;
+}
+
+const listSpecFiles = () => sourceFiles(/\.(\w+-)?spec\.(ts|mjs)$/).map(({ file }) => String(file));
+
+/** @returns {string[]} */
+export const listPureSpecs = () => listSpecFiles().filter((file) => findTier(file) === undefined);
+
+/** @returns {Unit[]} */
+export function listSpecUnits() {
+  return listSpecFiles().flatMap((file) => {
+    const tier = findTier(file);
+    if (tier === undefined) return [];
+    const covers = tier === 'packages' ? PACKAGING : (E2E_COVERS[dirname(file)] ?? [dirname(file)]);
+    return [{ id: file, tier, name: file, group: tier, file, covers, needs: [] }];
+  });
+}
+
+/**
+ * Lists every unit, cheapest tier first. The project must be built.
+ *
+ * @returns {Promise<Unit[]>}
+ */
+export async function listUnits() {
+  /** @type {{ listProgramUnits: () => Unit[] }} */
+  const { listProgramUnits } = await import(pathToFileURL(`${PROJECT}/dist/test/units/catalogue.js`).href);
+  const specs = listSpecUnits();
+  return [
+    ...specs.filter(({ tier }) => tier !== 'e2e'),
+    ...specs.filter(({ tier }) => tier === 'e2e'),
+    ...listProgramUnits(),
+  ];
+}
+
+/**
+ * Whether a word of `--only` or `--skip` means this unit: its tier, its group, its id, or a directory that contains it.
+ *
+ * @param {string} word
+ * @param {Unit} unit
+ * @returns {boolean}
+ */
+export const isNamedBy = (word, { id, tier, group }) =>
+  [id, tier, group].includes(word) || (word.includes('/') && id.startsWith(word.replace(/\/?$/, '/')));
