@@ -13,12 +13,16 @@ export const toRelative = (name: string, zone: string): string =>
 
 export const toAbsolute = (name: string, zone: string): string => (name === '@' ? zone : `${name}.${zone}`);
 
+/** The conversion takes quadratic time, so a label that is far too long is left as it is, and then refused. */
+const toAsciiLabel = (label: string): string =>
+  // The suffix keeps a label of digits from being read as an IPv4 address.
+  label.length > NAME_MAX_LENGTH || /^[!-~]*$/.test(label) ? label : domainToASCII(`${label}.a`).slice(0, -2);
+
 /** Checks a complete name, and converts international labels to their `xn--` form. */
 export function readAbsoluteName(text: string): string {
   if (text === '.') return '';
   const labels = text.replace(/\.$/, '').split('.');
-  // The suffix keeps a label of digits from being read as an IPv4 address.
-  const ascii = labels.map((label) => (/^[!-~]*$/.test(label) ? label : domainToASCII(`${label}.a`).slice(0, -2)));
+  const ascii = labels.map(toAsciiLabel);
   if (!ascii.every((label, index) => LABEL.test(label) || (index === 0 && label === '*')))
     throw new DnsFault(`${quote(text)} is not a valid name`);
   const name = ascii.join('.').toLowerCase();

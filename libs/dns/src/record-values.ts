@@ -2,7 +2,8 @@ import { isIP } from 'node:net';
 import { DNS_RECORD_TYPES, DNS_VALUE_MAX_LENGTH, type DnsRecordType } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { DnsFault, quote } from './dns-fault.js';
-import { decodeString, encodeLongText, encodeString, STRING_MAX_BYTES } from './texts.js';
+import { toUsualForm } from './generic-form.js';
+import { decodeHex, decodeString, encodeLongText, encodeString, STRING_MAX_BYTES } from './texts.js';
 import type { Token } from './tokens.js';
 
 /** Returns the absolute name that a text in a value stands for. */
@@ -54,9 +55,7 @@ const caaTag: FieldReader = (text) => {
 const hash =
   (bytesByType: Readonly<Record<string, number>>): NonNullable<Format['rest']> =>
   (tokens, fields) => {
-    const digits = tokens.map(({ text }) => text).join('');
-    if (!/^[\da-f]+$/i.test(digits) || digits.length % 2 === 1)
-      throw new DnsFault(`${quote(digits)} is not an even number of hexadecimal digits`);
+    const digits = decodeHex(tokens.map(({ text }) => text).join('')).toString('hex');
     const bytes = bytesByType[fields.at(-1) ?? ''];
     if (bytes !== undefined && digits.length !== 2 * bytes)
       throw new DnsFault(`the hash has ${digits.length} digits, but this type of hash has ${2 * bytes}`);
@@ -93,7 +92,8 @@ export function readType(text: string): DnsRecordType {
 }
 
 /** Checks the value of a record, and returns it in the one form in which it is stored. */
-export function readValue(type: DnsRecordType, tokens: readonly Token[], readName: NameReader): string {
+export function readValue(type: DnsRecordType, written: readonly Token[], readName: NameReader): string {
+  const tokens = toUsualForm(type, written);
   const { example, fields, rest } = FORMATS[type];
   if (rest === undefined ? tokens.length !== fields.length : tokens.length <= fields.length)
     throw new DnsFault(`the value for the type ${type} must look like this: ${example}`);

@@ -15,6 +15,11 @@ export function decodeString(text: string): Buffer {
   return Buffer.from(bytes, 'latin1');
 }
 
+export function decodeHex(digits: string): Buffer {
+  if (/^[\da-f]+$/i.test(digits) && digits.length % 2 === 0) return Buffer.from(digits, 'hex');
+  throw new DnsFault(`${quote(digits)} is not an even number of hexadecimal digits`);
+}
+
 /** Writes bytes as one quoted string of printable ASCII. */
 export function encodeString(bytes: Buffer): string {
   const escaped = bytes

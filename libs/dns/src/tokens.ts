@@ -10,9 +10,12 @@ export interface Token {
 export interface Entry {
   /** The line on which it begins, counted from 1. */
   readonly line: number;
+  readonly lastLine: number;
   /** True if the line begins with a space, which repeats the previous name. */
   readonly isIndented: boolean;
   readonly tokens: readonly Token[];
+  /** Why the entry's quotes or parentheses cannot be read. Such an entry ends with the line that has the fault. */
+  readonly fault: LineFault | null;
 }
 
 /** A fault in one line of a zone file. */
@@ -28,21 +31,34 @@ export class LineFault extends DnsFault {
 /** Text that was copied from a web page often has no-break spaces. */
 const PIECE = /[ \t\u00A0]+|;.*|([()])|"((?:[^"\\]|\\.)*)"|((?:[^ \t\u00A0;()"\\]|\\.)+)|(.)/gs;
 
-/** Splits a zone file into its entries (RFC 1035 section 5.1). */
+/** Splits a zone file into its entries (RFC 1035 section 5.1), and throws at the first fault. */
 export function* readEntries(text: string): Generator<Entry> {
+  for (const entry of scanEntries(text)) {
+    if (entry.fault !== null) throw entry.fault;
+    yield entry;
+  }
+}
+
+/** Splits a zone file into its entries, including those with a fault. */
+export function* scanEntries(text: string): Generator<Entry> {
   let entry = { line: 1, isIndented: false, tokens: [] as Token[] };
-  let depth = 0;
-  for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
-    if (depth === 0) entry = { line: index + 1, isIndented: /^[ \t\u00A0]/.test(line), tokens: [] };
+  let [depth, lastLine] = [0, 0];
+  for (const line of text.replace(/^\uFEFF/, '').split(/\r\n|\n|\r/)) {
+    lastLine += 1;
+    if (line === '') continue;
+    if (depth === 0) entry = { line: lastLine, isIndented: /^[ \t\u00A0]/.test(line), tokens: [] };
+    let problem: string | null = null;
     for (const [, parenthesis, quoted, word, stray] of line.matchAll(PIECE)) {
-      if (stray !== undefined)
-        throw new LineFault(index + 1, stray === '"' ? 'a quote is not closed' : 'the line ends with a backslash');
+      if (stray !== undefined) problem ??= stray === '"' ? 'a quote is not closed' : 'the line ends with a backslash';
       if (parenthesis !== undefined) depth += parenthesis === '(' ? 1 : -1;
-      if (depth < 0) throw new LineFault(index + 1, 'a parenthesis is closed but was not opened');
+      if (depth < 0) problem ??= 'a parenthesis is closed but was not opened';
       if (quoted !== undefined) entry.tokens.push({ text: quoted, isQuoted: true });
       if (word !== undefined) entry.tokens.push({ text: word, isQuoted: false });
     }
-    if (depth === 0 && entry.tokens.length > 0) yield entry;
+    if (problem !== null) {
+      depth = 0;
+      yield { ...entry, lastLine, fault: new LineFault(lastLine, problem) };
+    } else if (depth === 0 && entry.tokens.length > 0) yield { ...entry, lastLine, fault: null };
   }
-  if (depth > 0) throw new LineFault(entry.line, 'a parenthesis is not closed');
+  if (depth > 0) yield { ...entry, lastLine, fault: new LineFault(entry.line, 'a parenthesis is not closed') };
 }

@@ -29,6 +29,17 @@ describe(readZoneFile.name, () => {
     [String.raw`_dmarc TXT "v=DMARC1\; p=none"`, '_dmarc 3600 TXT "v=DMARC1; p=none"'],
     ['$ORIGIN .\n$ORIGIN en.shop.example.\n00 MX 10 00', '00.en 3600 MX 10 00.en.shop.example.'],
     ['www\u00A0IN\u00A0A\u00A0192.0.2.1', 'www 3600 A 192.0.2.1'],
+    [
+      String.raw`@ IN TYPE257 \# 22 000569737375656C657473656E63727970742E6F7267`,
+      '@ 3600 CAA 0 issue "letsencrypt.org"',
+    ],
+    [String.raw`www CLASS1 60 type1 \# 4 ( C0 000201 )`, 'www 60 A 192.0.2.1'],
+    ['www TYPE1 192.0.2.1', 'www 3600 A 192.0.2.1'],
+    [String.raw`@ TXT \# 3 026162`, '@ 3600 TXT "ab"'],
+    [String.raw`@ TXT "\#" 3`, '@ 3600 TXT "#" "3"'],
+    ['@ TYPE99 \\# 2 0161\n@ TYPE2 \\# 1 00\n@ TYPE6 \\# 1 00\n@ MX \\# 3 000000', '@ 3600 MX 0 .'],
+    ['app CNAME zero', 'app 3600 CNAME zero.shop.example.'],
+    ['4705 CNAME 4705.example.com.', '4705 3600 CNAME 4705.example.com.'],
     ['1 PTR host', '1 3600 PTR host.shop.example.'],
     ['@ 52w MX 0 .', '@ 604800 MX 0 .'],
     ['@ TXT "größe" plain', String.raw`@ 3600 TXT "gr\195\182\195\159e" "plain"`],
@@ -57,6 +68,15 @@ describe(readZoneFile.name, () => {
     ['@ MX mail', /must look like this: 10 mail/],
     ['@ MX 10 192.0.2.1', /is an address, but a name is needed/],
     ['www ALIAS other.example.', /"ALIAS" is not a supported record type/],
+    [String.raw`www A \# 4 C00002`, /has 3 bytes, but its length says 4/],
+    [String.raw`www A \# 5 C000020100`, /not valid for the type A/],
+    [String.raw`www A \# 1 GG`, /hexadecimal digits/],
+    [String.raw`@ MX \# 4 0001C00C`, /not valid for the type MX/],
+    [String.raw`@ MX \# 7 0001 03612E62 00`, /not a valid name/],
+    [String.raw`@ TYPE65280 \# 0`, /"TYPE65280" is not a supported record type/],
+    ['www 300 400 A 192.0.2.1', /two TTLs/],
+    ['$ORIGIN en.shop.example. www A 192.0.2.1', /needs exactly one value/],
+    [`${'ü'.repeat(20_000)} A 192.0.2.1`, /not a valid name/],
     ['www 300 IN', /has no type/],
     [' A 192.0.2.1', /first record has no name/],
     ['a.*.b A 192.0.2.1', /not a valid name/],
@@ -66,6 +86,24 @@ describe(readZoneFile.name, () => {
     [Array.from({ length: 1001 }, (_, n) => `h${n} A 192.0.2.1`).join('\n'), /^line 1001: a zone may have 1000/],
   ])('refuses file %#', (text, message) => {
     expect(() => read(text)).toThrow(message);
+  });
+
+  it('either refuses data in the generic form with a reason, or reads a record that it can read again', () => {
+    const byte = fc.constantFrom(0, 0, 1, 1, 2, 3, 34, 46, 92, 97, 97, 192);
+    const code = fc.constantFrom(1, 2, 5, 12, 15, 16, 28, 33, 35, 43, 44, 52, 257);
+    let accepted = 0;
+    const property = fc.property(code, fc.array(byte, { maxLength: 8 }), (type, bytes) => {
+      let records;
+      try {
+        records = readZoneFile(`www TYPE${type} \\# ${bytes.length} ${Buffer.from(bytes).toString('hex')}`, ZONE);
+      } catch (error) {
+        return error instanceof DnsFault;
+      }
+      accepted += 1;
+      return JSON.stringify(readZoneFile(renderZoneFile(ZONE, records), ZONE)) === JSON.stringify(records);
+    });
+    fc.assert(property, { seed: 53, numRuns: 1500 });
+    expect(accepted).toBeGreaterThan(50);
   });
 
   it('either refuses a file with a reason, or reads what it writes again unchanged', () => {

@@ -8,6 +8,9 @@ const HEAD = `@ 86400 IN SOA ns1.example.net. admin.example.net. ( 2026122801 ; 
 @ 86400 NS ns1.example.net.
 `;
 
+/** The name mx.example. in wire format. */
+const NAME = '026d78076578616d706c6500';
+
 /** Returns the records as BIND reads them, in its own order and spelling. */
 const readWithBind = (text: string): string =>
   execFileSync('/bin/sh', ['-c', `cat | named-compilezone -q -i none -k ignore -o - ${ZONE} /dev/stdin`], {
@@ -27,6 +30,28 @@ describe('a zone file is read as BIND reads it', () => {
     [
       'texts',
       `${HEAD}a TXT "x; y" "(z)"\nb TXT two words;comment\nc TXT ( "\\"\\\\\\065" ; comment\n "größe" )\nd TXT ""\ne TXT a\\;b\\ c\n`,
+    ],
+    [
+      'the generic form of each type',
+      HEAD +
+        [
+          ['a', 1, 'c0000201'],
+          ['a', 28, `20010db8${'00'.repeat(11)}01`],
+          ['b', 5, NAME],
+          ['team', 2, NAME],
+          ['team', 43, `00010d02${'ab'.repeat(32)}`],
+          ['7', 12, NAME],
+          ['@', 15, `010a${NAME}`],
+          ['@', 16, '0422205cff00013b'],
+          ['_sip._tcp', 33, `0000000513c4${NAME}`],
+          ['@', 35, '000a00140175074532552b7369700000'],
+          ['a', 44, `0401${'0a'.repeat(20)}`],
+          ['_25._tcp', 52, `030101${'f0'.repeat(32)}`],
+          ['@', 257, '8005697373756563612e6578616d706c653b20613d62'],
+          ['@', 257, '00056973737565'],
+        ]
+          .map(([name, type, hex]) => `${name} CLASS1 TYPE${type} \\# ${String(hex).length / 2} ${hex}\n`)
+          .join(''),
     ],
     [
       'the other types',

@@ -1,13 +1,12 @@
 import { DNS_TTL_MAX_SECONDS, type ServedRecord } from '#libs/contracts';
 import { DnsFault, quote } from './dns-fault.js';
 import { readFileName } from './names.js';
+import { SKIPPED_TYPES, splitRecord } from './record-head.js';
 import { readType, readValue } from './record-values.js';
 import { DEFAULT_TTL_SECONDS, type DnsRecord, placeInZone } from './records.js';
 import { type Entry, LineFault, readEntries, type Token } from './tokens.js';
 import { ZoneRecords } from './zone-rules.js';
 
-/** The cluster makes its own signatures and keys. SPF is an obsolete copy of a TXT record (RFC 7208). */
-const SKIPPED_TYPES = ['RRSIG', 'NSEC', 'NSEC3', 'NSEC3PARAM', 'DNSKEY', 'CDS', 'CDNSKEY', 'ZONEMD', 'SPF'];
 /** In Cloudflare's exports, a TTL of one second stands for "automatic". */
 const CLOUDFLARE_TTL = { automatic: 1, meant: 300 };
 const UNIT_SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };
@@ -20,7 +19,7 @@ export function readZoneFile(text: string, zone: string): DnsRecord[] {
   const reader = new ZoneFileReader(zone);
   let line = 0;
   try {
-    for (const entry of readEntries(text.replace(/^\uFEFF/, ''))) {
+    for (const entry of readEntries(text)) {
       ({ line } = entry);
       reader.read(entry);
     }
@@ -53,7 +52,7 @@ class ZoneFileReader {
     const rest = [...tokens];
     const first = isIndented ? null : (rest.shift()?.text ?? '');
     if (first?.startsWith('$') === true) {
-      this.applyDirective(first.toUpperCase(), rest[0]?.text ?? '');
+      this.applyDirective(first.toUpperCase(), rest);
       return;
     }
     // Cloudflare writes the name of the SOA record without its final dot.
@@ -63,25 +62,27 @@ class ZoneFileReader {
     this.readRecord(placeInZone(this.lastName, this.zone), rest);
   }
 
-  private applyDirective(directive: string, argument: string): void {
-    if (directive === '$TTL') this.defaultTtl = readTtl(argument);
-    else if (directive === '$ORIGIN') this.origin = readFileName(argument, this.origin);
-    else throw new DnsFault(`${quote(directive)} is not supported. Write out the records that it stands for`);
+  private applyDirective(directive: string, [argument, ...others]: readonly Token[]): void {
+    if (directive !== '$TTL' && directive !== '$ORIGIN')
+      throw new DnsFault(`${quote(directive)} is not supported. Write out the records that it stands for`);
+    if (argument === undefined || others.length > 0) throw new DnsFault(`${directive} needs exactly one value`);
+    if (directive === '$TTL') this.defaultTtl = readTtl(argument.text);
+    else this.origin = readFileName(argument.text, this.origin);
   }
 
   private readRecord(name: string, tokens: readonly Token[]): void {
-    // The TTL and the class are optional, and come in either order.
-    const typeIndex = tokens.findIndex(({ text }) => !/^(\d|in$)/i.test(text));
-    const [first, ...value] = typeIndex === -1 ? [] : tokens.slice(typeIndex);
-    if (first === undefined) throw new DnsFault('the record has no type');
-    const ownTtl = tokens.slice(0, typeIndex).find(({ text }) => /^\d/.test(text));
-    if (ownTtl !== undefined) this.lastTtl = readTtl(ownTtl.text);
+    const { ttls, typeName, value } = splitRecord(tokens);
+    if (typeName === '') throw new DnsFault('the record has no type');
+    if (ttls.length > 1)
+      throw new DnsFault('the record has two TTLs. If the first is its name, remove the spaces before it');
+    const [ownTtl] = ttls;
+    if (ownTtl !== undefined) this.lastTtl = readTtl(ownTtl);
     const ttl = ownTtl === undefined ? (this.defaultTtl ?? this.lastTtl) : this.lastTtl;
-    const typeName = first.text.toUpperCase();
     // In a file from before RFC 2308, the last field of the SOA record is the default TTL.
-    if (typeName === 'SOA' && ttl === null) this.defaultTtl = readTtl(value.at(-1)?.text ?? '');
-    if (typeName === 'SOA' || SKIPPED_TYPES.includes(typeName) || (typeName === 'NS' && name === '@')) return;
-    const type = readType(first.text);
+    if (typeName === 'SOA' && ttl === null && value[0]?.text !== '\\#')
+      this.defaultTtl = readTtl(value.at(-1)?.text ?? '');
+    if (SKIPPED_TYPES.includes(typeName) || (typeName === 'NS' && name === '@')) return;
+    const type = readType(typeName);
     const text = readValue(type, value, (target) => readFileName(target, this.origin));
     this.records.add({ name, type, ttl: ttl ?? DEFAULT_TTL_SECONDS, value: text });
   }

@@ -11,6 +11,7 @@ const SET_MAX_CHARACTERS = 32_000;
 export class ZoneRecords {
   private readonly byName = new Map<string, DnsRecord[]>();
   private readonly records: DnsRecord[] = [];
+  private readonly keys = new Set<string>();
   private characters = 0;
 
   constructor(private readonly zone: string) {}
@@ -18,9 +19,10 @@ export class ZoneRecords {
   /** A repeated record is dropped, as name servers do. */
   add(record: DnsRecord): void {
     const { name, type, value } = record;
+    const key = `${name} ${type} ${value}`;
+    if (this.keys.has(key)) return;
     const others = this.byName.get(name) ?? [];
     const set = others.filter((other) => other.type === type);
-    if (set.some((other) => other.value === value)) return;
     const conflict = findConflict(record, others, toAbsolute(name, this.zone));
     if (conflict !== null) throw new DnsFault(conflict);
     // RFC 7505 section 3
@@ -34,6 +36,7 @@ export class ZoneRecords {
     if (this.records.length === DNS_RECORDS_PER_ZONE || this.characters > ZONE_MAX_CHARACTERS)
       throw new DnsFault(`a zone may have ${DNS_RECORDS_PER_ZONE} records, with ${ZONE_MAX_CHARACTERS} characters`);
     this.byName.set(name, [...others, record]);
+    this.keys.add(key);
     this.records.push(record);
   }
 
