@@ -5,6 +5,7 @@ export { HEALTH_ZONE_FILE, renderKnot } from './knot.js';
 export { isInZone, readAbsoluteName, readTypedName, toRelative } from './names.js';
 export { readType } from './record-values.js';
 export { DEFAULT_TTL_SECONDS, type DnsRecord, isSameRecord, readTypedRecord, type TypedRecord } from './records.js';
+export { RoutingRecords } from './routing-records.js';
 export { deriveRecords, listAllRecords, withoutDerived, type ZoneContext } from './whole-zone.js';
 export { readZoneFile, renderZoneFile } from './zone-file.js';
 export { ZoneRecords } from './zone-rules.js';

@@ -1,5 +1,7 @@
 import { domainToASCII } from 'node:url';
 
+const DOMAIN_MAX_LENGTH = 253;
+
 export const domainOf = (address: string): string => address.slice(address.lastIndexOf('@') + 1);
 export const localPartOf = (address: string): string => address.slice(0, address.lastIndexOf('@'));
 
@@ -7,5 +9,7 @@ export const localPartOf = (address: string): string => address.slice(0, address
 export function toAsciiAddress(text: string): string {
   const lower = text.trim().toLowerCase();
   const domain = domainOf(lower).replace(/\.$/, '');
-  return lower.slice(0, lower.lastIndexOf('@') + 1) + (domainToASCII(domain) || domain);
+  // The conversion takes quadratic time, and no domain is this long.
+  const ascii = domain.length > DOMAIN_MAX_LENGTH ? '' : domainToASCII(domain);
+  return lower.slice(0, lower.lastIndexOf('@') + 1) + (ascii || domain);
 }

@@ -5,8 +5,20 @@ import { readCpanelMail } from './cpanel-mail.js';
 
 const HASH = `$6$salt$${'a'.repeat(86)}`;
 const SHADOW = 'homedir/etc/shop.example/shadow';
+const ZONE = 'dnszones/shop.example.db';
+const PROVIDER = '@ MX 1 smtp.provider.example.';
 const read = (files: Record<string, string>) =>
-  readCpanelMail(new Map(Object.entries(files)), ['shop.example', 'idle.example']);
+  readCpanelMail(new Map(Object.entries({ [ZONE]: '@ MX 0 shop.example.', ...files })), [
+    'shop.example',
+    'idle.example',
+  ]);
+
+/** Returns whether the cluster accepts the mail of a domain with one mailbox, and what the import says about that. */
+function route(files: Record<string, string>, domain = 'shop.example'): [boolean | undefined, string] {
+  const texts = new Map(Object.entries({ [`homedir/etc/${domain}/shadow`]: `ada:${HASH}:`, ...files }));
+  const { domains, notes } = readCpanelMail(texts, [domain, 'idle.example']);
+  return [domains[0]?.acceptsMail, notes.join('\n')];
+}
 
 describe(readCpanelMail.name, () => {
   it('reads mailboxes with their hashes and quotas, and says which need a new password', () => {
@@ -54,6 +66,111 @@ describe(readCpanelMail.name, () => {
     expect(read({ [SHADOW]: `ada:${HASH}:`, 'dnszones/shop.example.db': zone }).domains).toMatchObject([
       { acceptsMail },
     ]);
+  });
+
+  it.each([
+    String.raw`@ IN TYPE257 \# 22 000569737375656C657473656E63727970742E6F7267`,
+    '@ HTTPS 1 . alpn=h2',
+    '_sip+d2t._tcp SRV 0 0 5060 sip\n  TXT a',
+    'key TXT "v=spf1 mx -all',
+    'www CNAME a\nwww A 192.0.2.1',
+    'other.example. MX 0 mail.other.example.',
+    'team MX nothing',
+    '@ NSEC www ( A\n MX TXT )',
+    '$TTL never',
+    '$GENERATE 1-9 host$ A 192.0.2.$',
+  ])('finds the MX before and after the line %j', (line) => {
+    for (const join of [(mx: string) => `${mx}\n${line}`, (mx: string) => `${line}\n${mx}`]) {
+      expect(route({ [ZONE]: join(PROVIDER) })).toEqual([false, expect.stringContaining('is smtp.provider.example')]);
+      expect(route({ [ZONE]: join('@ MX 0 @') })).toEqual([true, '']);
+    }
+  });
+
+  it.each([
+    [String.raw`@ CLASS1 TYPE15 \# 9 0001 026d78 026e6c 00`, 'its MX is mx.nl'],
+    ['@ MX 0 shop.example.\n@ MX 0 smtp.provider.example.', 'its MX is smtp.provider.example'],
+    ['@ MX 0 mail\nmail CNAME in\nin CNAME smtp.provider.example.', 'its MX is smtp.provider.example'],
+    ['@ MX 0 .', 'accepts no mail'],
+    ['@ MX 0 @\n@ MX smtp.provider.example.', 'line 2: the value for the type MX'],
+    ['@ MX 0 smtp.provider.com', 'line 1: "smtp.provider.com" has no final dot'],
+    ['@ MX 0 smtp.provider.de', 'smtp.provider.de.shop.example has no address'],
+    ['@ A 192.0.2.1\nshop.example MX 0 smtp.provider.example.', 'line 2: "shop.example" has no final dot'],
+    [`@ A 192.0.2.1\nkey TXT ( "a"\n${PROVIDER}`, 'line 2: a parenthesis is not closed'],
+    ['@ A 192.0.2.1\n@ INN MX 0 smtp.provider.example.', 'line 2: "INN" is not'],
+    ['@ A 192.0.2.1\nMX 0 smtp.provider.example.', 'line 2: '],
+    ['@ MX 10 @\n$INCLUDE mail.zone', 'line 2: "$INCLUDE"'],
+    ['$ORIGIN a..b.\n@ MX 0 shop.example.', 'line 1: '],
+    ['@ A 192.0.2.1\n@ MX 0 office\noffice A 198.51.100.9', 'office.shop.example has another address'],
+    ['@ MX 0 a\na CNAME b\nb CNAME a', 'loop'],
+    ['<html>Not found</html>', 'no records'],
+    ['', 'no records'],
+  ])('leaves the mail of the zone %j to others, and says why', (zone, reason) => {
+    expect(route({ [ZONE]: zone })).toEqual([false, expect.stringContaining(reason)]);
+  });
+
+  it.each([
+    '@ A 192.0.2.1\n@ MX 0 mail\nmail CNAME shop.example.',
+    '@ A 192.0.2.1\n@ MX 0 mail\nmail A 192.0.2.1',
+    '@ A 198.51.100.9\n@ MX 0 mail\nmail A 192.0.2.1\nwebmail A 192.0.2.1',
+    '@ MX 0 idle.example.',
+  ])('accepts the mail of the zone %j', (zone) => {
+    expect(route({ [ZONE]: zone })).toEqual([true, '']);
+  });
+
+  it('says how to accept the mail if the backup has no zone', () => {
+    expect(route({})).toEqual([false, expect.stringMatching(/--accept-mail.* no zone file/)]);
+  });
+
+  it.each([
+    ['news A 192.0.2.1\n@ MX 1 smtp.provider.example.', true],
+    ['news A 192.0.2.1\n MX 1 smtp.provider.example.', false],
+    ['news CNAME lists.provider.example.', false],
+    ['news NS ns.provider.example.', false],
+    ['@ A 192.0.2.1', false],
+  ])('finds a subdomain in the zone above it, %j', (zone, acceptsMail) => {
+    expect(route({ [ZONE]: zone }, 'news.shop.example')[0]).toBe(acceptsMail);
+  });
+
+  it.each([
+    ['MXCHECK-shop.example=remote', false],
+    ['MXCHECK-shop.example=secondary', false],
+    ['MXCHECK-shop.example=0\nMXCHECK-other.example=remote', true],
+  ])('follows the email routing %j, as the zone may be an unused copy', (settings, acceptsMail) => {
+    expect(route({ [ZONE]: '@ MX 0 @', 'cp/shop': `USER=shop\n${settings}\n` })[0]).toBe(acceptsMail);
+  });
+
+  it('names the lines and quotas that it cannot read, after what it says about the domains', () => {
+    const { notes } = read({
+      [SHADOW]: `ada:${HASH}:\nbob\n`,
+      'homedir/etc/shop.example/quota': 'ada:250M\n',
+      'va/shop.example': '# comment\n\nsales@shop.example ada@shop.example\n',
+      [ZONE]: PROVIDER,
+    });
+    expect(notes).toEqual([
+      expect.stringContaining('its MX is'),
+      expect.stringContaining('Line 2 of homedir/etc/shop.example/shadow'),
+      expect.stringContaining('ada@shop.example has no quota'),
+      expect.stringContaining('Line 3 of va/shop.example'),
+    ]);
+  });
+
+  it('does not read files of any size', () => {
+    expect(route({ [ZONE]: `@ MX 0 @${'\n'.repeat(500_000)}` })).toEqual([false, expect.stringContaining('too large')]);
+    expect(() => read({ 'va/shop.example': 'a:b\n'.repeat(200_000) })).toThrow('more mailboxes or forwarders');
+  });
+
+  it('never accepts the mail of a provider, whatever lines surround its MX', () => {
+    const words = String.raw`@ www a..b IN 10 A MX TXT TYPE9 CNAME ( ) " ; \ \# $TTL $INCLUDE`.split(' ');
+    const line = fc.array(fc.constantFrom('', ...words), { maxLength: 5 }).map((parts) => parts.join(' '));
+    const lines = fc.array(line, { maxLength: 4 });
+    let found = 0;
+    const property = fc.property(lines, lines, (before, after) => {
+      const [acceptsMail, notes] = route({ [ZONE]: ['@ A 192.0.2.1', ...before, PROVIDER, ...after].join('\n') });
+      if (notes.includes('its MX is smtp.provider.example')) found += 1;
+      return acceptsMail === false && notes !== '';
+    });
+    fc.assert(property, { seed: 25, numRuns: 2000 });
+    expect(found).toBeGreaterThan(500);
   });
 
   it('returns only what the manager accepts, whatever the files contain', () => {

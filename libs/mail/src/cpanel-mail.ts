@@ -9,45 +9,68 @@ import {
   type ServedForwarder,
   TEST_MAILBOX,
 } from '#libs/contracts';
-import { DnsFault, isInZone, readZoneFile } from '#libs/dns';
+import { DomainError } from '#libs/errors';
 import { domainOf, toAsciiAddress } from './addresses.js';
+import { CpanelRouting } from './cpanel-routing.js';
 
 /** The files that describe mail in a cPanel backup, which has at most one top directory. */
 export const CPANEL_MAIL_FILE =
-  /^(?:(?!homedir\/)[^/]+\/)?(homedir\/etc\/[^/]+\/(?:shadow|quota)|v[af]\/[^/]+|dnszones\/[^/]+\.db)$/;
+  /^(?:(?!homedir\/)[^/]+\/)?(homedir\/etc\/[^/]+\/(?:shadow|quota)|(?:v[af]|cp)\/[^/]+|dnszones\/[^/]+\.db)$/;
 
 const QUOTA_MAX_MEGABYTES = 10_000_000;
+/** Ample for all the mailboxes and forwarders that a site may have. The agent does nothing else while it reads them. */
+const LISTS_MAX_CHARACTERS = 400_000;
+
+type Pairs = [key: string, value: string][];
 
 /** Splits each line of a file at its first colon. */
-const readPairs = (text: string): [key: string, value: string][] =>
-  text.split(/\r?\n/).flatMap((line): [string, string][] => {
+function readPairs(path: string, text: string, notes: string[]): Pairs {
+  const pairs: Pairs = [];
+  for (const [index, line] of text.split(/\r?\n/).entries()) {
+    if (line.trim() === '' || line.startsWith('#')) continue;
     const colon = line.indexOf(':');
-    return colon < 1 || line.startsWith('#') ? [] : [[line.slice(0, colon).trim(), line.slice(colon + 1).trim()]];
-  });
+    if (colon < 1) notes.push(`Line ${index + 1} of ${path} was skipped, because it cannot be read.`);
+    else pairs.push([line.slice(0, colon).trim(), line.slice(colon + 1).trim()]);
+  }
+  return pairs;
+}
 
 /** Reads the mail of these domains. `texts` has the files that match `CPANEL_MAIL_FILE`, without the top directory. */
 export function readCpanelMail(texts: ReadonlyMap<string, string>, domains: readonly string[]): CpanelMail {
-  const mail: CpanelMail = { domains: [], mailboxes: [], forwarders: [], notes: [] };
-  const textOf = (path: string): string => texts.get(path) ?? '';
-  for (const domain of domains) {
+  const routing = new CpanelRouting(texts, domains);
+  const [objections, notes] = [[] as string[], [] as string[]];
+  let characters = 0;
+  const pairsOf = (path: string): Pairs => {
+    const text = texts.get(path) ?? '';
+    characters += text.length;
+    if (characters <= LISTS_MAX_CHARACTERS) return readPairs(path, text, notes);
+    throw new DomainError(
+      'invalid-input',
+      `The backup lists more mailboxes or forwarders than a site may have: ${path}.`,
+    );
+  };
+  const found = domains.flatMap((domain) => {
     const settings = `homedir/etc/${domain}`;
-    const mailboxes = readMailboxes(domain, textOf(`${settings}/shadow`), textOf(`${settings}/quota`), mail.notes);
-    const forwarders = readForwarders(domain, textOf(`va/${domain}`), mail.notes);
-    if (/^if\b/m.test(textOf(`vf/${domain}`))) mail.notes.push(`The mail filters of ${domain} were skipped.`);
-    if (mailboxes.length + forwarders.length === 0) continue;
-    const exchanger = findForeignExchanger(domain, textOf(`dnszones/${domain}.db`), domains);
-    if (exchanger !== null)
-      mail.notes.push(`The cluster does not accept mail for ${domain}, because its MX is ${exchanger}.`);
-    mail.domains.push({ domain, acceptsMail: exchanger === null });
-    mail.mailboxes.push(...mailboxes);
-    mail.forwarders.push(...forwarders);
-  }
-  return mail;
+    const mailboxes = readMailboxes(domain, pairsOf(`${settings}/shadow`), pairsOf(`${settings}/quota`), notes);
+    const forwarders = readForwarders(domain, pairsOf(`va/${domain}`), notes);
+    if (/^if\b/m.test(texts.get(`vf/${domain}`) ?? '')) notes.push(`The mail filters of ${domain} were skipped.`);
+    if (mailboxes.length + forwarders.length === 0) return [];
+    const objection = routing.findObjection(domain);
+    if (objection !== null) objections.push(objection);
+    return { domain, acceptsMail: objection === null, mailboxes, forwarders };
+  });
+  return {
+    domains: found.map(({ domain, acceptsMail }) => ({ domain, acceptsMail })),
+    mailboxes: found.flatMap(({ mailboxes }) => mailboxes),
+    forwarders: found.flatMap(({ forwarders }) => forwarders),
+    // Only the first notes are shown, and those about whole domains matter most.
+    notes: [...objections, ...notes],
+  };
 }
 
-function readMailboxes(domain: string, shadow: string, quota: string, notes: string[]): CpanelMail['mailboxes'] {
-  const quotas = new Map(readPairs(quota));
-  return [...new Map(readPairs(shadow))].flatMap(([name, fields]) => {
+function readMailboxes(domain: string, shadow: Pairs, quota: Pairs, notes: string[]): CpanelMail['mailboxes'] {
+  const quotas = new Map(quota);
+  return [...new Map(shadow)].flatMap(([name, fields]) => {
     const address = `${name}@${domain}`;
     if (!mailboxAddress.safeParse(address).success || name === TEST_MAILBOX) {
       notes.push(`The mailbox ${address} was skipped, because this name is not allowed.`);
@@ -57,14 +80,15 @@ function readMailboxes(domain: string, shadow: string, quota: string, notes: str
     const passwordHash = FOREIGN_MAIL_HASH.test(hash) ? hash : null;
     if (passwordHash === null)
       notes.push(`The mailbox ${address} needs a new password: its own is locked or of an unknown kind.`);
-    const megabytes = Math.ceil(Number(quotas.get(name)) / 2 ** 20);
+    const megabytes = Math.ceil(Number(quotas.get(name) ?? 0) / 2 ** 20);
+    if (Number.isNaN(megabytes)) notes.push(`The mailbox ${address} has no quota, because its own cannot be read.`);
     return { address, passwordHash, quotaMegabytes: megabytes > 0 && megabytes <= QUOTA_MAX_MEGABYTES ? megabytes : 0 };
   });
 }
 
-function readForwarders(domain: string, aliases: string, notes: string[]): ServedForwarder[] {
+function readForwarders(domain: string, aliases: Pairs, notes: string[]): ServedForwarder[] {
   const forwarders = new Map<string, Set<string>>();
-  for (const [name, targets] of readPairs(aliases)) {
+  for (const [name, targets] of aliases) {
     const address = name === CATCH_ALL ? `${CATCH_ALL}@${domain}` : toAsciiAddress(name);
     // Unknown addresses are refused here in any case.
     if (/^"?:(fail|blackhole):/.test(targets)) continue;
@@ -78,7 +102,8 @@ function readForwarders(domain: string, aliases: string, notes: string[]): Serve
       notes.push(
         `The forwarder ${address} was not imported whole. Programs, autoresponders and system users are skipped.`,
       );
-    if (isOwn && valid.length > 0) forwarders.set(address, new Set([...(forwarders.get(address) ?? []), ...valid]));
+    if (!isOwn) continue;
+    for (const target of valid) forwarders.set(address, (forwarders.get(address) ?? new Set<string>()).add(target));
   }
   return [...forwarders].flatMap(([address, destinations]) => {
     if (destinations.size <= DESTINATIONS_PER_FORWARDER) return { address, destinations: [...destinations] };
@@ -87,18 +112,4 @@ function readForwarders(domain: string, aliases: string, notes: string[]): Serve
     );
     return [];
   });
-}
-
-/** Returns the preferred mail exchanger if it is outside the site's domains. cPanel's own MX names the domain itself. */
-function findForeignExchanger(domain: string, zoneFile: string, ownDomains: readonly string[]): string | null {
-  try {
-    const [[, preferred = domain] = []] = readZoneFile(zoneFile, domain)
-      .filter(({ name, type }) => name === '@' && type === 'MX')
-      .map(({ value }) => value.replace(/\.$/, '').split(' '))
-      .sort(([one], [other]) => Number(one) - Number(other));
-    return ownDomains.some((own) => isInZone(preferred, own)) ? null : preferred;
-  } catch (error) {
-    if (error instanceof DnsFault) return null;
-    throw error;
-  }
 }

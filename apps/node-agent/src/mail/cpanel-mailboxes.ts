@@ -1,7 +1,7 @@
 import { type CommandPayload, type CpanelMail, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { CPANEL_MAIL_FILE, domainOf, type MailSite, readCpanelMail } from '#libs/mail';
-import { oneLine } from '../shared/one-line.js';
+import { fitNotes } from '../shared/fit-notes.js';
 import { asSiteUser, removeDuplicateMessages } from '../shared/site-user.js';
 import type { ImportDirectory } from '../sites/import/import-directory.js';
 import { type Entry, listSource, readTexts } from '../sites/import/source-files.js';
@@ -43,7 +43,7 @@ export async function examineCpanelMail(
   );
   if (mail.mailboxes.length > MAILBOXES_PER_SITE || mail.forwarders.length > MAIL_FORWARDERS_PER_SITE)
     throw new DomainError('invalid-input', `${source} has more than ${MAILBOXES_PER_SITE} mailboxes or forwarders.`);
-  return { ...mail, notes: mail.notes.slice(0, NOTES_MAX).map((note) => oneLine(note, 300)) };
+  return { ...mail, notes: fitNotes(mail.notes, NOTES_MAX) };
 }
 
 /**

@@ -522,6 +522,8 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     const foreignHash = hashOf('-6');
     const files = {
       'homedir/etc/shop.example/shadow': `ada:${foreignHash}:19000::::::\n`,
+      'dnszones/shop.example.db': '@ MX 0 shop.example.\n',
+      'cp/shop': 'MXCHECK-shop.example=remote\n',
       'homedir/mail/shop.example/ada/cur/1600000000.M1P1.old,S=22:2,S': 'Subject: old one\n\nHi\n',
       'homedir/mail/shop.example/ada/.Projects/cur/1600000001.M1P1.old:2,S': 'Subject: old two\n\nHi\n',
     };
@@ -534,7 +536,9 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     execFileSync('tar', ['-czf', `${rig.root}/imports/${source}`, '-C', rig.root, 'cpmove-shop']);
     await rm(top, { recursive: true });
     expect(await rig.commands['mail.examine-cpanel']({ source, domains: ['shop.example'] })).toMatchObject({
+      domains: [{ domain: 'shop.example', acceptsMail: false }],
       mailboxes: [{ address: 'ada@shop.example', passwordHash: foreignHash }],
+      notes: [expect.stringContaining('email routing')],
     });
     const order = { source, siteId: shop.id, addresses: ['ada@shop.example'] };
     expect(await rig.commands['mail.import-cpanel'](order)).toEqual({ mailboxCount: 1 });
