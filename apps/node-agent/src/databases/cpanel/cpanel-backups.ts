@@ -8,7 +8,7 @@ import {
 } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
-import { oneLine } from '../../shared/one-line.js';
+import { fitNotes } from '../../shared/fit-notes.js';
 import { findCpanelHost, HOST_FILE } from '../../sites/import/cpanel-hosts.js';
 import type { ImportDirectory } from '../../sites/import/import-directory.js';
 import { type Entry, listSource, readTexts, type SourceFiles } from '../../sites/import/source-files.js';
@@ -74,7 +74,7 @@ export class CpanelBackups {
       users: grants.users,
       cronJobs: cron.cronJobs,
       zones: doZonesFit ? zones : [],
-      notes: notes.slice(0, CPANEL_OBJECTS_MAX).map((note) => oneLine(note, 300)),
+      notes: fitNotes(notes, CPANEL_OBJECTS_MAX),
     };
   }
 

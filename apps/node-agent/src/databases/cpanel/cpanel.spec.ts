@@ -35,6 +35,11 @@ describe(parseGrants.name, () => {
     });
   });
 
+  it('names a grant that it cannot read', () => {
+    const lines = [login('a'), "GRANT SELECT ON `shop_wp`.`orders` TO 'a'@'localhost';"];
+    expect(parse(lines)).toEqual({ users: [], notes: [expect.stringContaining('Line 2 of mysql.sql')] });
+  });
+
   it('finds the hashes of MySQL 8, and names the users that cannot be imported', () => {
     const stored = (hash: string) => ({ localhost: { pass_hash: Buffer.from(hash).toString('hex') } });
     const auth = JSON.stringify({ native: stored(HASH), sha2: stored('$A$005$salt'), root: stored(HASH) });

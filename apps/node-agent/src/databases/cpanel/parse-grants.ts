@@ -24,6 +24,10 @@ export function parseGrants(
 ): Pick<CpanelAccount, 'users' | 'notes'> {
   const result: Pick<CpanelAccount, 'users' | 'notes'> = { users: [], notes: [] };
   const known = parseLogins(authJson);
+  for (const [index, line] of grants.split('\n').entries()) {
+    if (line.startsWith('GRANT ') && line.search(GRANT) === -1)
+      result.notes.push(`Line ${index + 1} of mysql.sql was skipped, because it is not a grant on whole databases.`);
+  }
   for (const [name, { hash, readable, writable }] of collectGrantees(grants, databases)) {
     if (readable.size === 0) continue;
     // With MySQL 8, the hash is only in the JSON file, in hexadecimal.
