@@ -8,6 +8,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { importSite } from '../sites/import/import-site.js';
+import { withTrustedSource } from './trusted-source.js';
 
 interface Asked {
   /** The positional arguments: the name of the site and the path of the source. */
@@ -32,13 +33,16 @@ export async function importPages(
   }
   const documents = new DocumentStore(new StateDirectory(config.stateDir), log);
   await documents.load();
-  const site = siteOf(name, documents.current()?.sections?.sites?.served ?? []);
+  const served = documents.current()?.sections?.sites?.served ?? [];
+  const site = siteOf(name, served);
   const {
     entries,
     from: found,
     former,
     leftOut,
-  } = await importSite({ site, source: resolve(source), from, www: SITES_FOLDER, now: clock.now() });
+  } = await withTrustedSource(resolve(source), new Set(served.map(({ uid }) => uid)), (trusted) =>
+    importSite({ site, source: trusted, from, www: SITES_FOLDER, now: clock.now() }),
+  );
   const files = `${entries} ${entries === 1 ? 'file' : 'files'}`;
   const besides =
     leftOut.length === 0

@@ -1,3 +1,5 @@
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { messageOf } from '#libs/errors';
 import { pipeProgram, REMOVE_MAILDIR_TWINS_SCRIPT, wrapCommand, type PipedProgram } from '#libs/host';
 
@@ -11,6 +13,19 @@ export const asSiteUser =
       ...wrapCommand({ program, args }, { user: { uid, gid: uid }, ignoresQuota, deathSignal: 'KILL' }),
       ...rest,
     });
+
+/** Works like lstat(2), with the permissions of the site. Returns null if the site finds nothing at this path. */
+export async function statAsSite(
+  run: RunAsSite,
+  path: string,
+): Promise<{ readonly isDirectory: boolean; readonly mode: number } | null> {
+  let printed = '';
+  const output = async (from: Readable): Promise<void> => void (printed = await text(from));
+  await run('/usr/bin/stat', ['-c', '%a %F', path], { output }).catch((error: unknown) => {
+    if (!messageOf(error).includes('cannot stat')) throw error;
+  });
+  return printed === '' ? null : { isDirectory: printed.endsWith(' directory\n'), mode: Number.parseInt(printed, 8) };
+}
 
 /**
  * Replaces the site's `html` directory with `fresh`. The old directory is kept as `former`. If the site had no `html`

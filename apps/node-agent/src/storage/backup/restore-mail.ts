@@ -1,5 +1,4 @@
-import { lstat } from 'node:fs/promises';
-import { removeDuplicateMessages, type RunAsSite } from '../../shared/site-user.js';
+import { removeDuplicateMessages, type RunAsSite, statAsSite } from '../../shared/site-user.js';
 
 /** Old indexes and locks would not fit the present mailbox. Dovecot creates them again. */
 const OUTDATED = ['dovecot.index*', 'dovecot.list.index*', '*.lock'];
@@ -10,7 +9,7 @@ const OUTDATED = ['dovecot.index*', 'dovecot.list.index*', '*.lock'];
  */
 export async function mergeRestoredMail(run: RunAsSite, copy: string, home: string): Promise<boolean> {
   const mail = `${copy}/mail`;
-  if ((await lstat(mail).catch(() => null))?.isDirectory() !== true) return false;
+  if ((await statAsSite(run, mail))?.isDirectory !== true) return false;
   const names = OUTDATED.flatMap((name) => ['-o', '-name', name]).slice(1);
   await run('/usr/bin/find', [mail, '-type', 'f', '(', ...names, ')', '-delete']);
   // A link appears whole at once, and gives its directory a new time, by which Dovecot notices it.

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { lstat, statfs } from 'node:fs/promises';
+import { statfs } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type { RestoredFiles } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
+import { asSiteUser, replacePages, type RunAsSite, statAsSite } from '../../shared/site-user.js';
 import { formatLocalDay, parseEndOfLocalDay } from './local-time.js';
 import type { Restic } from './restic.js';
 import { mergeRestoredMail } from './restore-mail.js';
@@ -112,14 +112,14 @@ async function movePagesIntoPlace(
   { home, folder, replaced, date }: Readonly<Record<'home' | 'folder' | 'replaced' | 'date', string>>,
 ): Promise<void> {
   const pages = `${folder}/html`;
-  const found = await lstat(pages).catch(() => null);
+  const found = await statAsSite(run, pages);
   if (found === null) {
     throw new DomainError('not-found', `The backup of ${date} has no html directory. Nothing was changed.`, {
       hint: 'It was deleted before that backup: choose an earlier one with --day.',
     });
   }
   // Moving a directory to another parent needs write permission on the directory itself.
-  const isReadOnly = found.isDirectory() && (found.mode & 0o200) === 0;
+  const isReadOnly = found.isDirectory && (found.mode & 0o200) === 0;
   if (isReadOnly) await run('/usr/bin/chmod', ['u+w', pages]);
   await replacePages(run, home, pages, replaced);
   if (isReadOnly) await run('/usr/bin/chmod', ['u-w', `${home}/html`]);

@@ -1,5 +1,17 @@
 import { execFileSync } from 'node:child_process';
-import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import {
+  chmod,
+  chown,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  rm,
+  stat,
+  symlink,
+  truncate,
+  writeFile,
+} from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -106,6 +118,22 @@ describe.runIf(process.getuid?.() === 0)(restoreSite.name, () => {
     expect(await readFile(`${folder}/html/index.html`, 'utf8')).toBe('first');
     expect((await stat(`${folder}/html/index.html`)).uid).toBe(UID);
     expect([replaced, await readFile(join(home, 'html/index.html'), 'utf8')]).toEqual([null, 'first']);
+  });
+
+  it.each([
+    ['pages', 'has no html directory'],
+    ['mail', 'false'],
+  ] as const)('does not look into another site if its directory becomes a link (%s)', async (replaces, outcome) => {
+    for (const name of ['html', 'mail']) await mkdir(join(root, 'other', name), { recursive: true, mode: 0o700 });
+    const dump = async (): Promise<void> => {
+      const restored = join(home, (await readdir(home)).find((name) => name.startsWith('restored-')) ?? '');
+      await rm(restored, { recursive: true });
+      await symlink('../other', restored);
+    };
+    const snapshots = [{ id: 'one', at: new Date(), path: root, without: [] }];
+    const wanted = { snapshots, store: 'main', root, site: 'shop', uid: UID, day: undefined, replaces };
+    const restoring = restoreSite({ ...wanted, restic: { dump } });
+    expect(await restoring.then(({ hasMail }) => String(hasMail), String)).toContain(outcome);
   });
 
   it('names backups by the local day, which is the day that selects them', async () => {
