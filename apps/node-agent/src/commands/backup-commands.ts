@@ -1,7 +1,7 @@
 import { type BackupList, type SiteParts } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { type DatabaseBackups, nameDumps } from '../databases/backup/database-backups.js';
-import type { DatabaseTransfers } from '../databases/transfers/database-transfers.js';
+import { type DatabaseTransfers, describeImport } from '../databases/transfers/database-transfers.js';
 import type { Clock } from '../shared/clock.js';
 import { selectListed } from '../storage/backup/backup-names.js';
 import type { Snapshot } from '../storage/backup/snapshots.js';
@@ -39,14 +39,9 @@ export function backupCommands(parts: BackupParts): Pick<CommandHandlers, `backu
       if (databaseIds.length > 0) {
         const databases = requireBackups(parts.databaseBackups);
         const selection = databases.select(databaseIds);
-        await databases.fetchDumps(selection, backup, async ({ name }, path) => {
-          const { previousDump, notes } = await parts.databaseTransfers.replace(
-            { serviceId: selection.id, database: name },
-            path,
-            { discardsDamaged },
-          );
-          const kept = previousDump === null ? [] : [`Its previous contents are in ${previousDump}.`];
-          context.progress(50, [`The database ${name} was restored.`, ...notes, ...kept].join(' '));
+        await databases.fetchDumps(selection, backup, async (paths) => {
+          for (const [name, result] of await parts.databaseTransfers.replace(selection.id, paths, { discardsDamaged }))
+            context.progress(50, describeImport(name, 'restored', result));
         });
       }
       if (store !== null)

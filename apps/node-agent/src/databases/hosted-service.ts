@@ -6,6 +6,8 @@ import type { Log } from '../shared/log.js';
 import { oneLine } from '../shared/one-line.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { type AppliedAccounts, applyAccounts } from './accounts/apply-accounts.js';
+import type { RunningImport } from './accounts/plan-accounts.js';
+import { Checkpoints } from './checkpoints/checkpoints.js';
 import { PairMember } from './pair/pair-member.js';
 import { MariadbServer, type ServerContext } from './server/mariadb-server.js';
 import type { SqlAccess } from './server/sql.js';
@@ -36,8 +38,9 @@ export async function describeMissingPackages({ external, pair }: DatabaseServer
 export class HostedService {
   readonly server: MariadbServer;
   readonly member: PairMember;
-  /** The password hash of each running import, by database id. */
-  readonly importHashes = new Map<string, string>();
+  readonly checkpoints: Checkpoints;
+  /** The running imports, by database id. */
+  readonly imports = new Map<string, RunningImport>();
   /** Null if the service is no longer on this node. */
   wanted: DatabaseServer | null = null;
   private readonly loop: WakeableLoop;
@@ -55,6 +58,12 @@ export class HostedService {
     const { clock, log } = context;
     this.server = new MariadbServer(context, id);
     this.member = new PairMember(this.server, log);
+    this.checkpoints = new Checkpoints({
+      access: () => this.access(),
+      refresh: () => this.refresh(),
+      stopping: this.stopping.signal,
+      log,
+    });
     const intervalMs = (): number => (this.condition.state === 'failed' ? RETRY_MS : CHECK_MS);
     this.loop = new WakeableLoop({
       name: 'running a database service',
@@ -95,7 +104,7 @@ export class HostedService {
     const hasLostRole = this.condition.state === 'serving' && Boolean(this.wanted?.pair) && !this.member.isWriter();
     const { state, detail } = hasLostRole ? ({ state: 'standby', detail: '' } as const) : this.condition;
     const accounts = state === 'serving' ? this.accounts : null;
-    const troubles = (accounts?.troubles ?? []).slice(0, MOST_TROUBLES);
+    const troubles = [...this.listStuckRollbacks(accounts), ...(accounts?.troubles ?? [])].slice(0, MOST_TROUBLES);
     return {
       id: this.id,
       state,
@@ -106,6 +115,18 @@ export class HostedService {
       sizes: [...(accounts?.sizes ?? [])],
       troubles: troubles.map(({ id, message }) => ({ id, message: oneLine(message, 300) })),
     };
+  }
+
+  private listStuckRollbacks(accounts: AppliedAccounts | null): AppliedAccounts['troubles'] {
+    return (accounts?.checkpoints ?? []).flatMap((record) => {
+      const id = this.wanted?.databases.find(({ name }) => name === record.name)?.id;
+      const failure = this.checkpoints.failureOf(record);
+      if (id === undefined || failure === undefined) return [];
+      return {
+        id,
+        message: `The agent keeps trying to clean up after an import or restore of ${record.name}: ${failure}`,
+      };
+    });
   }
 
   private async run(): Promise<void> {
@@ -129,7 +150,8 @@ export class HostedService {
       if (wanted.pair !== null && !this.member.isWriter()) return { state: 'standby', detail: '' };
     }
     if (isDue || this.condition.state !== 'serving') {
-      this.accounts = await applyAccounts(this.access(), wanted, this.importHashes);
+      this.accounts = await applyAccounts(this.access(), wanted, this.imports);
+      this.checkpoints.recover(this.accounts.checkpoints);
       for (const step of this.accounts.steps) log.info('step', { part: `database service ${wanted.name}`, step });
       onChange();
     }

@@ -1,9 +1,15 @@
 import { messageOf } from '#libs/errors';
 import { type Sql, type SqlAccess, withSql } from '../server/sql.js';
-import { observeAccounts } from './observe-accounts.js';
-import { type AccountsPlan, type AccountStep, planAccounts, type WantedAccounts } from './plan-accounts.js';
+import { observeAccounts, type ObservedAccounts } from './observe-accounts.js';
+import {
+  type AccountsPlan,
+  type AccountStep,
+  planAccounts,
+  type RunningImport,
+  type WantedAccounts,
+} from './plan-accounts.js';
 
-export interface AppliedAccounts {
+export interface AppliedAccounts extends Pick<ObservedAccounts, 'checkpoints'> {
   readonly version: string;
   /** The descriptions of the steps that succeeded. */
   readonly steps: readonly string[];
@@ -18,7 +24,7 @@ const STATEMENT_MS = 60_000;
 export function applyAccounts(
   access: SqlAccess,
   wanted: WantedAccounts,
-  importHashes: ReadonlyMap<string, string>,
+  imports: ReadonlyMap<string, RunningImport>,
 ): Promise<AppliedAccounts> {
   const work = async (sql: Sql): Promise<AppliedAccounts> => {
     const version = (await sql('SELECT VERSION() AS version'))[0]?.['version'] ?? '';
@@ -28,7 +34,7 @@ export function applyAccounts(
     const steps: string[] = [];
     const failures = new Map<string, string>();
     let observed = await observeAccounts(sql);
-    let plan = planAccounts(wanted, observed, importHashes);
+    let plan = planAccounts(wanted, observed, imports);
     // The second round uses the names that the first has freed.
     for (let round = 0; round < 2 && plan.steps.length > 0; round += 1) {
       for (const step of plan.steps) {
@@ -37,11 +43,12 @@ export function applyAccounts(
         else failures.set(step.id, failure);
       }
       observed = await observeAccounts(sql);
-      plan = planAccounts(wanted, observed, importHashes);
+      plan = planAccounts(wanted, observed, imports);
     }
     return {
       version,
       steps,
+      checkpoints: observed.checkpoints,
       troubles: [...[...failures].map(([id, message]) => ({ id, message })), ...plan.troubles],
       sizes: [...observed.sizes].flatMap(([name, bytes]) => (observed.ownedDatabases.has(name) ? { name, bytes } : [])),
     };

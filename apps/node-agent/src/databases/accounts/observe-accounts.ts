@@ -1,4 +1,5 @@
 import { OWN_SQL_PREFIX } from '#libs/contracts';
+import { type CheckpointRecord, readCheckpoints } from '../server/checkpoint-records.js';
 import { type Sql, type SqlAccess, withSql } from '../server/sql.js';
 
 /** Lists the databases and users that the agent has created. It is in the server, so it fails over with the data. */
@@ -26,6 +27,7 @@ export interface ObservedAccounts {
   readonly userNames: ReadonlySet<string>;
   /** The accounts for the host `%`. */
   readonly accounts: ReadonlyMap<string, ObservedAccount>;
+  readonly checkpoints: readonly CheckpointRecord[];
 }
 
 export async function observeAccounts(sql: Sql): Promise<ObservedAccounts> {
@@ -56,6 +58,7 @@ export async function observeAccounts(sql: Sql): Promise<ObservedAccounts> {
     sizes,
     userNames: new Set(users.map(({ user }) => user ?? '')),
     accounts: new Map(accounts),
+    checkpoints: await readCheckpoints(sql),
   };
 }
 

@@ -5,6 +5,8 @@ import {
   OWN_SQL_PREFIX,
   PASSWORD_HASH,
 } from '#libs/contracts';
+import { isIncomplete } from '../server/checkpoint-records.js';
+import { quoteName } from '../server/sql.js';
 import { type ObservedAccounts, OWNERS_TABLE, type Ownership } from './observe-accounts.js';
 
 export type WantedAccounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds'>;
@@ -21,20 +23,30 @@ export interface AccountsPlan {
   readonly troubles: readonly { readonly id: string; readonly message: string }[];
 }
 
+export interface RunningImport {
+  readonly passwordHash: string;
+  readonly isRestore: boolean;
+}
+
+interface PlannedUser extends HostedDatabaseUser {
+  /** Set during an import: the privileges on the site's other databases, to which the dump may refer. */
+  readonly others?: ReadonlyMap<string, readonly string[]>;
+}
+
 const READING = ['SELECT', 'SHOW VIEW', 'LOCK TABLES'];
 /** A database over its quota keeps these, so that its owner can make it smaller. */
 const SHRINKING = ['DELETE', 'DROP', 'ALTER', 'EXECUTE', 'TRIGGER', 'EVENT', 'CREATE TEMPORARY TABLES'];
 const GROWING = ['INSERT', 'UPDATE', 'CREATE', 'INDEX', 'REFERENCES', 'CREATE VIEW', 'CREATE ROUTINE', 'ALTER ROUTINE'];
+const REFERRING = ['SELECT', 'SHOW VIEW', 'EXECUTE', 'REFERENCES'];
 const CONNECTIONS_PER_USER = 100;
 const NO_PASSWORD = `*${'0'.repeat(40)}`;
 
-/** The account that runs imports into a database, and is the definer of the views and routines that they create. */
+/** The account that runs imports into a database, and is the definer of the views and routines that have no other. */
 export const importUserOf = ({ id }: HostedDatabase): string => `${OWN_SQL_PREFIX}_${id.toLowerCase()}`;
 
-const quote = (name: string): string => `\`${name.replaceAll('`', '``')}\``;
-const accountOf = (user: string): string => `${quote(user)}@'%'`;
+const accountOf = (user: string): string => `${quoteName(user)}@'%'`;
 /** In a grant, an underscore matches any character unless it is escaped. */
-const patternOf = (database: string): string => quote(database.replaceAll('_', '\\_'));
+export const patternOf = (database: string): string => quoteName(database.replaceAll('_', '\\_'));
 
 const claim = (kind: string, { name, id, siteId }: Ownership & { readonly name: string }): string =>
   `REPLACE INTO ${OWNERS_TABLE} VALUES ('${kind}', '${name}', '${id}', '${siteId}')`;
@@ -43,12 +55,12 @@ const release = (kind: string, name: string): string =>
 
 /**
  * Plans the statements that give a server its databases and users. It never touches a database or user that the agent
- * did not create. `importHashes` has the password hash of each running import, by database id.
+ * did not create. `imports` is keyed by database id.
  */
 export function planAccounts(
   wanted: WantedAccounts,
   observed: ObservedAccounts,
-  importHashes: ReadonlyMap<string, string> = new Map(),
+  imports: ReadonlyMap<string, RunningImport> = new Map(),
 ): AccountsPlan {
   const steps: AccountStep[] = [];
   const troubles: { id: string; message: string }[] = [];
@@ -64,13 +76,17 @@ export function planAccounts(
     } else {
       usable.set(name, database);
       if (owner?.id === id && observed.sizes.has(name)) continue;
-      const statements = [claim('database', database), `CREATE DATABASE IF NOT EXISTS ${quote(name)}`];
+      const statements = [claim('database', database), `CREATE DATABASE IF NOT EXISTS ${quoteName(name)}`];
       steps.push({ id, description: `create the database ${name}`, statements });
     }
   }
 
-  const importUsers = [...usable.values()].map((database) => toImportUser(database, importHashes.get(database.id)));
-  const users = [...wanted.users, ...importUsers];
+  const importUsers = [...usable.values()].map((database) => toImportUser(database, imports.get(database.id), usable));
+  // A site must not see a half-loaded database, and its writes would be lost if the load fails.
+  const siteUsers = wanted.users.map((user) =>
+    user.databases.some((name) => isIncomplete(observed.checkpoints, name)) ? { ...user, isLocked: true } : user,
+  );
+  const users = [...siteUsers, ...importUsers];
   const siteIds = new Map(users.map(({ name, siteId }) => [name, siteId]));
   for (const user of users) {
     const { id, name, siteId, passwordHash } = user;
@@ -91,29 +107,38 @@ export function planAccounts(
     steps.push({ id, description: `remove the database user ${name}`, statements });
   }
   for (const [name, { id }] of observed.ownedDatabases) {
-    if (!purgedIds.has(id)) continue;
-    const statements = [`DROP DATABASE IF EXISTS ${quote(name)}`, release('database', name)];
+    if (!purgedIds.has(id) || isIncomplete(observed.checkpoints, name)) continue;
+    const statements = [`DROP DATABASE IF EXISTS ${quoteName(name)}`, release('database', name)];
     steps.push({ id, description: `permanently delete the database ${name}`, statements });
   }
   return { steps, troubles };
 }
 
-function toImportUser(database: HostedDatabase, passwordHash: string | undefined): HostedDatabaseUser {
-  return {
+function toImportUser(
+  database: HostedDatabase,
+  running: RunningImport | undefined,
+  usable: ReadonlyMap<string, HostedDatabase>,
+): PlannedUser {
+  const user = {
     id: database.id,
     siteId: database.siteId,
     name: importUserOf(database),
-    passwordHash: passwordHash ?? NO_PASSWORD,
-    isLocked: passwordHash === undefined,
+    passwordHash: running?.passwordHash ?? NO_PASSWORD,
+    isLocked: running === undefined,
     isReadOnly: false,
     databases: [database.name],
   };
+  if (running === undefined) return user;
+  // A column whose default uses a sequence needs INSERT on it. An import does not get that, as it could not be undone.
+  const privileges = running.isRestore ? [...REFERRING, 'INSERT'] : REFERRING;
+  const others = [...usable.values()].filter(({ id, siteId }) => siteId === database.siteId && id !== database.id);
+  return { ...user, others: new Map(others.map(({ name }) => [name, privileges])) };
 }
 
-const disconnect = (user: string): string => `KILL CONNECTION USER ${quote(user)}`;
+const disconnect = (user: string): string => `KILL CONNECTION USER ${quoteName(user)}`;
 
 function planUser(
-  user: HostedDatabaseUser,
+  user: PlannedUser,
   usable: ReadonlyMap<string, HostedDatabase>,
   { accounts, sizes }: ObservedAccounts,
 ): string[] {
@@ -126,9 +151,10 @@ function planUser(
   if (isLoginChanged) statements.push(`ALTER USER ${account} ${login}`);
 
   let hasLostPrivileges = false;
-  for (const name of new Set([...user.databases, ...(present?.grants.keys() ?? [])])) {
+  for (const name of new Set([...user.databases, ...(user.others?.keys() ?? []), ...(present?.grants.keys() ?? [])])) {
     const database = user.databases.includes(name) ? usable.get(name) : undefined;
-    const needed = database?.siteId === user.siteId ? privilegesOf(user, database, sizes.get(name) ?? 0) : [];
+    const own = database?.siteId === user.siteId ? privilegesOf(user, database, sizes.get(name) ?? 0) : [];
+    const needed = user.others?.get(name) ?? own;
     const held = present?.grants.get(name) ?? [];
     const [lacking, excess] = [
       needed.filter((one) => !held.includes(one)),
@@ -142,7 +168,9 @@ function planUser(
   return isLoginChanged || hasLostPrivileges ? [...statements, disconnect(user.name)] : statements;
 }
 
-function privilegesOf({ isReadOnly }: HostedDatabaseUser, { quotaBytes }: HostedDatabase, bytes: number): string[] {
+function privilegesOf({ isReadOnly, others }: PlannedUser, { quotaBytes }: HostedDatabase, bytes: number): string[] {
   if (isReadOnly) return READING;
-  return [...READING, ...SHRINKING, ...(quotaBytes > 0 && bytes > quotaBytes ? [] : GROWING)];
+  // An import is undone as a whole if it exceeds the quota.
+  const isFull = others === undefined && quotaBytes > 0 && bytes > quotaBytes;
+  return [...READING, ...SHRINKING, ...(isFull ? [] : GROWING)];
 }

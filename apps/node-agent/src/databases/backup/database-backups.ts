@@ -8,8 +8,9 @@ import { describeFailure } from '../../storage/backup/save-store.js';
 import { type BackupLabel, selectExpiredDumps, type Snapshot } from '../../storage/backup/snapshots.js';
 import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
 import { readOwnedIds } from '../accounts/observe-accounts.js';
-import type { SqlAccess } from '../server/sql.js';
-import { assertClientInstalled, dumpDatabase, inspectDatabase } from '../transfers/dump-database.js';
+import { isIncomplete, readCheckpoints } from '../server/checkpoint-records.js';
+import { type SqlAccess, withSql } from '../server/sql.js';
+import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty } from '../transfers/dump-database.js';
 import { withDumpDirectory, writeDumpFile } from './dump-files.js';
 
 /** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
@@ -48,6 +49,11 @@ export const toServedService = ({ id, databases }: DatabaseServer, access: SqlAc
 
 const fileIn = (directory: string, { name }: HostedDatabase): string => join(directory, `${name}.sql`);
 
+async function assertComplete(access: SqlAccess, name: string): Promise<void> {
+  if (isIncomplete(await withSql(access, readCheckpoints), name))
+    throw new DomainError('conflict', 'It was being imported or restored.');
+}
+
 /** Lists the snapshots that have a dump of the database by their names, in the same order. */
 export const nameDumps = (snapshots: readonly Snapshot[], databaseId: string): Map<string, Snapshot> =>
   nameSnapshots(snapshots.filter(({ databaseIds }) => databaseIds?.includes(databaseId)));
@@ -75,11 +81,11 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     return detail;
   }
 
-  /** Fetches all the dumps before it calls `use` for the first, so that a damaged backup changes no database. */
+  /** Calls `use` with the path of each database's dump, by its name, and deletes the dumps afterwards. */
   async fetchDumps(
     selection: ServedService,
     backupName: string,
-    use: (database: HostedDatabase, path: string) => Promise<void>,
+    use: (paths: ReadonlyMap<string, string>) => Promise<void>,
   ): Promise<void> {
     const { restic, databasesDir } = this.options;
     const snapshots = await this.listSnapshots(selection);
@@ -92,7 +98,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
           writeDumpFile(sql, fileIn(directory, database)),
         );
       }
-      for (const database of selection.databases) await use(database, fileIn(directory, database));
+      await use(new Map(selection.databases.map((database) => [database.name, fileIn(directory, database)])));
     });
   }
 
@@ -102,8 +108,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
 
   protected async isCovered({ access, databases }: ServedService, snapshots: readonly Snapshot[]): Promise<boolean> {
     const savedIds = new Set(snapshots.flatMap(({ databaseIds = [] }) => databaseIds));
-    for (const { id, name } of databases)
-      if (!savedIds.has(id) && !(await inspectDatabase(access, name)).isEmpty) return false;
+    for (const { id, name } of databases) if (!savedIds.has(id) && !(await isDatabaseEmpty(access, name))) return false;
     return true;
   }
 
@@ -147,12 +152,13 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
       if (database === undefined) break;
       const [name, path] = [database.name, fileIn(directory, database)];
       try {
-        const { isEmpty, brokenViews } = await inspectDatabase(access, name);
+        await assertComplete(access, name);
         // After the loss of a disk, all databases are empty. Their dumps must not hide or expire the real backups.
-        if (isEmpty) continue;
+        if (await isDatabaseEmpty(access, name)) continue;
         await withTimeLimit(clock, LIMIT_MS, 'The dump', (signal) =>
-          dumpDatabase({ access, name, brokenViews, signal, output: (sql) => writeDumpFile(sql, path) }),
+          dumpAsAdmin({ access, name, signal, output: (sql) => writeDumpFile(sql, path) }),
         );
+        await assertComplete(access, name);
         tally.bytes += (await stat(path)).size;
         tally.count += 1;
         ids.push(database.id);

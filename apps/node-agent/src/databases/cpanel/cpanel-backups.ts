@@ -13,7 +13,7 @@ import { findCpanelHost, HOST_FILE } from '../../sites/import/cpanel-hosts.js';
 import type { ImportDirectory } from '../../sites/import/import-directory.js';
 import { type Entry, listSource, readTexts, type SourceFiles } from '../../sites/import/source-files.js';
 import { withDumpDirectory, writeDumpFile } from '../backup/dump-files.js';
-import type { DatabaseTransfers } from '../transfers/database-transfers.js';
+import { type DatabaseTransfers, describeImport } from '../transfers/database-transfers.js';
 import { parseCrontab } from './parse-crontab.js';
 import { parseGrants } from './parse-grants.js';
 
@@ -90,12 +90,8 @@ export class CpanelBackups {
         const path = join(directory, `${database}.sql`);
         await files.openFile(member)((sql) => writeDumpFile(sql, path));
         await this.transfers.waitUntilCreated({ serviceId, database });
-        const { notes, previousDump } = await this.transfers.replace({ serviceId, database }, path);
-        const kept = previousDump === null ? [] : [`Its previous contents are in ${previousDump}.`];
-        onProgress(
-          (100 * (index + 1)) / databases.length,
-          [`The database ${database} was imported.`, ...notes, ...kept].join(' '),
-        );
+        for (const [, result] of await this.transfers.replace(serviceId, new Map([[database, path]])))
+          onProgress((100 * (index + 1)) / databases.length, describeImport(database, 'imported', result));
       });
     }
   }

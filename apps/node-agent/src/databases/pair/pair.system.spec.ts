@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, statfsSync } from 'node:fs';
+import { existsSync, mkdirSync, statfsSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DatabaseServer, WriterRole } from '#libs/contracts';
 import { suspend } from '#libs/host-testing';
@@ -131,6 +131,26 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await expectNothingLost();
     expect(await pidOf(one)).toBe(pid);
     await expect(insertRow(two)).rejects.toThrow(/read.only/);
+  });
+
+  it('undoes on the new writer an import that a failover has interrupted', async () => {
+    await one.asUser('anna', 'CREATE TRIGGER shop.kept BEFORE INSERT ON shop.orders FOR EACH ROW SET @seen = 1');
+    mkdirSync(`${one.directory}/imports`);
+    writeFileSync(`${one.directory}/imports/slow.sql`, 'DROP TABLE orders; DO sleep(1000);');
+    const importing = one.agent.transfers
+      .import({ serviceId: single.id, database: shop.name, file: 'slow.sql' })
+      .catch(() => null);
+    const findSleeper = () => one.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
+    await expect.poll(findSleeper, PATIENT).toHaveLength(1);
+    await crash(one);
+    await importing;
+    for (const node of [two, one]) {
+      await activate(node);
+      await expect.poll(() => node.asUser('anna', 'SHOW TRIGGERS FROM shop').catch(() => []), PATIENT).toHaveLength(1);
+      await expectNothingLost();
+      if (node === two) await crash(two);
+    }
+    await one.asUser('anna', 'DROP TRIGGER shop.kept');
   });
 
   it('needs no new copy after a statement has failed on the full disk of the standby', async () => {

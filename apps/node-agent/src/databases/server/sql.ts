@@ -16,6 +16,13 @@ export type SqlRow = Readonly<Record<string, string | null>>;
 /** Runs one statement and returns its rows, with every value as text. */
 export type Sql = (statement: string, values?: readonly string[]) => Promise<SqlRow[]>;
 
+export const quoteName = (name: string): string => `\`${name.replaceAll('`', '``')}\``;
+
+/** The agent's account can write to a standby, whose data would then diverge. A failover ends all connections. */
+export async function assertWriter(sql: Sql): Promise<void> {
+  if ((await sql('SELECT 1 FROM DUAL WHERE @@read_only')).length > 0) throw new Error('The server is not the writer.');
+}
+
 const CONNECT_MS = 8000;
 const STATEMENT_MS = 10_000;
 

@@ -1,22 +1,18 @@
-import { randomBytes } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { findUser } from '#libs/host';
-import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../sites/import/import-directory.js';
-import { importUserOf } from '../accounts/plan-accounts.js';
+import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
 import type { HostedService } from '../hosted-service.js';
-import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
-import { assertClientInstalled, dumpDatabase, inspectDatabase, nameDump } from './dump-database.js';
-import { openDump } from './dump-file.js';
-import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
-import { explainStoppedImport, explainUnsaved, loadDump, readCollations } from './load-dump.js';
+import type { SqlAccess } from '../server/sql.js';
+import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty, nameDump } from './dump-database.js';
+import { explainUnsaved } from './load-dump.js';
+import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
 
 export interface DumpResult {
   readonly file: string;
@@ -29,9 +25,14 @@ export interface ImportResult {
   readonly notes: readonly string[];
 }
 
+/** Describes for the user what became of a database, such as that it was `restored`. */
+export function describeImport(name: string, outcome: string, { previousDump, notes }: ImportResult): string {
+  const kept = previousDump === null ? [] : [`Its previous contents are in ${previousDump}.`];
+  return [`The database ${name} was ${outcome}.`, ...notes, ...kept].join(' ');
+}
+
 const CREATION_MS = 120_000;
 const POLL_MS = 500;
-const DROP_MS = 600_000;
 
 /** Writes dumps of databases into the node's import directory, and loads dumps from there. */
 export class DatabaseTransfers {
@@ -47,16 +48,21 @@ export class DatabaseTransfers {
   }
 
   async import(order: CommandPayload<'database.import'>): Promise<ImportResult> {
-    return this.load(order, await this.files.pathOf(order.file), { emptiesFirst: false, discardsDamaged: false });
+    const paths = new Map([[order.database, await this.files.pathOf(order.file)]]);
+    const results = await this.load(order.serviceId, paths, { startsWithCopy: true, discardsDamaged: false });
+    return results.get(order.database) ?? { previousDump: null, notes: [] };
   }
 
-  /** Like an import, but the tables and routines that the dump does not have are removed. */
+  /**
+   * Like an import, but the tables and routines that a dump does not have are removed. `paths` has the dump of each
+   * database by its name. If one of them fails, no database is changed.
+   */
   replace(
-    order: CommandPayload<'database.dump'>,
-    path: string,
+    serviceId: string,
+    paths: ReadonlyMap<string, string>,
     { discardsDamaged = false }: { readonly discardsDamaged?: boolean | undefined } = {},
-  ): Promise<ImportResult> {
-    return this.load(order, path, { emptiesFirst: true, discardsDamaged });
+  ): Promise<Map<string, ImportResult>> {
+    return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged });
   }
 
   /** A command can arrive together with the document that adds its database, and overtake it. */
@@ -67,39 +73,30 @@ export class DatabaseTransfers {
     await this.findService(serviceId)?.refresh();
   }
 
-  /** Loads the dump as an account that can access only this database. */
   private async load(
-    order: CommandPayload<'database.dump'>,
-    path: string,
-    { emptiesFirst, discardsDamaged }: Readonly<Record<'emptiesFirst' | 'discardsDamaged', boolean>>,
-  ): Promise<ImportResult> {
-    const readDump = await openDump(path);
-    const { service, database } = await this.find(order);
-    const access = service.access();
-    const warnings: string[] = [];
-    const previousDump = await this.saveContents(access, database).catch((error: unknown) => {
-      if (!discardsDamaged) explainUnsaved(error);
-      warnings.push(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
-      return null;
-    });
-    const rewriter = new DumpRewriter(await readCollations(access));
-    const password = randomBytes(24).toString('hex');
-    service.importHashes.set(database.id, hashDatabasePassword(password));
-    try {
-      if (emptiesFirst) await emptyDatabase(access, database);
-      await service.refresh();
-      // The socket of the server's own directory is closed to other users than this one.
-      const runsAs = await findUser('socketPath' in access ? 'mysql' : 'nobody');
-      const login = { ...access, user: importUserOf(database), password };
-      await loadDump({ access: login, name: database.name, runsAs, sql: rewriteDump(readDump(), rewriter) });
-    } catch (error) {
-      const cause = isOverQuota(service, database) ? new Error('The database is over its quota') : error;
-      throw explainStoppedImport(basename(path), previousDump, cause);
-    } finally {
-      service.importHashes.delete(database.id);
-      await service.refresh();
+    serviceId: string,
+    paths: ReadonlyMap<string, string>,
+    terms: CheckpointTerms,
+  ): Promise<Map<string, ImportResult>> {
+    const dumps: CheckedDump[] = [];
+    const results = new Map<string, ImportResult>();
+    let service: HostedService | undefined;
+    for (const [name, path] of paths) {
+      const found = await this.find({ serviceId, database: name });
+      service = found.service;
+      dumps.push(await checkDump(service, found.database, path, terms));
     }
-    return { previousDump, notes: [...warnings, ...rewriter.notes] };
+    if (service === undefined) return results;
+    for (const { database, notes } of dumps) {
+      const previousDump = await this.saveContents(service.access(), database).catch((error: unknown) => {
+        if (!terms.discardsDamaged) explainUnsaved(error);
+        notes.unshift(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
+        return null;
+      });
+      results.set(database.name, { previousDump, notes });
+    }
+    await importDumps(service, dumps, terms, this.clock);
+    return results;
   }
 
   private async find(
@@ -117,8 +114,7 @@ export class DatabaseTransfers {
 
   /** Returns the path of a new dump, or null if the database is empty. */
   private async saveContents(access: SqlAccess, database: HostedDatabase): Promise<string | null> {
-    const { isEmpty } = await inspectDatabase(access, database.name);
-    return isEmpty ? null : (await this.writeDump(access, database)).file;
+    return (await isDatabaseEmpty(access, database.name)) ? null : (await this.writeDump(access, database)).file;
   }
 
   private async writeDump(access: SqlAccess, { name }: HostedDatabase): Promise<DumpResult> {
@@ -127,10 +123,9 @@ export class DatabaseTransfers {
     const fileName = nameDump(name, this.clock.now());
     const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
     try {
-      await dumpDatabase({
+      await dumpAsAdmin({
         access,
         name,
-        brokenViews: (await inspectDatabase(access, name)).brokenViews,
         output: (from) => pipeline(from, createGzip(), createWriteStream(unfinished, { mode: 0o600, flush: true })),
       });
       await rename(unfinished, file);
@@ -139,19 +134,4 @@ export class DatabaseTransfers {
     }
     return { file, bytes: (await stat(file)).size };
   }
-}
-
-const isOverQuota = (service: HostedService, { name, quotaBytes }: HostedDatabase): boolean =>
-  quotaBytes > 0 && service.report().sizes.some((size) => size.name === name && size.bytes > quotaBytes);
-
-/** The database keeps its default collation, and its users keep their privileges. */
-async function emptyDatabase(access: SqlAccess, { name }: HostedDatabase): Promise<void> {
-  const empty = async (sql: Sql): Promise<void> => {
-    // The server must give up before the client does. Otherwise it could drop the tables after the restore has failed.
-    await sql('SET SESSION lock_wait_timeout = 60');
-    await sql('USE ??', [name]);
-    const [current] = await sql('SELECT @@collation_database AS name');
-    await sql('CREATE OR REPLACE DATABASE ?? COLLATE ?', [name, current?.['name'] ?? '']);
-  };
-  await withSql(access, empty, DROP_MS);
 }

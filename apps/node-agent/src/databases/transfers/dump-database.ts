@@ -1,18 +1,21 @@
 import type { Readable } from 'node:stream';
 import { DomainError } from '#libs/errors';
 import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
+import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
 
 export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4', '--max-allowed-packet=256M'];
-const DUMP_OPTIONS = ['--single-transaction', '--triggers', '--events', '--hex-blob', '--skip-dump-date'];
+/** With LOCK TABLES in a dump, a table whose default uses a sequence cannot be filled. */
+const DUMP_OPTIONS = [
+  '--skip-add-locks',
+  '--single-transaction',
+  '--triggers',
+  '--events',
+  '--hex-blob',
+  '--skip-dump-date',
+];
 
-export interface DatabaseContents {
-  readonly isEmpty: boolean;
-  /** The views whose tables no longer exist. mariadb-dump stops at such a view, so a dump leaves them out. */
-  readonly brokenViews: readonly string[];
-}
-
-export interface Dump extends Pick<DatabaseContents, 'brokenViews'> {
+export interface Dump {
   readonly access: SqlAccess;
   readonly name: string;
   readonly output: (sql: Readable) => Promise<void>;
@@ -34,9 +37,18 @@ export async function assertClientInstalled(): Promise<void> {
 /** Opening each table of a large database takes a while. */
 const INSPECT_MS = 300_000;
 
-export function inspectDatabase(access: SqlAccess, name: string): Promise<DatabaseContents> {
-  const inspect = async (sql: Sql): Promise<DatabaseContents> => {
-    const listNames = async (table: 'tables' | 'views' | 'columns'): Promise<string[]> => {
+/** Opens no view, so it is safe for root. */
+export async function isDatabaseEmpty(access: SqlAccess, name: string): Promise<boolean> {
+  const query = `SELECT 1 FROM information_schema.routines WHERE routine_schema = ?
+    UNION SELECT 1 FROM information_schema.events WHERE event_schema = ?
+    UNION SELECT 1 FROM information_schema.tables WHERE table_schema = ?`;
+  return (await withSql(access, (sql) => sql(query, [name, name, name]), INSPECT_MS)).length === 0;
+}
+
+/** Lists the views whose tables no longer exist. mariadb-dump stops at such a view, so a dump leaves them out. */
+function listBrokenViews(access: SqlAccess, name: string): Promise<string[]> {
+  const inspect = async (sql: Sql): Promise<string[]> => {
+    const listNames = async (table: 'views' | 'columns'): Promise<string[]> => {
       const rows = await sql(
         `SELECT DISTINCT BINARY table_name AS name FROM information_schema.${table} WHERE table_schema = ?`,
         [name],
@@ -46,15 +58,7 @@ export function inspectDatabase(access: SqlAccess, name: string): Promise<Databa
     const views = await listNames('views');
     // The server lists no columns for a view that it cannot open.
     const working = new Set(views.length === 0 ? [] : await listNames('columns'));
-    const programs = await sql(
-      `SELECT 1 FROM information_schema.routines WHERE routine_schema = ?
-       UNION SELECT 1 FROM information_schema.events WHERE event_schema = ?`,
-      [name, name],
-    );
-    return {
-      isEmpty: programs.length === 0 && (await listNames('tables')).length === 0,
-      brokenViews: views.filter((view) => !working.has(view)),
-    };
+    return views.filter((view) => !working.has(view));
   };
   return withSql(access, inspect, INSPECT_MS);
 }
@@ -62,9 +66,13 @@ export function inspectDatabase(access: SqlAccess, name: string): Promise<Databa
 export const nameDump = (database: string, now: Date): string =>
   `${database}-${now.toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
 
+/** Like `dumpDatabase`, for the agent's own account, which must not open the site's views. */
+export const dumpAsAdmin = (dump: Dump): Promise<void> =>
+  withTemporaryAccount(dump.access, 'dump', [dump.name], (access) => dumpDatabase({ ...dump, access }));
+
 /** Streams a consistent dump of one database. The site can go on writing meanwhile. */
-export async function dumpDatabase({ access, name, brokenViews, skipsRoutines = false, ...io }: Dump): Promise<void> {
-  const leftOut = brokenViews.map((view) => `--ignore-table=${name}.${view}`);
+export async function dumpDatabase({ access, name, skipsRoutines = false, ...io }: Dump): Promise<void> {
+  const leftOut = (await listBrokenViews(access, name)).map((view) => `--ignore-table=${name}.${view}`);
   const args = [
     ...CLIENT_OPTIONS,
     ...DUMP_OPTIONS,

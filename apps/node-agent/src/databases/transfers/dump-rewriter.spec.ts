@@ -28,8 +28,25 @@ describe(rewriteDump.name, () => {
     ["SET @@GLOBAL.GTID_PURGED=/*!80000 '+'*/ 'a:1-5';\r\nUSE `old`;\r\nSELECT 1;", '\n\nSELECT 1;'],
     ['/*!40000 DROP DATABASE IF EXISTS `old`*/;', ''],
     ["# it's\n/* a 'comment\n*/ DEFINER=a@b", "# it's\n/* a 'comment\n*/ "],
+    ['LOCK TABLES `a b` WRITE;\nUNLOCK TABLES;', '\nUNLOCK TABLES;'],
   ])('turns %j into %j', async (dump, expected) => {
     expect(await rewrite(dump)).toBe(expected);
+  });
+
+  it('finds the definer of each object, whatever its name is', async () => {
+    const name = fc.string({ unit: fc.constantFrom('a', ' ', '`', "'", '"', '.', 'ß', '*/', '@'), minLength: 1 });
+    const form = fc.constantFrom(
+      ['VIEW', '/*!50013 DEFINER=`my-user`@`%` SQL SECURITY DEFINER */\n/*!50001 VIEW NAME AS select 1 */;'],
+      ['TRIGGER', "/*!50017 DEFINER='my-user'@'%'*/ /*!50003 trigger shop.NAME BEFORE INSERT"],
+      ['FUNCTION', 'CREATE DEFINER="my-user"@"%" AGGREGATE FUNCTION NAME() RETURNS int'],
+    );
+    const property = fc.asyncProperty(name, form, async (text, [kind, template]) => {
+      const rewriter = new DumpRewriter(KNOWN);
+      const dump = template.replace('NAME', () => `\`${text.replaceAll('`', '``')}\``);
+      await buffer(rewriteDump(Readable.from([Buffer.from(dump)]), rewriter));
+      expect([...rewriter.definers]).toEqual([[`${kind} ${text}`, 'my-user']]);
+    });
+    await fc.assert(property, { seed: 36 });
   });
 
   it('lets the agent do other work during a line of many tokens', async () => {

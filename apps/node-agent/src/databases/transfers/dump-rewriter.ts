@@ -22,9 +22,29 @@ const ALTER_DATABASE = new RegExp(String.raw`^ALTER DATABASE \`(?:[^\`]|\`\`)*\`
 /** Statements about the whole server, or about the database under its previous name. */
 const SKIPPED =
   /^(?:\/\*!\d+\s*)?(?:(?:CREATE|DROP) (?:DATABASE|SCHEMA)\b|SET @@(?:SESSION\.SQL_LOG_BIN|GLOBAL\.GTID_PURGED)\b)[^;]*;\s*$/i;
+/** The rows of a table whose default uses a sequence cannot be inserted under this lock, which a load does not need. */
+const LOCK = new RegExp(String.raw`^LOCK TABLES ${NAME} WRITE;\s*$`);
+const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
+const LAST_LINE = '-- Dump completed';
+/** mariadb-dump writes this line before and after each trigger, routine and event. */
+const SQL_MODE = /^\/\*!\d+ SET sql_mode +=(.{0,1000})/;
+const IDENTIFIER = String.raw`(?:\`(?:[^\`]|\`\`)+\`|"(?:[^"]|"")+"|[\w$\x80-\xff]+)`;
+/** What follows a DEFINER clause, up to the name of the object. */
+const DEFINED = new RegExp(
+  String.raw`^(?:\s|\*/|/\*M?!\d*|SQL SECURITY (?:DEFINER|INVOKER)|AGGREGATE)*(VIEW|TRIGGER|FUNCTION|PROCEDURE|EVENT|PACKAGE BODY|PACKAGE)\s+(?:IF NOT EXISTS\s+)?(?:${IDENTIFIER}\.)?(${IDENTIFIER})`,
+  'i',
+);
+const DEFINER_USER = new RegExp(String.raw`=\s*(${NAME})@`);
+const DEFINED_MAX_LENGTH = 500;
+const DEFINERS_MAX = 20_000;
 /** A customer's dump must not keep the agent from its other work, or fill its memory. */
 const TOKENS_PER_TURN = 20_000;
 const NOTES_MAX = 20;
+
+function unquote(name: string): string {
+  const [mark = ''] = /^[`'"]/.exec(name) ?? [];
+  return Buffer.from(mark === '' ? name : name.slice(1, -1).replaceAll(mark + mark, mark), 'latin1').toString();
+}
 
 /**
  * Adapts an SQL dump from another server, line by line, so that an account without global privileges can load it into
@@ -33,16 +53,28 @@ const NOTES_MAX = 20;
 export class DumpRewriter {
   /** What was changed, for the user. */
   readonly notes = new Set<string>();
+  /** The user of each removed DEFINER clause, by the type and name of its object, such as `VIEW items`. */
+  readonly definers = new Map<string, string>();
   /** The token that began the string, name or comment in which the previous line ended. */
   private open: string | null = null;
   private usedDatabase: string | null = null;
   private tokenCount = 0;
+  private definerCount = 0;
+  /** The last DEFINER clause and the text after it, until the name of its object has been found. */
+  private definition: { readonly user: string; readonly text: string } | null = null;
+  private hasBackslashEscapes = true;
+  private isUnfinished = false;
 
   constructor(private readonly knownCollations: ReadonlySet<string>) {}
 
   async rewrite(text: string): Promise<string> {
+    this.findDefinedObject(text);
     if (this.open !== null) return this.rewriteTokens(text);
     const line = text.replace(BYTE_ORDER_MARK, '');
+    if (LOCK.test(line)) return '';
+    this.isUnfinished = FIRST_LINE.test(line) || (this.isUnfinished && !line.startsWith(LAST_LINE));
+    const [, sqlMode] = SQL_MODE.exec(line) ?? [];
+    if (sqlMode !== undefined) this.hasBackslashEscapes = !sqlMode.includes('NO_BACKSLASH_ESCAPES');
     const [, used] = USE.exec(line) ?? [];
     if (used !== undefined && used !== (this.usedDatabase ??= used)) {
       const message = `The dump contains several databases: ${this.usedDatabase} and ${used}.`;
@@ -52,6 +84,22 @@ export class DumpRewriter {
       return this.rewriteTokens(line.replace(ALTER_DATABASE, 'ALTER DATABASE'));
     this.notes.add('Statements that create or select a database, or that set up replication, were skipped.');
     return '';
+  }
+
+  /** Call this after the last line. A dump that was cut between two statements would load without an error. */
+  assertFinished(): void {
+    if (!this.isUnfinished) return;
+    const message = `The dump is incomplete, because it lacks its last line, "${LAST_LINE}". Copy it again, or add that line if you have shortened it.`;
+    throw new DomainError('invalid-input', message);
+  }
+
+  private findDefinedObject(following: string): void {
+    if (this.definition === null) return;
+    const { user } = this.definition;
+    const text = `${this.definition.text} ${following.slice(0, DEFINED_MAX_LENGTH)}`;
+    const [, kind, name] = DEFINED.exec(text) ?? [];
+    if (kind !== undefined && name !== undefined) this.definers.set(`${kind.toUpperCase()} ${unquote(name)}`, user);
+    this.definition = name === undefined && text.length < DEFINED_MAX_LENGTH ? { user, text } : null;
   }
 
   private async rewriteTokens(line: string): Promise<string> {
@@ -65,8 +113,9 @@ export class DumpRewriter {
       if (match === null || match[0] === '#' || match[0] === '--') return result + line.slice(copiedTo);
       position = match.index + match[0].length;
       if (this.open !== null) {
-        // A match without the group is an escaped character.
+        // A match without the group is a backslash and the character after it.
         if (match[1] !== undefined) this.open = null;
+        else if (!this.hasBackslashEscapes) position -= 1;
         continue;
       }
       const replacement = this.replaceToken(match);
@@ -79,16 +128,20 @@ export class DumpRewriter {
   }
 
   /** Returns null for a token that begins a string, a name or a comment. */
-  private replaceToken([, definer, collation, rowFormat]: RegExpExecArray): string | null {
-    if (definer !== undefined) return this.dropDefiner();
+  private replaceToken(match: RegExpExecArray): string | null {
+    const [, definer, collation, rowFormat] = match;
+    if (definer !== undefined) return this.dropDefiner(definer, match.input.slice(match.index + definer.length));
     if (collation !== undefined) return this.adapt(collation);
     if (rowFormat === undefined) return null;
     this.notes.add('Older row formats were replaced with DYNAMIC.');
     return 'ROW_FORMAT=DYNAMIC';
   }
 
-  private dropDefiner(): string {
-    this.notes.add('DEFINER clauses were removed. Views, triggers and routines run with access to this database only.');
+  private dropDefiner(clause: string, following: string): string {
+    this.definerCount += 1;
+    if (this.definerCount > DEFINERS_MAX) return '';
+    this.definition = { user: unquote(DEFINER_USER.exec(clause)?.[1] ?? ''), text: '' };
+    this.findDefinedObject(following);
     return '';
   }
 
@@ -120,5 +173,7 @@ export async function* rewriteDump(
     for (const line of lines) rewritten += `${await rewriter.rewrite(line)}\n`;
     if (rewritten !== '') yield Buffer.from(rewritten, 'latin1');
   }
-  yield Buffer.from(await rewriter.rewrite(rest), 'latin1');
+  const last = await rewriter.rewrite(rest);
+  rewriter.assertFinished();
+  yield Buffer.from(last, 'latin1');
 }

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { DomainError, messageOf } from '#libs/errors';
 import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
+import { RollbackPendingError } from '../checkpoints/checkpoints.js';
 import { type SqlAccess, withSql } from '../server/sql.js';
 import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
 
@@ -28,6 +29,16 @@ export function loadDump({ access, name, runsAs, sql, ...io }: DumpLoad): Promis
   });
 }
 
+/** For an import that had not begun, or that ran behind a checkpoint. */
+export function explainUndoneImport(file: string, cause: unknown): DomainError {
+  const outcome =
+    cause instanceof RollbackPendingError
+      ? 'The previous contents are kept, and the agent puts them back as soon as it can.'
+      : 'The previous contents are unchanged.';
+  const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. ${outcome}`;
+  return new DomainError('command-failed', message, { cause });
+}
+
 export function explainStoppedImport(
   file: string,
   previousDump: string | null,
@@ -45,7 +56,7 @@ export function explainUnsaved(cause: unknown): never {
 }
 
 /** The client prints the failed statement before the error. */
-const findClientError = (error: unknown): string =>
+export const findClientError = (error: unknown): string =>
   /^ERROR .*/m.exec(messageOf(error).replace(/^.*?exit \d+: /, ''))?.[0] ?? messageOf(error);
 
 export async function readCollations(access: SqlAccess): Promise<Set<string>> {

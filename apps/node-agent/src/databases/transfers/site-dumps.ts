@@ -8,7 +8,7 @@ import { asSiteUser } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
 import { withSql } from '../server/sql.js';
 import type { ImportResult } from './database-transfers.js';
-import { assertClientInstalled, dumpDatabase, inspectDatabase, nameDump } from './dump-database.js';
+import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
 import { type DumpLoad, explainStoppedImport, explainUnsaved, loadDump, readCollations } from './load-dump.js';
@@ -35,6 +35,7 @@ interface WrittenDump {
 /** The agent holds one line in memory. mariadb-dump writes lines of about 1 MiB, unless a single row is larger. */
 const LINE_MAX_MEGABYTES = 32;
 const CLEANUP_MS = 30_000;
+const WITHOUT_DEFINERS = 'DEFINER clauses were removed. Views, triggers and routines belong to the importing user.';
 const WITHOUT_ROUTINES = 'The new dump has no stored routines, because some of them belong to another database user.';
 
 /**
@@ -66,7 +67,6 @@ export class SiteDumps {
     const run = asSiteUser(uid);
     const fileName = nameDump(name, this.options.clock.now());
     const [file, unfinished] = [`${directory}/${fileName}`, `${directory}/.${fileName}`];
-    const { brokenViews } = await inspectDatabase(access, name);
     const unreadable = await withSql(access, (sql) =>
       sql('SELECT 1 FROM information_schema.routines WHERE routine_schema = ? AND routine_definition IS NULL', [name]),
     );
@@ -79,7 +79,7 @@ export class SiteDumps {
     try {
       // The customer may have created the directory with a mode that lets the web server in.
       await run('/usr/bin/install', ['-T', '-m', '0600', '/dev/null', unfinished], { signal });
-      await dumpDatabase({ access, name, brokenViews, skipsRoutines, output, signal });
+      await dumpDatabase({ access, name, skipsRoutines, output, signal });
       await run('/usr/bin/mv', ['-T', unfinished, file], { signal });
     } catch (error) {
       await run('/usr/bin/rm', ['-f', unfinished], { signal: AbortSignal.timeout(CLEANUP_MS) }).catch(() => undefined);
@@ -92,7 +92,7 @@ export class SiteDumps {
     const { access, name, uid, directory, signal } = transfer;
     const decode = chooseDecoder(file, await readHead(transfer, file));
     await assertMayCreate(transfer);
-    const { isEmpty } = await inspectDatabase(access, name);
+    const isEmpty = await isDatabaseEmpty(access, name);
     const previous = isEmpty ? null : await this.dump(transfer).catch(explainUnsaved);
     const previousDump = previous?.file ?? null;
     const rewriter = new DumpRewriter(await readCollations(access));
@@ -103,7 +103,10 @@ export class SiteDumps {
     await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
       throw explainStoppedImport(file, previousDump, error, previous?.notes);
     });
-    return { previousDump, notes: [...(previous?.notes ?? []), ...rewriter.notes] };
+    return {
+      previousDump,
+      notes: [...(previous?.notes ?? []), ...rewriter.notes, ...(rewriter.definers.size > 0 ? [WITHOUT_DEFINERS] : [])],
+    };
   }
 }
 

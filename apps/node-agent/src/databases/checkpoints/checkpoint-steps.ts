@@ -1,0 +1,111 @@
+import { ulid } from 'ulid';
+import { z } from 'zod';
+import { OWN_SQL_PREFIX } from '#libs/contracts';
+import {
+  type CheckpointPhase,
+  type CheckpointRecord,
+  CHECKPOINTS_TABLE,
+  CREATE_CHECKPOINTS_TABLE,
+  readCheckpoints,
+} from '../server/checkpoint-records.js';
+import type { Sql } from '../server/sql.js';
+import { redirectForeignKeys } from './foreign-keys.js';
+import {
+  createMissingPrograms,
+  type DatabasePrograms,
+  dropPrograms,
+  readCollation,
+  readPrograms,
+  type Sessions,
+  storedProgram,
+} from './stored-programs.js';
+import { copyTables, moveTables } from './tables.js';
+
+export interface CheckpointTerms {
+  /** Whether the new contents begin as a copy of the former ones, rather than empty. */
+  readonly startsWithCopy: boolean;
+  /** Whether a table that is too damaged to be moved may be lost. */
+  readonly discardsDamaged: boolean;
+}
+
+export const readRun = async (sql: Sql, runId: string): Promise<CheckpointRecord[]> =>
+  (await readCheckpoints(sql)).filter((record) => record.runId === runId);
+
+const setPhase = (sql: Sql, runId: string, phase: CheckpointPhase): ReturnType<Sql> =>
+  sql(`UPDATE ${CHECKPOINTS_TABLE} SET phase = ? WHERE run_id = ?`, [phase, runId]);
+
+/** The users of the database keep their privileges. */
+export const emptyDatabase = (sql: Sql, name: string, collation: string): ReturnType<Sql> =>
+  sql('CREATE OR REPLACE DATABASE ?? COLLATE ?', [name, collation]);
+
+/** While these records exist, the users of the databases are locked out. */
+export async function recordCheckpoints(sql: Sql, runId: string, names: readonly string[]): Promise<void> {
+  await sql(CREATE_CHECKPOINTS_TABLE);
+  for (const name of names) {
+    const values = [name, runId, `${OWN_SQL_PREFIX}_former_${ulid().toLowerCase()}`, await readCollation(sql, name)];
+    await sql(`INSERT INTO ${CHECKPOINTS_TABLE} VALUES (?, ?, ?, 'moving', ?, '[]')`, values);
+  }
+}
+
+/** Moves the tables aside. Views, triggers, routines and events cannot be moved, so their definitions are recorded. */
+export async function setContentsAside(
+  sessions: Sessions,
+  runId: string,
+  terms: CheckpointTerms,
+): Promise<DatabasePrograms[]> {
+  const { sql } = sessions;
+  const records = await readRun(sql, runId);
+  const former: DatabasePrograms[] = [];
+  // The server shows a view in its usual form only while the view's tables are in place.
+  for (const { name } of records) {
+    const programs = await readPrograms(sessions, name);
+    await sql(`UPDATE ${CHECKPOINTS_TABLE} SET programs = ? WHERE name = ?`, [JSON.stringify(programs), name]);
+    former.push({ name, programs });
+  }
+  for (const [index, { name, keptIn }] of records.entries()) {
+    await sql('CREATE DATABASE ??', [keptIn]);
+    await dropPrograms(sql, name, former[index]?.programs.filter(({ kind }) => kind === 'TRIGGER') ?? []);
+    await moveTables(sql, name, keptIn, { skipsDamaged: terms.discardsDamaged });
+  }
+  await setPhase(sql, runId, 'loading');
+  for (const { name, keptIn, collation } of records)
+    await (terms.startsWithCopy ? copyTables(sql, keptIn, name) : emptyDatabase(sql, name, collation));
+  if (terms.startsWithCopy) await createMissingPrograms(sessions, former);
+  return former;
+}
+
+/** One statement accepts the new contents of all databases, so that a crash never leaves only some of them. */
+export async function acceptNewContents(sql: Sql, runId: string): Promise<void> {
+  const records = await readRun(sql, runId);
+  const obsolete = records.map(({ keptIn }) => keptIn);
+  for (const { name, keptIn } of records) await redirectForeignKeys(sql, keptIn, name, obsolete);
+  await setPhase(sql, runId, 'done');
+}
+
+/**
+ * Puts the former contents back unless the new ones were accepted, and removes the checkpoints. It can be interrupted
+ * and repeated at any point. `invalid` names the programs that could not be created again.
+ */
+export async function removeCheckpoints(
+  sessions: Sessions,
+  runId: string,
+): Promise<{ readonly wasAccepted: boolean; readonly invalid: readonly string[] }> {
+  const { sql } = sessions;
+  const records = await readRun(sql, runId);
+  let invalid: string[] = [];
+  if (records.some(({ phase }) => phase !== 'done')) {
+    for (const { name, phase, collation } of records)
+      if (phase === 'loading') await emptyDatabase(sql, name, collation);
+    await setPhase(sql, runId, 'moving');
+    const former: DatabasePrograms[] = [];
+    for (const { name, keptIn } of records) {
+      await moveTables(sql, keptIn, name);
+      const [row] = await sql(`SELECT programs FROM ${CHECKPOINTS_TABLE} WHERE name = ?`, [name]);
+      former.push({ name, programs: z.array(storedProgram).parse(JSON.parse(row?.['programs'] ?? '')) });
+    }
+    invalid = await createMissingPrograms(sessions, former);
+  }
+  for (const { keptIn } of records) await sql('DROP DATABASE IF EXISTS ??', [keptIn]);
+  await sql(`DELETE FROM ${CHECKPOINTS_TABLE} WHERE run_id = ?`, [runId]);
+  return { wasAccepted: records.some(({ phase }) => phase === 'done'), invalid };
+}

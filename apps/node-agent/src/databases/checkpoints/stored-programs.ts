@@ -1,0 +1,124 @@
+import { z } from 'zod';
+import { quoteName, type Sql, type SqlRow } from '../server/sql.js';
+
+/** A view, trigger, routine or event, with all that is needed to create it again. */
+export const storedProgram = z.object({
+  /** Its type in SQL, such as `VIEW` or `PACKAGE BODY`. */
+  kind: z.string(),
+  name: z.string(),
+  statement: z.string(),
+  sqlMode: z.string(),
+  timeZone: z.string(),
+  connectionCollation: z.string(),
+  databaseCollation: z.string().nullable(),
+});
+export type StoredProgram = z.infer<typeof storedProgram>;
+type ProgramName = Pick<StoredProgram, 'kind' | 'name'>;
+
+/** The agent's own session, and one for views; see `withTemporaryAccount`. */
+export interface Sessions {
+  readonly sql: Sql;
+  readonly viewSql: Sql;
+}
+
+/** The session's settings, under which rows are copied unchanged. */
+export const PLAIN_SESSION = `SET NAMES utf8mb4, sql_mode = 'NO_AUTO_VALUE_ON_ZERO', time_zone = '+00:00'`;
+/** The server's errors for a definition that it cannot parse, or that uses something missing or out of reach. */
+const INVALID_DEFINITION = new Set([1049, 1054, 1064, 1142, 1143, 1146, 1305, 1356, 1370, 1630]);
+/** Triggers are in the order in which they fire, which is the order in which they must be created. */
+const LISTINGS = [
+  'SELECT routine_type AS kind, routine_name AS name FROM information_schema.routines WHERE routine_schema = ? ORDER BY 1',
+  `SELECT 'VIEW' AS kind, table_name AS name FROM information_schema.tables WHERE table_schema = ? AND table_type = 'VIEW'`,
+  `SELECT 'TRIGGER' AS kind, trigger_name AS name FROM information_schema.triggers WHERE trigger_schema = ? ORDER BY action_order`,
+  `SELECT 'EVENT' AS kind, event_name AS name FROM information_schema.events WHERE event_schema = ?`,
+];
+
+export const keyOf = ({ kind, name }: ProgramName): string => `${kind} ${name}`;
+
+async function listPrograms(sql: Sql, database: string): Promise<ProgramName[]> {
+  const rows: SqlRow[][] = [];
+  for (const listing of LISTINGS) rows.push(await sql(listing, [database]));
+  return rows.flat().map((row) => ({ kind: row['kind'] ?? '', name: row['name'] ?? '' }));
+}
+
+export async function readPrograms({ sql, viewSql }: Sessions, database: string): Promise<StoredProgram[]> {
+  for (const session of [sql, viewSql]) await session('USE ??', [database]);
+  const programs: StoredProgram[] = [];
+  for (const { kind, name } of await listPrograms(sql, database)) {
+    const [row = {}] = await (kind === 'VIEW' ? viewSql : sql)(`SHOW CREATE ${kind} ${quoteName(name)}`);
+    const [, statement] = Object.entries(row).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
+    if (typeof statement !== 'string') throw new Error(`The definition of ${kind} ${name} cannot be read`);
+    programs.push({
+      kind,
+      name,
+      statement,
+      sqlMode: row['sql_mode'] ?? '',
+      timeZone: row['time_zone'] ?? '+00:00',
+      connectionCollation: row['collation_connection'] ?? 'utf8mb4_general_ci',
+      databaseCollation: row['Database Collation'] ?? null,
+    });
+  }
+  return programs;
+}
+
+/** Drops the last one first, so that the triggers get their order back if this is interrupted and undone. */
+export async function dropPrograms(sql: Sql, database: string, programs: readonly ProgramName[]): Promise<void> {
+  for (const { kind, name } of programs.toReversed())
+    await sql(`DROP ${kind} IF EXISTS ${quoteName(database)}.${quoteName(name)}`);
+}
+
+export interface DatabasePrograms {
+  readonly name: string;
+  readonly programs: readonly StoredProgram[];
+}
+
+/** Creates the programs that the databases lack. Returns the invalid ones, such as a view whose table is missing. */
+export async function createMissingPrograms(
+  sessions: Sessions,
+  databases: readonly DatabasePrograms[],
+): Promise<string[]> {
+  let waiting: { readonly database: string; readonly program: StoredProgram }[] = [];
+  for (const { name: database, programs } of databases) {
+    const present = new Set((await listPrograms(sessions.sql, database)).map(keyOf));
+    waiting = waiting.concat(programs.flatMap((program) => (present.has(keyOf(program)) ? [] : { database, program })));
+  }
+  // A view can use another view, also of another database, so this repeats while it makes progress.
+  for (let count = Infinity; waiting.length < count;) {
+    count = waiting.length;
+    const failed: typeof waiting = [];
+    for (const one of waiting) if (!(await recreateProgram(sessions, one.database, one.program))) failed.push(one);
+    waiting = failed;
+  }
+  return waiting.map(({ database, program }) => `${program.kind} ${database}.${program.name}`);
+}
+
+export async function readCollation(sql: Sql, database: string): Promise<string> {
+  const query = 'SELECT default_collation_name AS name FROM information_schema.schemata WHERE schema_name = ?';
+  const name = (await sql(query, [database]))[0]?.['name'];
+  if (typeof name !== 'string') throw new Error(`The database ${database} does not exist`);
+  return name;
+}
+
+/**
+ * Returns false if the definition is invalid. The text is sent as a single statement, so a site cannot add one that
+ * would run with the agent's privileges.
+ */
+export async function recreateProgram(sessions: Sessions, database: string, program: StoredProgram): Promise<boolean> {
+  const { statement, sqlMode, timeZone, connectionCollation, databaseCollation } = program;
+  const sql = program.kind === 'VIEW' ? sessions.viewSql : sessions.sql;
+  await sql('USE ??', [database]);
+  const collation = await readCollation(sql, database);
+  const hasOtherCollation = databaseCollation !== null && databaseCollation !== collation;
+  if (hasOtherCollation) await sql('ALTER DATABASE COLLATE ?', [databaseCollation]);
+  await sql('SET sql_mode = ?, time_zone = ?, collation_connection = ?', [sqlMode, timeZone, connectionCollation]);
+  try {
+    await sql(statement);
+    return true;
+  } catch (error) {
+    if (INVALID_DEFINITION.has(Number((error as { errno?: unknown }).errno))) return false;
+    throw error;
+  } finally {
+    await sql(PLAIN_SESSION);
+    if (hasOtherCollation) await sql('ALTER DATABASE COLLATE ?', [collation]);
+  }
+}

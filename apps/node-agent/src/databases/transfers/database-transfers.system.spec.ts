@@ -1,0 +1,290 @@
+import { execFile } from 'node:child_process';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { DatabaseNode, newDatabase, newServer, newUser } from '../testing/database-node.js';
+
+const run = promisify(execFile);
+const PATIENT = { timeout: 120_000, interval: 200 };
+const shop = newDatabase('shop');
+const [archive, foreign] = [newDatabase('shop-archive', shop.siteId), newDatabase('foreign')];
+const anna = { ...newUser('anna', shop), databases: [shop.name, archive.name] };
+const server = newServer({ databases: [shop, archive, foreign], users: [anna, newUser('bert', foreign)] });
+
+/** The two databases of the site refer to each other in every way that MariaDB has. */
+const SCHEMA = [
+  'CREATE SEQUENCE numbers',
+  `CREATE TABLE invoices (id int DEFAULT nextval(numbers) PRIMARY KEY, item text, twice int AS (id * 2) STORED,
+     hidden int INVISIBLE DEFAULT 5)`,
+  'CREATE TABLE parts (id int AUTO_INCREMENT PRIMARY KEY, invoice int REFERENCES invoices (id) ON DELETE CASCADE)',
+  'CREATE TABLE `shop-archive`.audit (item text)',
+  'CREATE TABLE `shop-archive`.notes (invoice int, CONSTRAINT about FOREIGN KEY (invoice) REFERENCES shop.invoices (id) ON DELETE CASCADE)',
+  'CREATE VIEW audited AS SELECT item FROM `shop-archive`.audit',
+  'CREATE VIEW a_summary AS SELECT count(*) AS count FROM audited',
+  'CREATE VIEW `shop-archive`.items AS SELECT item FROM shop.invoices',
+  'CREATE TRIGGER shop.record AFTER INSERT ON invoices FOR EACH ROW INSERT INTO `shop-archive`.audit VALUES (NEW.item)',
+  `CREATE TRIGGER a_second BEFORE INSERT ON invoices FOR EACH ROW SET NEW.item = concat(NEW.item, '?') -- a comment`,
+  `CREATE TRIGGER \`z größer\` BEFORE INSERT ON invoices FOR EACH ROW PRECEDES a_second SET NEW.item = concat(NEW.item, 'ß')`,
+  'CREATE FUNCTION count_audit() RETURNS int RETURN (SELECT count(*) FROM `shop-archive`.audit)',
+  'CREATE EVENT tidy ON SCHEDULE EVERY 1 DAY DO DELETE FROM parts',
+  `SET sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'`,
+  String.raw`CREATE FUNCTION "backslash"() RETURNS text RETURN '\'`,
+  `INSERT INTO invoices (item) VALUES ('tea')`,
+];
+
+let node: DatabaseNode;
+/** The paths of the first dumps, by the name of the database. */
+const dumps = new Map<string, string>();
+const inShop = (...statements: string[]) => node.asUser('anna', 'USE shop', ...statements);
+const orderFor = (database: string) => ({ serviceId: server.id, database });
+
+async function writeImport(file: string, text: string): Promise<string> {
+  await mkdir(join(node.directory, 'imports'), { recursive: true });
+  await writeFile(join(node.directory, 'imports', file), text);
+  return join(node.directory, 'imports', file);
+}
+
+const importText = async (text: string) =>
+  node.agent.transfers.import({ ...orderFor(shop.name), file: basename(await writeImport('import.sql', text)) });
+const readDump = async (name: string) => gunzipSync(await readFile(dumps.get(name) ?? '')).toString();
+const restore = (paths: ReadonlyMap<string, string>) => node.agent.transfers.replace(server.id, paths);
+
+/** Everything that the site has, as its user sees it. */
+async function readSite(): Promise<unknown> {
+  const queries = [
+    'SELECT table_schema, table_name, table_type FROM information_schema.tables WHERE table_schema LIKE "shop%"',
+    'SELECT table_name, definer, view_definition FROM information_schema.views',
+    'SELECT trigger_name, definer, action_order FROM information_schema.triggers',
+    'SELECT routine_name, definer, sql_mode FROM information_schema.routines',
+    'SELECT event_name, definer, status FROM information_schema.events',
+    'SELECT constraint_name, unique_constraint_schema, delete_rule FROM information_schema.referential_constraints',
+    'SELECT *, hidden, backslash() FROM invoices',
+    'SELECT count, count_audit() FROM a_summary',
+    'SELECT item, @@collation_database FROM `shop-archive`.items',
+  ];
+  return Promise.all(queries.map((query) => inShop(`${query} ORDER BY 1, 2`)));
+}
+
+async function expectWorking(): Promise<void> {
+  const added = await inShop(
+    'BEGIN',
+    `INSERT INTO invoices (item) VALUES ('milk')`,
+    'INSERT INTO `shop-archive`.notes SELECT max(id) FROM invoices',
+    `SELECT item FROM audited WHERE item LIKE 'milk%'`,
+  );
+  expect(added).toEqual([{ item: 'milkß?' }]);
+  await expect(inShop('INSERT INTO `shop-archive`.notes VALUES (-1)')).rejects.toThrow('foreign key constraint');
+  await expect.poll(() => node.asRoot(`SHOW DATABASES LIKE 'directorate_%'`), PATIENT).toEqual([]);
+}
+
+async function expectNoChange(work: () => Promise<unknown>, reason: RegExp): Promise<void> {
+  const before = await readSite();
+  await expect(work()).rejects.toThrow(reason);
+  expect(await readSite()).toEqual(before);
+  await expectWorking();
+}
+
+beforeAll(async () => {
+  node = await DatabaseNode.create('127.0.0.1');
+  await mkdir(join(node.directory, 'db'));
+  await run('mount', ['-t', 'tmpfs', '-o', 'size=1g,mode=755', 'databases', join(node.directory, 'db')]);
+  expect(await node.apply(server)).toEqual([]);
+  await inShop(...SCHEMA);
+  await node.asUser('bert', 'CREATE TABLE `foreign`.secrets (id int)');
+  for (const { name } of [shop, archive]) dumps.set(name, (await node.agent.transfers.dump(orderFor(name))).file);
+}, 300_000);
+afterAll(async () => {
+  await node.agent.part.reconcile(null);
+  await run('umount', ['--lazy', join(node.directory, 'db')]);
+  await node.remove();
+}, 120_000);
+
+describe('a dump of our own', { timeout: 300_000 }, () => {
+  it('is imported with its sequences, its definers and its references to another database', async () => {
+    const before = await readSite();
+    await inShop('DELETE FROM invoices');
+    await importText(await readDump(shop.name));
+    expect(await readSite()).toEqual(before);
+    await expectWorking();
+  });
+
+  it('is restored if it locks its tables, as those of release 0.3 do', async () => {
+    const before = await readSite();
+    const socket = `--socket=${node.service.server.directory.pathOf('run/mysqld.sock')}`;
+    const { stdout } = await run('mariadb-dump', ['--no-defaults', socket, '--events', '--routines', shop.name]);
+    expect(stdout).toContain('LOCK TABLES `invoices` WRITE');
+    await restore(new Map([[shop.name, await writeImport('old.sql', stdout)]]));
+    expect(await readSite()).toEqual(before);
+    await expectWorking();
+  });
+
+  it('is restored together with the other database after both were lost', async () => {
+    const before = await readSite();
+    for (const name of dumps.keys())
+      await inShop('SET foreign_key_checks = 0', `CREATE OR REPLACE DATABASE \`${name}\``);
+    await restore(dumps);
+    expect(await readSite()).toEqual(before);
+    await expectWorking();
+  });
+});
+
+describe('a backup of unusual contents', { timeout: 300_000 }, () => {
+  it('is restored', async () => {
+    const other = (...statements: string[]) => node.asUser('bert', 'USE `foreign`', ...statements);
+    const wide = Array.from({ length: 1100 }, (_, index) => `id AS c${index}`).join();
+    await other(
+      'CREATE TABLE `a.b?` (id int, CHECK (id > 0))',
+      'SET check_constraint_checks = 0',
+      'INSERT INTO `a.b?` VALUES (-1)',
+      `CREATE VIEW wide AS SELECT ${wide} FROM \`a.b?\``,
+      `CREATE PROCEDURE script() BEGIN SELECT ';;';\nCREATE DATABASE IF NOT EXISTS other;\nEND`,
+    );
+    await node.asRoot('CREATE DEFINER=removed@localhost VIEW `foreign`.orphan AS SELECT 1');
+    const { file } = await node.agent.transfers.dump(orderFor(foreign.name));
+    await restore(new Map([[foreign.name, file]]));
+    expect(await other('SELECT c1099 FROM wide')).toEqual([{ c1099: '-1' }]);
+    expect(JSON.stringify(await other('SHOW CREATE PROCEDURE script'))).toContain('CREATE DATABASE');
+  });
+});
+
+describe('a failed import', { timeout: 300_000 }, () => {
+  const HARM = `SET foreign_key_checks = 0; DROP VIEW audited; DROP FUNCTION count_audit; DROP EVENT tidy;
+    DROP TABLE parts; UPDATE invoices SET item = 'spoilt'; CREATE TABLE extra (id int); ALTER DATABASE COLLATE latin1_bin;\n`;
+  const addMegabytes = (count: number): string =>
+    `CREATE TABLE big (text longtext);\n${`INSERT INTO big VALUES (repeat('x', 1000000)); DO sleep(0.1);\n`.repeat(count)}`;
+
+  it('changes nothing after bad SQL', () => expectNoChange(() => importText(`${HARM}SELECT nothing;`), /at line 3/));
+
+  it('is undone although a view is broken', async () => {
+    const before = await readSite();
+    await inShop('CREATE TABLE gone (id int)', 'CREATE VIEW broken AS SELECT id FROM gone', 'DROP TABLE gone');
+    await expect(importText(`${HARM}SELECT nothing;`)).rejects.toThrow(/at line 3.*unchanged/);
+    await inShop('DROP VIEW IF EXISTS broken');
+    expect(await readSite()).toEqual(before);
+  });
+
+  it('changes nothing if the dump ends early, even between two statements', async () => {
+    const dump = await readDump(shop.name);
+    await expectNoChange(() => importText(dump.slice(0, dump.indexOf('INSERT INTO `invoices`'))), /is incomplete/);
+  });
+
+  it("changes nothing in the site's other database, and reads nothing of another site", async () => {
+    await expectNoChange(() => importText('DELETE FROM `shop-archive`.audit;'), /DELETE command denied/);
+    await expectNoChange(() => importText('CREATE VIEW v AS SELECT * FROM `foreign`.secrets;'), /command denied/);
+  });
+
+  it('changes nothing if the result exceeds the quota', async () => {
+    onTestFinished(async () => {
+      await node.apply(server);
+    });
+    await node.apply({ ...server, databases: [{ ...shop, quotaBytes: 2 ** 20 }, archive, foreign] });
+    await expectNoChange(() => importText(HARM + addMegabytes(3)), /quota/);
+  });
+
+  it('is undone by the next agent if its own agent has died', async () => {
+    const before = await readSite();
+    const importing = importText(`${HARM}DO sleep(1000);`).catch(() => undefined);
+    const findSleeper = () => node.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
+    await expect.poll(findSleeper, PATIENT).toHaveLength(1);
+    // A write that the site made now would be lost.
+    await expect(inShop('SELECT 1')).rejects.toThrow('locked');
+    await node.restartAgent();
+    await node.apply(server);
+    await expect.poll(() => readSite().catch(() => null), PATIENT).toEqual(before);
+    await importing;
+    await expectWorking();
+  });
+
+  it('is undone after a crash of the server', async () => {
+    const before = await readSite();
+    const importing = importText(`${HARM}DO sleep(1000);`).catch((error: unknown) => error);
+    const findSleeper = () => node.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
+    await expect.poll(findSleeper, PATIENT).toHaveLength(1);
+    await node.service.server.kill();
+    expect(await importing).toBeInstanceOf(Error);
+    await expect.poll(() => readSite().catch(() => null), PATIENT).toEqual(before);
+    await expectWorking();
+  });
+
+  it('stops before it fills the disk of all sites', async () => {
+    const disk = join(node.directory, 'db');
+    const { stdout } = await run('df', ['--output=used', '-BM', disk]);
+    const resize = async (size: string): Promise<void> => {
+      await run('mount', ['-o', `remount,size=${size}`, disk]);
+    };
+    onTestFinished(() => resize('1g'));
+    await resize(`${Number(/\d+/.exec(stdout)?.[0]) + 150}m`);
+    await expectNoChange(() => importText(HARM + addMegabytes(200)), /free space/);
+  });
+});
+
+describe('a restore of several databases', { timeout: 300_000 }, () => {
+  it('finds a sequence that is restored after the table that uses it', async () => {
+    await inShop(
+      'CREATE SEQUENCE `shop-archive`.later',
+      'CREATE TABLE early (id int DEFAULT nextval(`shop-archive`.later))',
+      'INSERT INTO early VALUES ()',
+    );
+    const paths = new Map<string, string>();
+    for (const name of dumps.keys()) paths.set(name, (await node.agent.transfers.dump(orderFor(name))).file);
+    await restore(paths);
+    expect(await inShop('INSERT INTO early VALUES ()', 'SELECT id FROM early')).toHaveLength(2);
+    await restore(dumps);
+  });
+
+  it('leaves out a view whose table in another database is gone, and names it', async () => {
+    await inShop('DROP TABLE `shop-archive`.audit');
+    const results = await restore(new Map([[shop.name, dumps.get(shop.name) ?? '']]));
+    expect(results.get(shop.name)?.notes.join()).toMatch(/The view `audited` was left out: Table .* doesn't exist/);
+    expect(await inShop('SELECT item FROM invoices')).toEqual([{ item: 'teaß?' }]);
+    await restore(dumps);
+  });
+
+  it('changes none of them if one fails', async () => {
+    await inShop(`INSERT INTO invoices (item) VALUES ('newer')`);
+    const bad = await writeImport('bad.sql', 'CREATE TABLE audit (item text); SELECT nothing;');
+    await expectNoChange(() => restore(new Map([...dumps, [archive.name, bad]])), /bad\.sql.*Unknown column/);
+  });
+});
+
+describe('an import', { timeout: 300_000 }, () => {
+  it('leaves the tables that it does not mention exactly as they are', async () => {
+    await inShop(
+      'CREATE TABLE prices (id int AUTO_INCREMENT PRIMARY KEY, price float) WITH SYSTEM VERSIONING',
+      `SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO'`,
+      'INSERT INTO prices VALUES (0, 1234567)',
+      'UPDATE prices SET price = 7654321',
+    );
+    const readPrices = () =>
+      inShop('SELECT id, price + 0e0 AS price, row_end FROM prices FOR SYSTEM_TIME ALL ORDER BY 2');
+    const before = [await readSite(), await readPrices()];
+    await importText('SELECT 1;');
+    expect([await readSite(), await readPrices()]).toEqual(before);
+    await expectWorking();
+  });
+
+  it("never runs a site's function with the agent's privileges", async () => {
+    await inShop(
+      `CREATE FUNCTION peek() RETURNS int DETERMINISTIC SQL SECURITY INVOKER BEGIN
+         DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END; SET GLOBAL max_error_count = 7;
+         INSERT INTO \`foreign\`.secrets VALUES (1); RETURN 1; END`,
+      `CREATE SQL SECURITY INVOKER VIEW peeking AS SELECT round(1.5, peek()) AS a, left(item, peek()) AS b
+       FROM invoices WHERE id IN (peek(), 2)`,
+    );
+    await node.agent.transfers.dump(orderFor(shop.name));
+    await importText(await readDump(shop.name));
+    await expect(importText('SELECT nothing;')).rejects.toThrow('Unknown column');
+    expect(await node.asUser('bert', 'SELECT * FROM `foreign`.secrets')).toEqual([]);
+    expect(await node.asRoot('SELECT 1 FROM DUAL WHERE @@global.max_error_count = 7')).toEqual([]);
+  });
+
+  it('gives nothing to a definer from outside the site', async () => {
+    await importText(
+      'CREATE DEFINER=bert@`%` VIEW of_bert AS SELECT 1;\nCREATE DEFINER=root@localhost VIEW of_root AS SELECT 1;',
+    );
+    const views = await inShop(`SELECT DISTINCT definer FROM information_schema.views WHERE table_name LIKE 'of%'`);
+    expect(views).toEqual([{ definer: `directorate_${shop.id.toLowerCase()}@%` }]);
+  });
+});

@@ -1,0 +1,130 @@
+import { randomBytes } from 'node:crypto';
+import { basename } from 'node:path';
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
+import type { HostedDatabase } from '#libs/contracts';
+import { findUser } from '#libs/host';
+import { hashDatabasePassword } from '#libs/pki';
+import type { Clock } from '../../shared/clock.js';
+import { importUserOf } from '../accounts/plan-accounts.js';
+import { type CheckpointTerms, emptyDatabase } from '../checkpoints/checkpoint-steps.js';
+import { keyOf, readCollation, type Sessions, type StoredProgram } from '../checkpoints/stored-programs.js';
+import type { HostedService } from '../hosted-service.js';
+import type { Sql } from '../server/sql.js';
+import { assignDefiners } from './definers.js';
+import { openDump } from './dump-file.js';
+import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
+import { explainUndoneImport, findClientError, loadDump, readCollations } from './load-dump.js';
+import { replaceContents } from './replace-contents.js';
+import { type DeferredView, ViewDeferringRewriter } from './view-deferring-rewriter.js';
+
+/** A dump that has been read to its end. */
+export interface CheckedDump {
+  readonly database: HostedDatabase;
+  readonly file: string;
+  readonly readSql: () => AsyncIterable<Buffer>;
+  /** The views that `readSql` leaves out. */
+  readonly views: readonly DeferredView[];
+  /** The definers that the dump names and that are users of this database, by the type and name of their objects. */
+  readonly definers: ReadonlyMap<string, string>;
+  /** What was changed or left out, for the user. The import adds to it. */
+  readonly notes: string[];
+}
+
+/** The errors for a table, column, function or sequence that does not exist, or that the site no longer has. */
+const MISSING_OBJECT = /^ERROR (?:1054|1142|1143|1146|1305|1356|1370) .*?: (.*)/;
+const NOTES_MAX = 40;
+const FOREIGN_DEFINERS =
+  'DEFINER clauses that name no user of this database were removed. Those views, triggers and routines have access to this database only.';
+
+const findMissingObject = (error: unknown): string | undefined => MISSING_OBJECT.exec(findClientError(error))?.[1];
+
+/** Reads a whole dump, so that a damaged or incomplete one is refused before the database is touched. */
+export async function checkDump(
+  service: HostedService,
+  database: HostedDatabase,
+  path: string,
+  { startsWithCopy }: CheckpointTerms,
+): Promise<CheckedDump> {
+  const [file, readDump, collations] = [basename(path), await openDump(path), await readCollations(service.access())];
+  // An import runs the statements as they are. A restore must not fail for the sake of one view.
+  const Rewriter = startsWithCopy ? DumpRewriter : ViewDeferringRewriter;
+  const rewriter = new Rewriter(collations);
+  await finished(Readable.from(rewriteDump(readDump(), rewriter)).resume()).catch((error: unknown) => {
+    throw explainUndoneImport(file, error);
+  });
+  const writers = (service.wanted?.users ?? [])
+    .filter(
+      ({ siteId, isReadOnly, databases }) =>
+        siteId === database.siteId && !isReadOnly && databases.includes(database.name),
+    )
+    .map(({ name }) => name);
+  const isKnown = (user: string): boolean => writers.includes(user) || user === importUserOf(database);
+  const definers = new Map([...rewriter.definers].filter(([, user]) => isKnown(user)));
+  return {
+    database,
+    file,
+    definers,
+    views: rewriter instanceof ViewDeferringRewriter ? rewriter.views : [],
+    readSql: () => rewriteDump(readDump(), new Rewriter(collations)),
+    notes: [...rewriter.notes, ...(definers.size < rewriter.definers.size ? [FOREIGN_DEFINERS] : [])],
+  };
+}
+
+/** Loads all dumps or none. Each runs as an account that can change only its own database. */
+export async function importDumps(
+  service: HostedService,
+  dumps: readonly CheckedDump[],
+  terms: CheckpointTerms,
+  clock: Clock,
+): Promise<void> {
+  const [access, password] = [service.access(), randomBytes(24).toString('hex')];
+  // The socket of the server's own directory is closed to other users than this one.
+  const runsAs = await findUser('socketPath' in access ? 'mysql' : 'nobody');
+  let currentFile = dumps.map(({ file }) => file).join(', ');
+  const load = async (signal: AbortSignal, sessions: Sessions): Promise<void> => {
+    const run: RunSql = ({ database, file }, statements) => {
+      currentFile = file;
+      const login = { ...access, user: importUserOf(database), password };
+      return loadDump({ access: login, name: database.name, runsAs, sql: statements, signal });
+    };
+    await loadTables(sessions.sql, dumps, run);
+    for (const dump of dumps) await loadViews(dump, run);
+    const targets = dumps.map(({ database, definers }) => ({
+      database,
+      chooseDefiner: (program: StoredProgram) => definers.get(keyOf(program)),
+    }));
+    await assignDefiners(sessions, targets);
+  };
+  const [databases, passwordHash] = [dumps.map(({ database }) => database), hashDatabasePassword(password)];
+  await replaceContents({ ...terms, service, databases, clock, passwordHash, load }).catch((error: unknown) => {
+    throw explainUndoneImport(currentFile, error);
+  });
+}
+
+type RunSql = (dump: CheckedDump, statements: AsyncIterable<Buffer>) => Promise<void>;
+
+/** The default of a column can use a sequence of a later database. Such a dump is loaded again after the others. */
+async function loadTables(sql: Sql, dumps: readonly CheckedDump[], run: RunSql): Promise<void> {
+  const repeated: CheckedDump[] = [];
+  for (const dump of dumps) {
+    await run(dump, dump.readSql()).catch((error: unknown) => {
+      if (dump === dumps.at(-1) || findMissingObject(error) === undefined) throw error;
+      repeated.push(dump);
+    });
+  }
+  for (const dump of repeated) {
+    await emptyDatabase(sql, dump.database.name, await readCollation(sql, dump.database.name));
+    await run(dump, dump.readSql());
+  }
+}
+
+async function loadViews(dump: CheckedDump, run: RunSql): Promise<void> {
+  for (const view of dump.views) {
+    await run(dump, Readable.from([Buffer.from(view.sql, 'latin1')])).catch((error: unknown) => {
+      const reason = findMissingObject(error);
+      if (reason === undefined) throw error;
+      if (dump.notes.length < NOTES_MAX) dump.notes.push(`The view ${view.name} was left out: ${reason}.`);
+    });
+  }
+}
