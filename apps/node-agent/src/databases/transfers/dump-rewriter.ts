@@ -24,6 +24,7 @@ const SKIPPED =
   /^(?:\/\*!\d+\s*)?(?:(?:CREATE|DROP) (?:DATABASE|SCHEMA)\b|SET @@(?:SESSION\.SQL_LOG_BIN|GLOBAL\.GTID_PURGED)\b)[^;]*;\s*$/i;
 /** The rows of a table whose default uses a sequence cannot be inserted under this lock, which a load does not need. */
 const LOCK = new RegExp(String.raw`^LOCK TABLES ${NAME} WRITE;\s*$`);
+const DELIMITER = /^DELIMITER\s+(\S+)/i;
 const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
 const LAST_LINE = '-- Dump completed';
 /** mariadb-dump writes this line before and after each trigger, routine and event. */
@@ -63,6 +64,8 @@ export class DumpRewriter {
   /** The last DEFINER clause and the text after it, until the name of its object has been found. */
   private definition: { readonly user: string; readonly text: string } | null = null;
   private hasBackslashEscapes = true;
+  /** A dump changes the delimiter for the bodies of triggers and routines, whose statements must all stay. */
+  private delimiter = ';';
   private isUnfinished = false;
 
   constructor(private readonly knownCollations: ReadonlySet<string>) {}
@@ -73,6 +76,7 @@ export class DumpRewriter {
     const line = text.replace(BYTE_ORDER_MARK, '');
     if (LOCK.test(line)) return '';
     this.isUnfinished = FIRST_LINE.test(line) || (this.isUnfinished && !line.startsWith(LAST_LINE));
+    this.delimiter = DELIMITER.exec(line)?.[1] ?? this.delimiter;
     const [, sqlMode] = SQL_MODE.exec(line) ?? [];
     if (sqlMode !== undefined) this.hasBackslashEscapes = !sqlMode.includes('NO_BACKSLASH_ESCAPES');
     const [, used] = USE.exec(line) ?? [];
@@ -80,7 +84,7 @@ export class DumpRewriter {
       const message = `The dump contains several databases: ${this.usedDatabase} and ${used}.`;
       throw new DomainError('invalid-input', message, { hint: 'Dump each database into a file of its own.' });
     }
-    if (used === undefined && !SKIPPED.test(line))
+    if (used === undefined && (this.delimiter !== ';' || !SKIPPED.test(line)))
       return this.rewriteTokens(line.replace(ALTER_DATABASE, 'ALTER DATABASE'));
     this.notes.add('Statements that create or select a database, or that set up replication, were skipped.');
     return '';

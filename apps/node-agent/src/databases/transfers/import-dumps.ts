@@ -86,7 +86,14 @@ export async function importDumps(
     const run: RunSql = ({ database, file }, statements) => {
       currentFile = file;
       const login = { ...access, user: importUserOf(database), password };
-      return loadDump({ access: login, name: database.name, runsAs, sql: statements, signal });
+      return loadDump({
+        access: login,
+        name: database.name,
+        runsAs,
+        sql: statements,
+        skipsChecks: !terms.startsWithCopy,
+        signal,
+      });
     };
     await loadTables(sessions.sql, dumps, run);
     for (const dump of dumps) await loadViews(dump, run);

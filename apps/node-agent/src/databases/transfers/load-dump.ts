@@ -11,6 +11,8 @@ export interface DumpLoad {
   /** The Linux user of the client. */
   readonly runsAs: ProcessUser;
   readonly sql: AsyncIterable<Buffer>;
+  /** A backup can have rows that were inserted with these checks turned off. */
+  readonly skipsChecks?: boolean;
   readonly signal?: AbortSignal;
 }
 
@@ -18,9 +20,10 @@ export interface DumpLoad {
 const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
 
 /** Runs the statements of a dump in one database. */
-export function loadDump({ access, name, runsAs, sql, ...io }: DumpLoad): Promise<void> {
+export function loadDump({ access, name, runsAs, sql, skipsChecks = false, ...io }: DumpLoad): Promise<void> {
   const login = [...addressOptions(access), `--user=${access.user}`, `--database=${name}`];
-  const client = { program: '/usr/bin/mariadb', args: [...CLIENT_OPTIONS, ...IMPORT_OPTIONS, ...login] };
+  const session = skipsChecks ? ['--init-command=SET check_constraint_checks = 0'] : [];
+  const client = { program: '/usr/bin/mariadb', args: [...CLIENT_OPTIONS, ...IMPORT_OPTIONS, ...session, ...login] };
   return pipeProgram({
     ...wrapCommand(client, { user: runsAs, deathSignal: 'KILL' }),
     environment: { MYSQL_PWD: access.password },
