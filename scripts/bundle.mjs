@@ -88,6 +88,19 @@ const foundInside = {
   },
 };
 
+/** The agent runs its parsers in other processes. Their programs go into its bundle as text, so it needs no esbuild. */
+const builtParsers = {
+  name: 'built-parsers',
+  setup(esbuild) {
+    esbuild.onLoad({ filter: /\/node-agent\/src\/shared\/parser-programs\.js$/ }, async ({ path }) => {
+      const { PARSER_MODULES, loadParserProgram } = await import(path);
+      const programs = {};
+      for (const name of Object.keys(PARSER_MODULES)) programs[name] = await loadParserProgram(name);
+      return { contents: `export const loadParserProgram = async (name) => (${JSON.stringify(programs)})[name];` };
+    });
+  },
+};
+
 const wanted = process.argv.slice(2);
 const names =
   wanted.length > 0 ? wanted : Object.keys(PROGRAMS).filter((name) => existsSync(join(root, PROGRAMS[name])));
@@ -122,7 +135,7 @@ for (const name of names) {
     banner: {
       js: "import { createRequire as __createRequire } from 'node:module';\nconst require = __createRequire(import.meta.url);\nconst __filename = import.meta.filename ?? '';\nconst __dirname = import.meta.dirname ?? '';",
     },
-    plugins: [foundInside, pureModules],
+    plugins: [builtParsers, foundInside, pureModules],
   });
   for (const { text, location } of warnings) console.error(`bundle: ${location?.file ?? name}: ${text}`);
   const { inputs } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === entry);

@@ -7888,8 +7888,8 @@ export interface components {
             confirm: string;
         };
         /**
-         * @description `exposed`: the line denies something, and has no effect. `closed`: the line admits some visitors, and nobody gets in.
-         *     `ignored`: any other line without effect.
+         * @description `exposed`: the line denies something, and has no effect. `closed`: nobody gets the files that the line concerns,
+         *     although it admits some visitors or runs a script. `ignored`: any other line without effect.
          * @enum {string}
          */
         HtaccessEffect: "exposed" | "closed" | "ignored";
@@ -7903,10 +7903,12 @@ export interface components {
             /** @example Require valid-user */
             text: string;
             /**
-             * @description `exposed`: the line denies something, and has no effect. `closed`: the line admits some visitors, and nobody gets in.
-             *     `ignored`: any other line without effect.
+             * @description `exposed`: the line denies something, and has no effect. `closed`: nobody gets the files that the line concerns,
+             *     although it admits some visitors or runs a script. `ignored`: any other line without effect.
              */
             effect: components["schemas"]["HtaccessEffect"];
+            /** @description What visitors get and what to do, where the effect alone does not say it. */
+            explanation?: string;
         };
         HtaccessView: {
             /**

@@ -1,12 +1,6 @@
 import { z } from 'zod';
+import { HTACCESS_EFFECTS, MAX_HTACCESS_NOTES } from './htaccess-notes.js';
 import { id } from './values.js';
-
-/**
- * What happens to a line of an `.htaccess` that cannot be applied as it is written. `exposed`: it denies something, and
- * has no effect. `closed`: it admits some visitors, and nobody gets in. `ignored`: any other line without effect.
- */
-export const HTACCESS_EFFECTS = ['exposed', 'closed', 'ignored'] as const;
-export const MAX_HTACCESS_NOTES = 100;
 
 const htaccessNote = z.object({
   /** The path below the document root. */
@@ -14,6 +8,8 @@ const htaccessNote = z.object({
   line: z.int().min(1),
   text: z.string().max(300),
   effect: z.enum(HTACCESS_EFFECTS),
+  /** What visitors get and what to do, where the effect alone does not say it. Agents before release 0.4 send none. */
+  explanation: z.string().max(500).optional(),
 });
 
 export const htaccessQuestion = z.strictObject({ siteId: id });

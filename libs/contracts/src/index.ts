@@ -14,6 +14,7 @@ export * from './redundancy/standby-data.js';
 export * from './redundancy/writer-roles.js';
 export * from './storage.js';
 export * from './htaccess.js';
+export { HTACCESS_EFFECTS, MAX_HTACCESS_NOTES } from './htaccess-notes.js';
 export * from './mail-relay.js';
 export * from './mail.js';
 export * from './site-php.js';

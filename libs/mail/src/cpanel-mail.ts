@@ -18,7 +18,7 @@ export const CPANEL_MAIL_FILE =
   /^(?:(?!homedir\/)[^/]+\/)?(homedir\/etc\/[^/]+\/(?:shadow|quota)|(?:v[af]|cp)\/[^/]+|dnszones\/[^/]+\.db)$/;
 
 const QUOTA_MAX_MEGABYTES = 10_000_000;
-/** Ample for all the mailboxes and forwarders that a site may have. The agent does nothing else while it reads them. */
+/** Ample for all the mailboxes and forwarders that a site may have. */
 const LISTS_MAX_CHARACTERS = 400_000;
 
 type Pairs = [key: string, value: string][];

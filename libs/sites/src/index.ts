@@ -1,7 +1,7 @@
 export { APACHE_PORTS, apacheAddressOf, apacheCertificateOf, renderApache } from './apache.js';
 export * from './domain-input.js';
-export { type AccessRules, translateHtaccess } from './htaccess/rules.js';
-export { listNotesUnderApache } from './htaccess/under-apache.js';
+export { type AccessRules, NO_RULES, translateHtaccess } from './htaccess/rules.js';
+export { type ExaminedHtaccess, examineHtaccessFiles } from './htaccess/examine.js';
 export {
   type AccessEntry,
   type LogEntry,

@@ -1,9 +1,11 @@
 import { type CommandPayload, type CpanelMail, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { CPANEL_MAIL_FILE, domainOf, type MailSite, readCpanelMail } from '#libs/mail';
+import { CPANEL_MAIL_FILE, domainOf, type MailSite, type readCpanelMail } from '#libs/mail';
 import { fitNotes } from '../shared/fit-notes.js';
+import { isolateParser } from '../shared/isolate-parser.js';
 import { asSiteUser, removeDuplicateMessages } from '../shared/site-user.js';
 import type { ImportDirectory } from '../sites/import/import-directory.js';
+import { NameBudget } from '../sites/import/name-budget.js';
 import { type Entry, listSource, readTexts } from '../sites/import/source-files.js';
 
 const NOTES_MAX = 100;
@@ -12,32 +14,38 @@ const MAILDIR = /^((?!homedir\/)[^/]+\/)?homedir\/mail\/([^/]+)\/([^/]+)\//;
 /** These files would be outdated here, and Dovecot creates them again. */
 const CACHES = ['dovecot.index*', 'dovecot.list.index*', 'dovecot.mailbox.log*', 'dovecot-quota', 'maildirsize'];
 
+const parseMail = isolateParser<typeof readCpanelMail>('readCpanelMail', 'the mail settings of the backup');
+
 /** Reads the mailboxes and forwarders of these domains from the full backup of a cPanel account. */
 export async function examineCpanelMail(
   imports: ImportDirectory,
   { source, domains }: CommandPayload<'mail.examine-cpanel'>,
 ): Promise<CpanelMail> {
   const entries: Entry[] = [];
-  const packedHomes: Entry[] = [];
-  const mdboxes = new Set<string>();
+  const budget = new NameBudget('settings files');
+  const found: { hasPackedHome?: true; mdbox?: string } = {};
   const files = await listSource(await imports.pathOf(source), (entry) => {
-    if (entry.isRegularFile && CPANEL_MAIL_FILE.test(entry.path)) entries.push(entry);
-    if (/^([^/]+\/)?homedir\.tar(\.gz)?$/.test(entry.path)) packedHomes.push(entry);
+    if (entry.isRegularFile && CPANEL_MAIL_FILE.test(entry.path)) {
+      budget.spend(entry.path);
+      entries.push(entry);
+    }
+    if (/^([^/]+\/)?homedir\.tar(\.gz)?$/.test(entry.path)) found.hasPackedHome = true;
     const [directory, , domain = '', name] = MAILDIR.exec(entry.path) ?? [];
-    if (domains.includes(domain) && entry.path.startsWith(`${directory}storage/m.`)) mdboxes.add(`${name}@${domain}`);
+    if (domains.includes(domain) && entry.path.startsWith(`${directory}storage/m.`))
+      found.mdbox ??= `${name}@${domain}`;
   });
-  const [mdbox] = mdboxes;
+  const { hasPackedHome = false, mdbox } = found;
   if (mdbox !== undefined)
     throw new DomainError(
       'invalid-input',
       `The mailbox ${mdbox} has the format mdbox. Convert it to maildir in WHM, and make a new backup.`,
     );
-  if (packedHomes.length > 0 && !entries.some(({ path }) => path.includes('homedir/')))
+  if (hasPackedHome && !entries.some(({ path }) => path.includes('homedir/')))
     throw new DomainError('invalid-input', `The mailboxes of ${source} are in an inner archive, homedir.tar.`, {
       hint: 'Unpack the backup, unpack homedir.tar into its directory homedir, and import the directory.',
     });
   const texts = [...(await readTexts(files, entries))];
-  const mail = readCpanelMail(
+  const mail = await parseMail(
     new Map(texts.map(([path, text]) => [CPANEL_MAIL_FILE.exec(path)?.[1] ?? '', text])),
     domains,
   );

@@ -2,7 +2,7 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { wrapCommand } from '../processes/run-as.js';
 
 export interface FoundHtaccessFiles {
-  /** Each character stands for one byte. A directory starts and ends with a slash. */
+  /** Each character stands for one byte. A directory starts and ends with a slash. A text ends one byte after 1 MiB. */
   readonly files: readonly { readonly directory: string; readonly text: string }[];
   /** False if the search ran out of time, or the files were too large. */
   readonly isComplete: boolean;
@@ -15,7 +15,7 @@ const SEARCH_SECONDS = 8;
 const SEARCH_SCRIPT = String.raw`
 use strict;
 my ($root, $seconds) = @ARGV;
-my ($bytes_left, $search) = (1024 * 1024);
+my ($bytes_left, $search) = (4 * 1024 * 1024);
 -d $root or die "Cannot read $root: $!\n";
 sub give_up { kill 'KILL', $search; exit }
 $SIG{ALRM} = \&give_up;
@@ -28,7 +28,7 @@ for my $depths ([1, 3], [4, 20]) {
     chomp $name;
     my $text = '';
     # Apache refuses a directory whose .htaccess it cannot read.
-    if (open my $file, '<', "$root/$name") { read $file, $text, 256 * 1024 } elsif ($!{EACCES}) { $text = 'Require all denied' }
+    if (open my $file, '<', "$root/$name") { read $file, $text, 1024 * 1024 + 1 } elsif ($!{EACCES}) { $text = 'Require all denied' }
     give_up() if ($bytes_left -= 100 + length($name) + length $text) < 0;
     print unpack('H*', $name), ' ', unpack('H*', $text), "\n";
   }

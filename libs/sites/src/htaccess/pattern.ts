@@ -1,4 +1,6 @@
-const MAX_PATTERN_LENGTH = 1000;
+const MAX_SOURCE_LENGTH = 1000;
+/** nginx reads no longer word. */
+export const MAX_PATTERN_LENGTH = 4000;
 const TOKEN = /\\.|\[\^?(?:\\.|[^\\\][])+\]|\(\?i?:|\(\?[=!]|\{\d{1,2}(?:,\d{0,2})?\}\??|[*+?]\??|[^]/g;
 const CLASS_ITEM = /[a-z]-[a-z]|[A-Z]-[A-Z]|\d-\d|\\.|[^]/g;
 
@@ -28,7 +30,7 @@ function translateClass(token: string): string | null {
  * would make nginx reject the configuration of all sites. `start` replaces `^`. Returns null for any other syntax.
  */
 export function translatePattern(source: string, start: string, ignoresCase = false): string | null {
-  if (source.length > MAX_PATTERN_LENGTH) return null;
+  if (source.length > MAX_SOURCE_LENGTH) return null;
   const plain = source.replace(/^\(\?i\)/, '');
   const open: string[] = [];
   let pattern = '';
@@ -53,7 +55,7 @@ export function translatePattern(source: string, start: string, ignoresCase = fa
       part = token === '.' ? token : token.startsWith('[') ? translateClass(token) : translateCharacter(token);
       previous = 'character';
     }
-    if (part === null || open.length > 20) return null;
+    if (part === null || open.length > 20 || pattern.length > MAX_PATTERN_LENGTH) return null;
     pattern += part;
   }
   return open.length > 0 ? null : `(?${ignoresCase || plain !== source ? 'i' : ''}:${pattern})`;
@@ -65,8 +67,12 @@ function isAscending(quantifier: string): boolean {
 }
 
 /** Converts the wildcards of `<Files>` to a regular expression. */
-export const wildcardsToPattern = (wildcards: string): string =>
-  `^${wildcards.replaceAll(/\[[^\]]+\]|\W/g, (part) => {
+export function wildcardsToPattern(wildcards: string): string {
+  const convert = (part: string): string => {
     if (part.length > 1) return part.replace('[!', '[^');
     return part === '*' ? '.*' : part === '?' ? '.' : `\\${part}`;
-  })}$`;
+  };
+  // After the last `]`, each `[` would start another search for the end of a class.
+  const end = wildcards.lastIndexOf(']') + 1;
+  return `^${wildcards.slice(0, end).replaceAll(/\[[^\]]+\]|\W/g, convert)}${wildcards.slice(end).replaceAll(/\W/g, convert)}$`;
+}

@@ -1,5 +1,5 @@
 import type { Directive } from './directives.js';
-import { literal, translatePattern } from './pattern.js';
+import { literal, MAX_PATTERN_LENGTH, translatePattern } from './pattern.js';
 
 /** What one `RewriteRule` means without Apache. */
 export interface Rewrite {
@@ -39,6 +39,11 @@ function translateCondition(condition: Directive): string | null {
     : null;
 }
 
+function joinLookaheads(parts: readonly (string | null)[]): string | null {
+  const length = parts.reduce((sum, part) => sum + (part?.length ?? Infinity), 0);
+  return parts.length > 20 || length > MAX_PATTERN_LENGTH ? null : parts.join('');
+}
+
 /** Reads the rewrite rules of the `.htaccess` in `directory`, which starts and ends with a slash. */
 export function readRewrites(directives: readonly Directive[], directory: string): Rewrite[] {
   const base = literal(directory);
@@ -56,7 +61,7 @@ export function readRewrites(directives: readonly Directive[], directory: string
       ...conditions,
       toLookahead(source, base, ignoresCase(directive)),
     ];
-    const lookaheads = parts.includes(null) || parts.length > 20 ? null : parts.join('');
+    const lookaheads = joinLookaheads(parts);
     const forbids = has(/^(f|forbidden|g|gone|r(edirect)?=[45]\d\d)$/);
     const isNeutral = target === '-' || /^[\w/.-]*index\.php$/.test(target) || source.startsWith(MULTISITE_PREFIX);
     rewrites.push({

@@ -42,6 +42,27 @@ describe(translateHtaccess.name, () => {
     expect([rules.byPath.length, notes.length, notes[0]?.line]).toEqual([100, 20, 101]);
   });
 
+  it.each([
+    ['a long line', `<Files ${'['.repeat(1_000_000)}>; Allow from all; </Files>`],
+    ['a long continued line', `Header set a ${'b\\\n'.repeat(9000)}`],
+    ['deep sections', `${'<IfModule a>; '.repeat(20)}Deny from all`],
+    ['a huge file', `${'#\n'.repeat(600_000)}Deny from all`],
+  ])('closes the directory of %s', (_what, text) => {
+    expect(outcomeOf(text)).toEqual([true, 'closed']);
+  });
+
+  it('reads a last line that ends with a backslash', () => {
+    expect(outcomeOf('Deny from all \\')).toEqual([true]);
+  });
+
+  it('makes rules of a bounded size', () => {
+    const files = Array.from({ length: 1000 }, (_, n) => ({
+      directory: `/${n}${'a'.repeat(3000)}/`,
+      text: 'Deny from all',
+    }));
+    expect(JSON.stringify(translateHtaccess(files).rules).length).toBeLessThan(300_000);
+  });
+
   it('turns any text into patterns that cannot leave their quotes', () => {
     const bytes = fc.string({
       unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)),

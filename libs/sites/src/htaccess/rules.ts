@@ -1,7 +1,8 @@
 import type { HtaccessNote } from '#libs/contracts';
 import { evaluateAccess, isAccessDirective, listSelectiveLines } from './access.js';
 import { parseDirectives, type Directive } from './directives.js';
-import { literal, translatePattern, wildcardsToPattern } from './pattern.js';
+import { noteOn, noteOnFault } from './notes.js';
+import { literal, MAX_PATTERN_LENGTH, translatePattern, wildcardsToPattern } from './pattern.js';
 import { readRewrites } from './rewrites.js';
 
 /** An `.htaccess`. Each character of its directory and its text stands for one byte. */
@@ -27,11 +28,11 @@ export interface AccessRules {
   readonly byPath: readonly PathRule[];
 }
 
-/** nginx reads no longer word. */
-const MAX_PATTERN_LENGTH = 4000;
 /** These two bound the time that one site's rules can cost nginx for each request. */
 const MAX_PATTERNS = 100;
 const MAX_DIRECTORIES = 1000;
+/** Bounds one site's share of the configuration, which the agent renders and stores. */
+const MAX_CHARACTERS = 256 * 1024;
 /** Lines that have no effect of their own, or ask for what nginx does anyway. */
 const HARMLESS =
   /^(Rewrite(Engine|Base|Cond|Rule)\b|Auth\w+ |Options( +(None|-\w+|\+?FollowSymLinks|\+?SymLinksIfOwnerMatch))+$|DirectoryIndex( +index\.(php|html?))+$)/i;
@@ -39,17 +40,7 @@ export const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandl
 
 const ANY_PHP_FILE = String.raw`.*\x2ephp(?:/|\z)`;
 
-const fromBytes = (text: string): string =>
-  new TextDecoder().decode(Uint8Array.from(text, (letter) => letter.charCodeAt(0)));
-const printable = (text: string): string =>
-  fromBytes(text.slice(0, 200)).replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, ' ');
-
-export const noteOn = (directory: string, { line, text }: Directive, effect: HtaccessNote['effect']): HtaccessNote => ({
-  file: `${printable(directory.slice(1))}.htaccess`,
-  line,
-  text: printable(text),
-  effect,
-});
+export const NO_RULES: AccessRules = { byHost: [], byRequire: [], byPath: [] };
 
 /** Finds what a site's `.htaccess` files deny, and which of their lines have no effect without Apache. */
 export function translateHtaccess(files: readonly HtaccessFile[]): { rules: AccessRules; notes: HtaccessNote[] } {
@@ -81,15 +72,25 @@ class Translation {
   private readonly ofDirectories = { byHost: [] as PathRule[], byRequire: [] as PathRule[] };
   private readonly ofFiles = { byHost: [] as PathRule[], byRequire: [] as PathRule[] };
   private readonly rewrites: PathRule[] = [];
-  private readonly unconditional: PathRule[] = [];
-  private readonly left = { patterns: MAX_PATTERNS, directories: MAX_DIRECTORIES };
+  private readonly unconditional = new Set<string>();
+  private readonly left = { patterns: MAX_PATTERNS, directories: MAX_DIRECTORIES, characters: MAX_CHARACTERS };
   private directory = '/';
+  /** Matches the directory of the current file. */
+  private base = '/';
 
   addFile({ directory, text }: HtaccessFile): void {
     this.directory = directory;
-    const directives = parseDirectives(text);
+    this.base = literal(directory);
+    const { directives, fault } = parseDirectives(text);
+    const everything = `^${this.base.slice(0, -1)}(?:/|\\z)`;
+    if (fault !== null) {
+      // The file may deny anything. If no rule is left for its directory, the whole site has to be closed.
+      this.unconditional.add(this.reserve(everything, 'directories') ? everything : '^/');
+      this.notes.push(noteOnFault(directory, fault));
+      return;
+    }
     const first = this.notes.length;
-    this.addSection(directives, `^${literal(directory.slice(0, -1))}(?:/|\\z)`, 'directories');
+    this.addSection(directives, everything, 'directories');
     this.addRewrites(directives);
     for (const note of this.notes.splice(first).sort((one, other) => one.line - other.line)) this.notes.push(note);
   }
@@ -99,7 +100,10 @@ class Translation {
     return {
       byHost: inOrderOfPriority([...ofDirectories.byHost, ...ofFiles.byHost]),
       byRequire: inOrderOfPriority([...ofDirectories.byRequire, ...ofFiles.byRequire]),
-      byPath: inOrderOfPriority([...this.rewrites, ...this.unconditional]),
+      byPath: inOrderOfPriority([
+        ...this.rewrites,
+        ...[...this.unconditional].map((pattern) => ({ pattern, isClosed: true })),
+      ]),
     };
   }
 
@@ -119,7 +123,7 @@ class Translation {
 
   private addOther(directive: Directive): void {
     const { name, args, text, children } = directive;
-    const base = literal(this.directory);
+    const { base } = this;
     if (name === '<files' || name === '<filesmatch') {
       const source = args.at(-1) ?? '';
       const isWildcard = name === '<files' && args[0] !== '~';
@@ -152,13 +156,15 @@ class Translation {
   }
 
   private close(directive: Directive, pattern: string | null, kind: 'directories' | 'patterns'): void {
-    if (this.unconditional.some((rule) => rule.pattern === pattern)) return;
-    if (this.reserve(pattern, kind)) this.unconditional.push({ pattern, isClosed: true });
+    if (pattern !== null && pattern.length <= MAX_PATTERN_LENGTH && this.unconditional.has(pattern)) return;
+    if (this.reserve(pattern, kind)) this.unconditional.add(pattern);
     else this.note(directive, 'exposed');
   }
 
   private reserve(pattern: string | null, kind: 'directories' | 'patterns'): pattern is string {
-    if (pattern === null || pattern.length > MAX_PATTERN_LENGTH || this.left[kind] === 0) return false;
+    if (pattern === null || this.left[kind] === 0) return false;
+    if (pattern.length > Math.min(MAX_PATTERN_LENGTH, this.left.characters)) return false;
+    this.left.characters -= pattern.length;
     this.left[kind] -= 1;
     return true;
   }

@@ -27,6 +27,8 @@ export function addHtaccess(noun: Command, sessionOf: SessionOf): void {
       const params = { path: { id: (await siteOf(session, name)).body.id }, header: idempotent() };
       const { body } = unwrap(await session.api.POST('/api/v1/sites/{id}/htaccess/examine', { params }));
       session.printer.table(body, body.notes, COLUMNS);
+      for (const { file, line, explanation } of body.notes)
+        if (explanation !== undefined) session.printer.note(`${file}:${line}: ${explanation}`);
       session.printer.note(`Files read on ${body.node}: ${body.fileCount}. Lines not applied: ${body.noteCount}.`);
       if (!body.isComplete)
         session.printer.note('The site is too large to search completely, so some files were not read.');

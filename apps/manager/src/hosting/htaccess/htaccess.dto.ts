@@ -13,11 +13,14 @@ export class HtaccessNoteView {
   text!: string;
 
   /**
-   * `exposed`: the line denies something, and has no effect. `closed`: the line admits some visitors, and nobody gets in.
-   * `ignored`: any other line without effect.
+   * `exposed`: the line denies something, and has no effect. `closed`: nobody gets the files that the line concerns,
+   * although it admits some visitors or runs a script. `ignored`: any other line without effect.
    */
   @ApiProperty({ enum: HTACCESS_EFFECTS, enumName: 'HtaccessEffect' })
   effect!: (typeof HTACCESS_EFFECTS)[number];
+
+  /** What visitors get and what to do, where the effect alone does not say it. */
+  explanation?: string;
 }
 
 export class HtaccessView {

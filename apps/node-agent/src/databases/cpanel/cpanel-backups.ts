@@ -9,19 +9,34 @@ import {
 import { DomainError } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
 import { fitNotes } from '../../shared/fit-notes.js';
+import { isolateParser } from '../../shared/isolate-parser.js';
 import { findCpanelHost, HOST_FILE } from '../../sites/import/cpanel-hosts.js';
 import type { ImportDirectory } from '../../sites/import/import-directory.js';
+import { NameBudget } from '../../sites/import/name-budget.js';
 import { type Entry, listSource, readTexts, type SourceFiles } from '../../sites/import/source-files.js';
 import { withDumpDirectory, writeDumpFile } from '../backup/dump-files.js';
 import { type DatabaseTransfers, describeImport } from '../transfers/database-transfers.js';
-import { parseCrontab } from './parse-crontab.js';
-import { parseGrants } from './parse-grants.js';
+import type { readCpanelSettings } from './cpanel-settings.js';
 
 /** A backup has at most one top directory. The customer's own files are in `homedir`, and never count. */
 const SETTINGS_FILE = /^(?!homedir\/)([^/]+\/)?(mysql\.sql(-auth\.json)?|(cron|dnszones)\/[^/]+)$/;
 const DUMP_FILE = /^(?!homedir\/)(?:[^/]+\/)?mysql\/([^/]+)\.sql$/;
 /** These dumps belong to cPanel's webmail. */
 const WEBMAIL = ['roundcube', 'horde'];
+
+/** Counts the dumps with names that are not allowed, too. */
+const DUMPS_MAX = 10 * CPANEL_OBJECTS_MAX;
+
+const parseSettings = isolateParser<typeof readCpanelSettings>(
+  'readCpanelSettings',
+  'the grants and the crontab of the backup',
+);
+
+function assertFewEnough(source: string, ...lists: (readonly unknown[])[]): void {
+  if (lists.every(({ length }) => length <= CPANEL_OBJECTS_MAX)) return;
+  const message = `${source} has more than ${CPANEL_OBJECTS_MAX} databases, database users or cron jobs.`;
+  throw new DomainError('invalid-input', message);
+}
 
 interface Backup {
   readonly files: SourceFiles;
@@ -50,14 +65,14 @@ export class CpanelBackups {
       );
     const textOf = (name: string): string => texts.get(host.top + name) ?? '';
     const databases = [...dumps.keys()].filter((name) => sqlName.safeParse(name).success).sort();
-    const grants = parseGrants(textOf('mysql.sql'), textOf('mysql.sql-auth.json'), databases);
+    assertFewEnough(source, databases);
     const [, crontab = ''] = [...texts].find(([path]) => path.startsWith(`${host.top}cron/`)) ?? [];
-    const cron = parseCrontab(crontab, { ...host, pages: `${SITES_FOLDER}/${site}/html` });
-    if (Math.max(databases.length, grants.users.length, cron.cronJobs.length) > CPANEL_OBJECTS_MAX)
-      throw new DomainError(
-        'invalid-input',
-        `${source} has more than ${CPANEL_OBJECTS_MAX} databases, database users or cron jobs.`,
-      );
+    const { users, cronJobs, ...read } = await parseSettings(
+      { grants: textOf('mysql.sql'), authJson: textOf('mysql.sql-auth.json'), crontab },
+      databases,
+      { ...host, pages: `${SITES_FOLDER}/${site}/html` },
+    );
+    assertFewEnough(source, users, cronJobs);
     const refused = [...dumps.keys()].filter((name) => !databases.includes(name));
     const zones = domains
       .map((domain) => ({ domain, text: textOf(`dnszones/${domain}.db`) }))
@@ -66,13 +81,12 @@ export class CpanelBackups {
     const notes = [
       ...(doZonesFit ? [] : ['The DNS zones were skipped, because they are too large. Import their files one by one.']),
       ...refused.map((name) => `The database ${name} was skipped, because this name is not allowed.`),
-      ...grants.notes,
-      ...cron.notes,
+      ...read.notes,
     ];
     return {
       databases,
-      users: grants.users,
-      cronJobs: cron.cronJobs,
+      users,
+      cronJobs,
       zones: doZonesFit ? zones : [],
       notes: fitNotes(notes, CPANEL_OBJECTS_MAX),
     };
@@ -99,11 +113,15 @@ export class CpanelBackups {
   private async open(source: string): Promise<Backup> {
     const settings: Entry[] = [];
     const dumps = new Map<string, string>();
+    const budget = new NameBudget('settings files');
     const files = await listSource(await this.directory.pathOf(source), (entry) => {
       if (!entry.isRegularFile) return;
       const database = DUMP_FILE.exec(entry.path)?.[1];
       if (database !== undefined && !WEBMAIL.includes(database)) dumps.set(database, entry.path);
-      if (SETTINGS_FILE.test(entry.path) || HOST_FILE.test(entry.path)) settings.push(entry);
+      if (dumps.size > DUMPS_MAX) assertFewEnough(source, [...dumps]);
+      if (!SETTINGS_FILE.test(entry.path) && !HOST_FILE.test(entry.path)) return;
+      budget.spend(entry.path);
+      settings.push(entry);
     });
     return { files, settings, dumps };
   }

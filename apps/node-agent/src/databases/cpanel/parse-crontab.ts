@@ -1,6 +1,6 @@
 import { type CpanelAccount, cpanelCronJob } from '#libs/contracts';
 
-const JOB = /^(@\w+|\S+(?:\s+\S+){4})\s+(.+)$/;
+const JOB = /^(@\w+|\S+(?:\s+\S+){4})\s+(.+)$/s;
 const VARIABLE = /^(\w+)\s*=/;
 /** cPanel sets these in every crontab. */
 const USUAL_VARIABLES = ['SHELL', 'MAILTO'];

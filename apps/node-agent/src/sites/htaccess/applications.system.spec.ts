@@ -225,6 +225,19 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     expect((await rig.reconcile()).aim).not.toBe(aim);
   });
 
+  it('closes only the directory of a file that cannot be translated, and applies the end of a long file', async () => {
+    await rig.write(site('laravel'), {
+      ...files('public/a.txt', 'public/odd/a.txt', 'public/long/a.txt'),
+      'public/odd/.htaccess': `<Files ${'['.repeat(900_000)}>\nDeny from all\n</Files>`,
+      'public/long/.htaccess': `${'# A long list of addresses\n'.repeat(20_000)}Deny from all`,
+    });
+    const { notes } = await rig.part.examineHtaccess(site('laravel').id);
+    expect(notes).toMatchObject([{ file: 'odd/.htaccess', line: 1, effect: 'closed' }]);
+    expect(notes[0]?.explanation).toContain('longer than 8 KB');
+    await waitForStatus('laravel', '/odd/a.txt', 403);
+    expect([await answer('laravel', '/long/a.txt'), await answer('laravel', '/a.txt')]).toEqual([403, 'public/a.txt']);
+  });
+
   it('never gives nginx a pattern that it rejects', async () => {
     const parts = [
       ...String.raw`()[]{}|*+?^$.\-,"';/ !aZz019é`.split(''),

@@ -1,14 +1,16 @@
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { HTACCESS_EFFECTS, MAX_HTACCESS_NOTES, type HtaccessAnswer, type ServedSite } from '#libs/contracts';
+import type { HtaccessAnswer, ServedSite } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { SitePort } from '#libs/host';
-import { listNotesUnderApache, translateHtaccess, type AccessRules } from '#libs/sites';
+import type { FoundHtaccessFiles, SitePort } from '#libs/host';
+import type { AccessRules } from '#libs/sites';
 import type { Clock } from '../../shared/clock.js';
 import { CommandRefused } from '../../shared/command-errors.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
+import { translateFiles, UNTRANSLATED } from './translate-files.js';
 
 const FILE = 'htaccess.json';
 const INTERVAL_MS = 30_000;
@@ -39,6 +41,8 @@ export class HtaccessWatch {
   private sites: readonly ServedSite[] = [];
   /** When each site is due, by site id and document root. A site that is not listed is due first. */
   private dueAtMs = new Map<string, number>();
+  /** A hash of the files from which the rules were made, by site id. Unchanged files are not translated again. */
+  private readonly digests = new Map<string, string>();
   private isSearching = false;
   private readonly writing = new Mutex();
 
@@ -64,6 +68,7 @@ export class HtaccessWatch {
     const keys = new Set(readable.map(keyOf));
     this.dueAtMs = new Map([...this.dueAtMs].filter(([key]) => keys.has(key)));
     const ids = new Set(served.map(({ id }) => id));
+    for (const id of this.digests.keys()) if (!ids.has(id)) this.digests.delete(id);
     const gone = [...this.rules.keys()].filter((id) => !ids.has(id));
     for (const id of gone) this.rules.delete(id);
     if (gone.length > 0) await this.save();
@@ -86,7 +91,7 @@ export class HtaccessWatch {
     const site = this.sites.find(({ id }) => id === siteId);
     if (site === undefined)
       throw new CommandRefused('conflict', 'This node cannot read the files of the site at the moment');
-    return this.search(site);
+    return this.applyFiles(site, await this.readFiles(site));
   }
 
   private async searchDueSites(): Promise<void> {
@@ -115,14 +120,29 @@ export class HtaccessWatch {
     return found;
   }
 
-  private async search({ id, user, uid, documentRoot = '', usesApache }: ServedSite): Promise<HtaccessAnswer> {
+  private async search(site: ServedSite): Promise<void> {
+    const found = await this.readFiles(site);
+    if (this.digests.get(site.id) !== digestOf(found)) await this.applyFiles(site, found);
+  }
+
+  private readFiles({ user, uid, documentRoot = '' }: ServedSite): Promise<FoundHtaccessFiles> {
     const { port, www } = this.options;
-    const { files, isComplete } = await port.readHtaccessFiles(uid, `${www}/${user}/html/${documentRoot}`);
-    // The rules are kept for a site with Apache too, so that they apply at once when Apache is turned off.
-    const { rules: found, notes: withoutApache } = translateHtaccess(files);
-    const notes = usesApache === true ? listNotesUnderApache(files) : withoutApache;
+    return port.readHtaccessFiles(uid, `${www}/${user}/html/${documentRoot}`);
+  }
+
+  private async applyFiles(
+    { id, user, usesApache = false }: ServedSite,
+    read: FoundHtaccessFiles,
+  ): Promise<HtaccessAnswer> {
+    const { files, isComplete } = read;
+    const { rules: found, noteCount, notes } = await translateFiles(files, usesApache);
+    if (found === UNTRANSLATED)
+      this.options.log.warn('the .htaccess files of a site are too costly to translate', { user });
+    this.digests.set(id, digestOf(read));
     const former = this.rules.get(id);
-    const next = isComplete || former === undefined ? found : keepMissing(found, former);
+    const isNew =
+      isComplete || found === UNTRANSLATED || former === undefined || isDeepStrictEqual(former, UNTRANSLATED);
+    const next = isNew ? found : keepMissing(found, former);
     const wanted = LISTS.some((list) => next[list].length > 0) ? next : undefined;
     if (!isDeepStrictEqual(wanted, former)) {
       if (wanted === undefined) this.rules.delete(id);
@@ -130,8 +150,7 @@ export class HtaccessWatch {
       this.revision += 1;
       await this.save();
     }
-    const sorted = HTACCESS_EFFECTS.flatMap((effect) => notes.filter((note) => note.effect === effect));
-    return { fileCount: files.length, isComplete, noteCount: notes.length, notes: sorted.slice(0, MAX_HTACCESS_NOTES) };
+    return { fileCount: files.length, isComplete, noteCount, notes };
   }
 
   private save(): Promise<void> {
@@ -140,6 +159,12 @@ export class HtaccessWatch {
 }
 
 const keyOf = ({ id, documentRoot = '' }: ServedSite): string => `${id} ${documentRoot}`;
+
+function digestOf({ files, isComplete }: FoundHtaccessFiles): string {
+  const hash = createHash('sha256').update(String(isComplete));
+  for (const { directory, text } of files) hash.update(`${directory}\0${text.length}\0`).update(text, 'latin1');
+  return hash.digest('base64');
+}
 
 /** A search that ran out of time must not open a path. For each list, it counts only if it found at least as many rules. */
 function keepMissing(found: AccessRules, former: AccessRules): AccessRules {

@@ -28,3 +28,20 @@ describe(Contents.name, () => {
     expect(backup.besides('')).toEqual([]);
   });
 });
+
+describe('the contents of a huge source', () => {
+  const long = 'x'.repeat(4000);
+
+  it('count deep directories with their ancestor', () => {
+    const contents = new Contents();
+    for (let n = 0; n < 10_000; n++) contents.see(`b/home/html/var/cache/pages/${n}${long}/a`, 1);
+    expect(contents.within('b/home/html')).toEqual({ files: 10_000, bytes: 10_000 });
+  });
+
+  it("are refused before their names fill the agent's memory", () => {
+    const contents = new Contents();
+    expect(() => {
+      for (let n = 0; n < 10_000; n++) contents.see(`${n}${long}/a`, 1);
+    }).toThrow('too many directories');
+  });
+});

@@ -1,3 +1,5 @@
+import { NameBudget } from './name-budget.js';
+
 /** The number and total size of the files in one part of a source. */
 export interface Amount {
   readonly files: number;
@@ -14,6 +16,8 @@ export interface LeftOut extends Amount {
  * little memory.
  */
 const DEEPEST = 16;
+/** The depth for further directories once there are very many. No panel keeps a web root deeper. */
+const DEEPEST_OF_MANY = 6;
 const DUMP = /\.(sql|mysql|pgsql|dump)(\.(gz|bz2|xz|zst|zip|tgz|tar\.gz))?$/i;
 /**
  * Matches the places where people and backup tools leave database dumps, relative to the web root. SQL files elsewhere
@@ -26,12 +30,15 @@ export class Contents {
   private readonly folders = new Map<string, Amount>();
   /** The sizes of files that are named like database dumps, by path. */
   private readonly sqlFiles = new Map<string, number>();
+  private readonly budget = new NameBudget('directories and SQL files');
 
   /** Counts one entry. `path` is as listed in the source; directories end with a slash and are not counted. */
   see(path: string, bytes: number): void {
     if (path.endsWith('/')) return;
     this.count(path, { files: 1, bytes });
-    if (DUMP.test(path)) this.sqlFiles.set(namesIn(path).join('/'), bytes);
+    if (!DUMP.test(path)) return;
+    this.budget.spend(path);
+    this.sqlFiles.set(namesIn(path).join('/'), bytes);
   }
 
   /** Removes an archive from the totals, because the entries in it are counted instead. */
@@ -70,7 +77,10 @@ export class Contents {
   }
 
   private count(path: string, amount: Amount): void {
-    const folder = namesIn(path).slice(0, -1).slice(0, DEEPEST).join('/');
+    const names = namesIn(path).slice(0, -1);
+    let folder = names.slice(0, DEEPEST).join('/');
+    if (this.budget.isHalfSpent && !this.folders.has(folder)) folder = names.slice(0, DEEPEST_OF_MANY).join('/');
+    if (!this.folders.has(folder)) this.budget.spend(folder);
     const sum = add(this.folders.get(folder) ?? { files: 0, bytes: 0 }, [folder, amount]);
     if (sum.files === 0) this.folders.delete(folder);
     else this.folders.set(folder, sum);

@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { ServedSite } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
+import { readLines } from '../../shared/read-lines.js';
 import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
 import { type ChosenPages, readSource, severalWebRoots } from './import-source.js';
+import { LISTING_LINE_BYTES } from './source-files.js';
 
 /** Arguments of find(1) that match the leftovers of interrupted imports: work directories unchanged for a day. */
 const ABANDONED = ['-mindepth', '1', '-maxdepth', '1', '-name', '.import-*', '-mmin', '+1440'];
@@ -98,7 +99,7 @@ async function unpack(
   ];
   let entries = 0;
   const count = async (lines: Readable): Promise<void> => {
-    for await (const line of createInterface({ input: lines })) if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
+    for await (const line of readLines(lines, LISTING_LINE_BYTES)) if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
   };
   await files.openTar((input) => asUser('/usr/bin/tar', args, { input, output: count }));
   return entries;

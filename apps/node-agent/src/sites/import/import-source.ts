@@ -1,6 +1,7 @@
 import { DomainError } from '#libs/errors';
 import { Contents } from './contents.js';
 import { findCpanelHost, HOST_FILE } from './cpanel-hosts.js';
+import { NameBudget } from './name-budget.js';
 import { listArchive, listSource, readTexts, type Entry, type SourceFiles } from './source-files.js';
 import { WebRoot } from './web-root.js';
 
@@ -13,7 +14,7 @@ const INNER_ARCHIVES = [
   // Older cPanel
   /(^|\/)homedir\.tar(\.gz)?$/,
   // Virtualmin
-  /(^|\/)[^/_]+\.[^/_]+_dir(\.tar(\.(gz|bz2|zst))?)?$/,
+  /(^|\/)[^/_][^/_.]*\.[^/_]+_dir(\.tar(\.(gz|bz2|zst))?)?$/,
 ];
 /** The name of an incremental Plesk backup contains two timestamps: that of the full backup and its own. */
 const INCREMENT = /user-data_\d{10}_\d{10}\.\w+$/;
@@ -49,12 +50,16 @@ export async function readSource(path: string, question: SourceQuestion): Promis
   const contents = new Contents();
   const archives = new Map<string, number>();
   const hostFiles: Entry[] = [];
+  const budget = new NameBudget('settings files and inner archives');
   const onEntry = (entry: Entry): void => {
     const { path: name, bytes, isRegularFile } = entry;
-    if (isRegularFile && HOST_FILE.test(name)) hostFiles.push(entry);
     root.see(name);
     contents.see(name, bytes);
-    if (isRegularFile && INNER_ARCHIVES.some((pattern) => pattern.test(name))) archives.set(name, bytes);
+    const isHostFile = isRegularFile && HOST_FILE.test(name);
+    const isArchive = isRegularFile && INNER_ARCHIVES.some((pattern) => pattern.test(name));
+    if (isHostFile || isArchive) budget.spend(name);
+    if (isHostFile) hostFiles.push(entry);
+    if (isArchive) archives.set(name, bytes);
   };
   const files = await listSource(path, onEntry, signal);
   const isPacked = archives.size > 0 && !root.hasIndex();
@@ -116,7 +121,8 @@ async function readInnerArchive(
 
 /** Narrows the candidates to the one that is named after a domain of the site, if there is exactly one. */
 function preferOwn(candidates: readonly string[], domains: readonly string[]): readonly string[] {
-  const isDomain = (name: string): boolean => domains.includes(name.toLowerCase().replace(/_dir(\..*)?$/, ''));
+  const names = new Set(domains);
+  const isDomain = (name: string): boolean => names.has(name.toLowerCase().replace(/_dir(\..*)?$/s, ''));
   const own = candidates.filter((path) => path.split('/').some(isDomain));
   return own.length === 1 ? own : candidates;
 }

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { open, stat } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
-import { PassThrough, type Readable } from 'node:stream';
+import { addAbortSignal, PassThrough, type Readable } from 'node:stream';
 import { DomainError } from '#libs/errors';
 import { pipeProgram } from '#libs/host';
+import { readLines } from '../../shared/read-lines.js';
 
 /** The first bytes of compressed files, and the option with which tar(1) reads them. */
 const COMPRESSIONS = [
@@ -14,11 +14,15 @@ const COMPRESSIONS = [
 ] as const;
 const MAX_TEXT_BYTES = 4 * 1024 ** 2;
 const MAX_TEXT_FILES = 2000;
+/** Linux accepts no longer path, but an archive can have a name of any length. */
+const MAX_PATH_LENGTH = 4096;
+/** Enough for a link, whose line has two paths. */
+export const LISTING_LINE_BYTES = 3 * MAX_PATH_LENGTH;
 const ZIP = '504b0304';
 /** A line of `tar -tv`: kind, size, name. */
-const ARCHIVED = /^(.)\S* +\S+ +(\d+)(?:,\d+)? +\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/;
+const ARCHIVED = /^(.)\S* +\S+ +(\d+)(?:,\d+)? +\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/s;
 /** A line of output from find(1): kind, size, name. */
-const FOUND = /^(.) (\d+) (.*)$/;
+const FOUND = /^(.) (\d+) (.*)$/s;
 
 /** Passes a stream to `read`; it can be called repeatedly. */
 export type OpenStream = (read: (stream: Readable) => Promise<void>) => Promise<void>;
@@ -102,7 +106,9 @@ export async function listArchive(
   const onLine = (line: string): void => {
     // A name that contains a line break continues on a line of its own.
     const [, kind = '?', size = '0', text = line] = ARCHIVED.exec(line) ?? [];
-    const name = kind === 'l' ? text.replace(/ -> .*$/, '') : kind === 'h' ? text.replace(/ link to .*$/, '') : text;
+    const name = kind === 'l' ? text.replace(/ -> .*/s, '') : kind === 'h' ? text.replace(/ link to .*/s, '') : text;
+    if (name.length > MAX_PATH_LENGTH)
+      throw new DomainError('invalid-input', `The archive contains a path that is too long: ${name.slice(0, 100)}…`);
     if (name.startsWith('/') || name.split('/').includes('..')) {
       throw new DomainError('invalid-input', `The archive contains ${name}, which would be written outside the site.`, {
         hint: 'Create the archive again, without paths that begin with / or contain "..".',
@@ -176,7 +182,7 @@ async function detectCompression(title: string, stream: Readable, signal?: Abort
 }
 
 async function eachLine(from: Readable, onLine: (line: string) => void, signal?: AbortSignal): Promise<void> {
-  const lines = createInterface({ input: from, ...(signal === undefined ? {} : { signal }) });
-  for await (const line of lines) onLine(line);
+  if (signal !== undefined) addAbortSignal(signal, from);
+  for await (const line of readLines(from, LISTING_LINE_BYTES)) onLine(line);
   signal?.throwIfAborted();
 }

@@ -1,3 +1,5 @@
+import { NameBudget } from './name-budget.js';
+
 /**
  * Names that hosting panels give to the web root, best first: cPanel and DirectAdmin, Plesk, InterWorx, ISPConfig, then
  * generic names.
@@ -23,6 +25,7 @@ export class WebRoot {
   private readonly indexes = new Set<string>();
   /** The directories whose index file is a PHP script. */
   private readonly applications = new Set<string>();
+  private readonly budget = new NameBudget('possible web roots');
 
   /** Records one entry. `path` is as listed in the archive; a directory ends with a slash. */
   see(path: string): void {
@@ -31,12 +34,16 @@ export class WebRoot {
     const last = names.at(-1) ?? '';
     const above = isFolder ? names : names.slice(0, -1);
     if (!isFolder && names.length <= DEEPEST && INDEX.test(last)) {
+      this.budget.spend(path);
       this.indexes.add(above.join('/'));
       if (/php$/i.test(last)) this.applications.add(above.join('/'));
     }
     for (const [depth, name] of above.slice(0, DEEPEST).entries()) {
       const rank = WEB_DIRECTORIES.indexOf(name);
-      if (rank >= 0) this.folders.set(above.slice(0, depth + 1).join('/'), depth * WEB_DIRECTORIES.length + rank);
+      if (rank < 0) continue;
+      const folder = above.slice(0, depth + 1).join('/');
+      if (!this.folders.has(folder)) this.budget.spend(folder);
+      this.folders.set(folder, depth * WEB_DIRECTORIES.length + rank);
     }
   }
 
@@ -58,7 +65,7 @@ export class WebRoot {
     if (best !== undefined) {
       return ranked.filter(([, rank]) => rank === best[1]).map(([path]) => path).sort(); // prettier-ignore
     }
-    const shallowest = Math.min(...[...this.indexes].map(depthOf));
+    const shallowest = [...this.indexes].reduce((least, path) => Math.min(least, depthOf(path)), Infinity);
     return [...this.indexes].filter((path) => depthOf(path) === shallowest).sort();
   }
 

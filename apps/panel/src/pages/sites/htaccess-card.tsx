@@ -16,7 +16,16 @@ const t = texts.htaccess;
 const COLUMNS: readonly Column<Schemas['HtaccessNoteView']>[] = [
   { heading: t.file, isProse: true, cell: ({ file, line }) => `${file}:${line}` },
   { heading: t.effect, cell: ({ effect }) => t.effects[effect] },
-  { heading: t.line, isProse: true, cell: ({ text }) => <code>{text}</code> },
+  {
+    heading: t.line,
+    isProse: true,
+    cell: ({ text, explanation }) => (
+      <>
+        <code>{text}</code>
+        {explanation !== undefined && <p className="soft">{explanation}</p>}
+      </>
+    ),
+  },
 ];
 
 /** Turns Apache on or off, and lists on request the lines of a site's `.htaccess` files that are not applied. */

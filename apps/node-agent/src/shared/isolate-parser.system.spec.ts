@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import type { readCpanelMail } from '#libs/mail';
+import type { examineHtaccessFiles } from '#libs/sites';
+import type { readCpanelSettings } from '../databases/cpanel/cpanel-settings.js';
+import { translateFiles, UNTRANSLATED } from '../sites/htaccess/translate-files.js';
+import { isolateParser, ParserLimitExceeded } from './isolate-parser.js';
+
+const MOVED = { home: '/home/u', root: 'public_html', pages: '/srv/www/shop/html' };
+
+describe(isolateParser.name, () => {
+  const parseSettings = isolateParser<typeof readCpanelSettings>('readCpanelSettings', 'the settings', {
+    cpuSeconds: 2,
+    memoryMegabytes: 256,
+  });
+  const parseCrontab = (crontab: string) => parseSettings({ grants: '', authJson: '', crontab }, [], MOVED);
+
+  it('ends a parser at its limit of CPU time, keeps the event loop free, and parses the next input', async () => {
+    // Proving that a day never comes takes milliseconds, so this crontab would take a quarter of an hour.
+    const parsing = parseCrontab('0 0 31 2 * x\n'.repeat(300_000));
+    const timer = new Promise((resolve) => setTimeout(resolve, 0, 'timer'));
+    expect(await Promise.race([parsing, timer])).toBe('timer');
+    await expect(parsing).rejects.toThrow(ParserLimitExceeded);
+    expect((await parseCrontab('@daily ü')).cronJobs).toEqual([{ schedule: '@daily', command: 'ü' }]);
+  });
+
+  it('passes maps to a parser, and its refusal to the caller', async () => {
+    const parseMail = isolateParser<typeof readCpanelMail>('readCpanelMail', 'the mail');
+    const { forwarders } = await parseMail(new Map([['va/a.example', 'a@a.example: b@b.example']]), ['a.example']);
+    expect(forwarders).toEqual([{ address: 'a@a.example', destinations: ['b@b.example'] }]);
+    await expect(parseMail(new Map([['va/a.example', '#'.repeat(1_000_000)]]), ['a.example'])).rejects.toMatchObject({
+      code: 'invalid-input',
+      message: expect.stringContaining('more mailboxes or forwarders') as string,
+    });
+  });
+
+  it('closes and reports a site whose .htaccess files need too much memory', async () => {
+    const limits = { cpuSeconds: 60, memoryMegabytes: 16 };
+    const examine = isolateParser<typeof examineHtaccessFiles>('examineHtaccessFiles', 'the files', limits);
+    const { rules, notes } = await translateFiles([{ directory: '/', text: 'a\n'.repeat(500_000) }], false, examine);
+    expect(rules).toBe(UNTRANSLATED);
+    expect(notes).toMatchObject([{ effect: 'closed', explanation: expect.stringContaining('memory') as string }]);
+  });
+});

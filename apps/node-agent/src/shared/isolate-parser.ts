@@ -1,0 +1,66 @@
+import { serialize } from 'node:v8';
+import { DomainError, messageOf } from '#libs/errors';
+import { SpawnRunner, wrapCommand } from '#libs/host';
+import { Mutex } from './mutex.js';
+import { loadParserProgram, type ParserName } from './parser-programs.js';
+
+export interface ParserLimits {
+  /** CPU time does not grow with the load of the node, so all nodes refuse the same inputs. */
+  readonly cpuSeconds: number;
+  readonly memoryMegabytes: number;
+}
+
+const DEFAULT_LIMITS: ParserLimits = { cpuSeconds: 15, memoryMegabytes: 256 };
+const TIMEOUT_MS = 300_000;
+const RESULT_BYTES = 4 * 2 ** 20;
+/** The kernel enforces the CPU time with the first signal, and V8 aborts with the others when its memory is full. */
+const OVER_LIMIT = /: (ended by SIG(XCPU|ABRT|TRAP)|more than \d+ bytes of output)/;
+
+const RUN_PARSER = `require('node:stream/consumers').buffer(process.stdin).then((input) => {
+  const [program, args] = require('node:v8').deserialize(input);
+  const { run } = new Function('require', program + ';return parser')(require);
+  try {
+    process.stdout.write(JSON.stringify({ result: run(...args) }));
+  } catch (error) {
+    if (error.name !== 'DomainError') throw error;
+    process.stdout.write(JSON.stringify({ refusal: { ...error, message: error.message } }));
+  }
+})`;
+
+type Outcome<Result> =
+  | { readonly result: Result }
+  | { readonly refusal: Pick<DomainError, 'code' | 'message' | 'hint'> };
+
+/** The input of a parser needs more CPU time or memory than it may have. Another attempt would fail again. */
+export class ParserLimitExceeded extends DomainError {
+  constructor(subject: string, cause: unknown) {
+    super('invalid-input', `Reading ${subject} needs too much CPU time or memory.`, { cause });
+  }
+}
+
+/**
+ * Returns a function that runs a parser in a process of its own, one call at a time. The agent's event loop renews the
+ * leases, so it must not parse a customer's files. `subject` names these files in messages. The result must be JSON.
+ */
+export function isolateParser<Parser extends (...args: never[]) => unknown>(
+  name: ParserName,
+  subject: string,
+  { cpuSeconds, memoryMegabytes }: ParserLimits = DEFAULT_LIMITS,
+): (...args: Parameters<Parser>) => Promise<ReturnType<Parser>> {
+  const turns = new Mutex();
+  const node = [process.execPath, `--max-old-space-size=${memoryMegabytes}`, '-e', RUN_PARSER];
+  const limits = [`--cpu=${cpuSeconds}:${cpuSeconds + 5}`, '--core=0'];
+  const command = wrapCommand({ program: '/usr/bin/prlimit', args: [...limits, ...node] }, { deathSignal: 'KILL' });
+  return (...args) =>
+    turns.run(async () => {
+      const stdin = serialize([await loadParserProgram(name), args]);
+      const run = { ...command, stdin, timeoutMs: TIMEOUT_MS, maxOutputBytes: RESULT_BYTES };
+      const { stdout } = await new SpawnRunner().run(run).catch((error: unknown) => {
+        throw OVER_LIMIT.test(messageOf(error)) ? new ParserLimitExceeded(subject, error) : error;
+      });
+      const outcome = JSON.parse(stdout) as Outcome<ReturnType<Parser>>;
+      if ('result' in outcome) return outcome.result;
+      const { code, message, hint } = outcome.refusal;
+      throw new DomainError(code, message, hint === undefined ? {} : { hint });
+    });
+}
