@@ -10,8 +10,11 @@ const DIRECTORY = String.raw`/(?!wp-(?:admin|content|includes)/)[\w-][\w.-]*`;
 /** Matches hidden files. What follows the name of a script is not a file, and WebDAV clients put hidden names there. */
 export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|\z))`;
 
-/** The backslash keeps a user such as `default` from being read as a keyword of the map. */
-export const keyOf = ({ user }: WebSite): string => `\\${word(user)}`;
+/**
+ * A backslash keeps a user such as `default` from being read as a keyword of the map. It is written twice, because
+ * nginx would turn it into a control character together with an `n`, `r` or `t`.
+ */
+export const keyOf = ({ user }: WebSite): string => `\\\\${word(user)}`;
 
 /** Refuses a request for a path that an `.htaccess` denies. It belongs in each location that serves a site's files. */
 export const REFUSE_CLOSED = `if ($directorate_closed) {
