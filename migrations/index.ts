@@ -80,6 +80,7 @@ import { Mail1798700010000 } from './1798700010000-mail.js';
 import { HaRun1798800000000 } from './1798800000000-ha-run.js';
 import { RoleTies1798900000000 } from './1798900000000-role-ties.js';
 import { StoreQuotaPath1798920000000 } from './1798920000000-store-quota-path.js';
+import { SiteShortTags1799000400000 } from './1799000400000-site-short-tags.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -165,4 +166,5 @@ export const MIGRATIONS = [
   HaRun1798800000000,
   RoleTies1798900000000,
   StoreQuotaPath1798920000000,
+  SiteShortTags1799000400000,
 ];

@@ -44,6 +44,8 @@ export const servedSite = z.object({
   limits: siteLimits.partial().optional(),
   /** Whether nginx passes requests to an Apache of the site's own. Agents before release 0.3 ignore this field. */
   usesApache: z.boolean().optional(),
+  /** Whether PHP runs the code after `<?` by default. Agents before release 0.4 ignore this field. */
+  hasShortTags: z.boolean().optional(),
   /** Whether nginx keeps frequently requested files open. */
   keepsFilesOpen: z.boolean().optional(),
   /** The database service that `localhost` means for this site. Agents before release 0.3 ignore this field. */

@@ -52,7 +52,8 @@ export {
 } from './sites/mail-submitter.js';
 export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
 export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
-export type { FoundHtaccessFiles } from './sites/htaccess-files.js';
+export { type FoundHtaccessFiles, readHtaccessFiles } from './sites/htaccess-files.js';
+export { PREPEND_SCRIPT, SCAN_PAGES_SCRIPT } from './sites/page-scripts.js';
 export { LinuxSites } from './sites/linux-sites.js';
 export type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {

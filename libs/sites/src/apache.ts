@@ -1,4 +1,6 @@
+import { SCRIPT_HANDLER } from './htaccess/handlers.js';
 import { apacheNameOf, poolsDirectoryOf } from './php-fpm.js';
+import { PRIVATE_FILE, PUBLIC_VARIABLE } from './private-files.js';
 import type { SiteApache, WebPlaces } from './site.js';
 import { word } from './word.js';
 
@@ -86,6 +88,9 @@ ProxyFCGISetEnvIf true !HTTP_X_DIRECTORATE_KEY
 </FilesMatch>
 # An .htaccess from another host may name a handler that does not exist here. Apache would then send the source code.
 Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#(?i)${PHP_SOURCE}# && %{REQUEST_FILENAME} !~ /^proxy:/"
+Header set X-Accel-Redirect /.directorate-closed "expr=%{HANDLER} =~ m#(?i)${SCRIPT_HANDLER}# && -f %{REQUEST_FILENAME}"
+# The name of the file counts, because rewrite rules and DirectoryIndex can lead to it from any URL.
+Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#(?s)^${root}.*?${PRIVATE_FILE}# && -z reqenv('${PUBLIC_VARIABLE}') && -f %{REQUEST_FILENAME}"
 <VirtualHost ${address}:${APACHE_PORTS.http}>
   ServerName http://localhost:80
   ${onlyFromNginx}

@@ -2,6 +2,7 @@ export { APACHE_PORTS, apacheAddressOf, apacheCertificateOf, renderApache } from
 export * from './domain-input.js';
 export { type AccessRules, NO_RULES, translateHtaccess } from './htaccess/rules.js';
 export { type ExaminedHtaccess, examineHtaccessFiles } from './htaccess/examine.js';
+export { inheritHtaccess } from './htaccess/inherit.js';
 export {
   type AccessEntry,
   type LogEntry,
@@ -30,4 +31,5 @@ export {
   type WebPlaces,
   type WebSite,
 } from './site.js';
+export { PRIVATE_FILE } from './private-files.js';
 export { accountNameFor } from './service-users.js';

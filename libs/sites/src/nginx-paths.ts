@@ -1,4 +1,5 @@
 import { type PathRule, selectRulesBesideApache } from './htaccess/rules.js';
+import { PRIVATE_FILE } from './private-files.js';
 import type { WebSite } from './site.js';
 import { word } from './word.js';
 
@@ -16,8 +17,11 @@ export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|
  */
 export const keyOf = ({ user }: WebSite): string => `\\\\${word(user)}`;
 
-/** Refuses a request for a path that an `.htaccess` denies. It belongs in each location that serves a site's files. */
+/** Refuses a request for a path that an `.htaccess` denies, or for a private file. It belongs in each location that serves a site's files. */
 export const REFUSE_CLOSED = `if ($directorate_closed) {
+      rewrite ^ /.directorate-closed last;
+    }
+    if (-f $directorate_withheld_file) {
       rewrite ^ /.directorate-closed last;
     }`;
 
@@ -86,6 +90,12 @@ map $uri $directorate_file {
   default $uri;
   "~(?s)^(?<script>.+?\.php)/" $script;
 }
+# Only a file that exists is withheld, because an application may have a page such as /whois/example.pl.
+map $directorate_withheld $directorate_withheld_file {
+  volatile;
+  default $document_root$directorate_file;
+  "" /.directorate-none;
+}
 # A request with an absolute URL can name one site there, and any other host in its Host header.
 map "$host $http_host" $directorate_host {
   default $host;
@@ -124,14 +134,20 @@ function renderClosedPaths(sites: readonly WebSite[]): string[] {
     maps.push(`map ${subject} ${variable} {`, '  volatile;', '  default 1;', lines, '  "~^" "";', '}');
     return variable;
   };
-  const entries = sites.flatMap((site) => {
-    const { accessRules, apache } = site;
-    if (accessRules === undefined) return [];
-    const { byHost, byRequire, byPath } = apache === undefined ? accessRules : selectRulesBesideApache(accessRules);
-    const value =
-      variableOf('$directorate_file', byHost) + variableOf('$directorate_file', byRequire) + variableOf('$uri', byPath);
-    return value === '' ? [] : [`  ${keyOf(site)} ${value};`];
-  });
+  const privateFiles = (published: readonly PathRule[]): string =>
+    variableOf('$directorate_file', [...published, { pattern: PRIVATE_FILE, isClosed: true }]);
+  const byDefault = privateFiles([]);
+  const [closed, withheld]: [string[], string[]] = [[], []];
+  for (const site of sites) {
+    if (site.accessRules === undefined) continue;
+    const rules = site.apache === undefined ? site.accessRules : selectRulesBesideApache(site.accessRules);
+    const ofFile = (...lists: (readonly PathRule[])[]): string =>
+      lists.map((list) => variableOf('$directorate_file', list)).join('');
+    const paths = ofFile(rules.byHost, rules.byRequire, rules.ofApplications) + variableOf('$uri', rules.byPath);
+    const files = privateFiles(rules.published) + ofFile(rules.byHandler, rules.byDiversion);
+    if (paths !== '') closed.push(`  ${keyOf(site)} ${paths};`);
+    if (files !== byDefault) withheld.push(`  ${keyOf(site)} ${files};`);
+  }
   return [
     `variables_hash_max_size ${2048 + variables.size * 4};`,
     'variables_hash_bucket_size 512;',
@@ -139,7 +155,12 @@ function renderClosedPaths(sites: readonly WebSite[]): string[] {
     'map $directorate_user $directorate_closed {',
     '  volatile;',
     '  default "";',
-    ...entries,
+    ...closed,
+    '}',
+    'map $directorate_user $directorate_withheld {',
+    '  volatile;',
+    `  default ${byDefault};`,
+    ...withheld,
     '}',
   ];
 }

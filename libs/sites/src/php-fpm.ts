@@ -68,7 +68,7 @@ ${renderChosenSettings(pool)}${renderDatabaseSocket(pool.databaseSocket)}${rende
 }
 
 /** These are defaults, which the site's own `.user.ini` and `ini_set()` can override. */
-function renderChosenSettings({ settings }: PhpPool): string {
+function renderChosenSettings({ settings, hasShortTags }: PhpPool): string {
   const { memoryLimitMegabytes, displayErrors } = settings;
   const values = {
     memory_limit: memoryLimitMegabytes === undefined ? undefined : `${memoryLimitMegabytes}M`,
@@ -76,6 +76,7 @@ function renderChosenSettings({ settings }: PhpPool): string {
     max_input_vars: settings.maxInputVars,
     'session.gc_maxlifetime': settings.sessionLifetimeSeconds,
     display_errors: displayErrors === undefined ? undefined : Number(displayErrors),
+    short_open_tag: hasShortTags === true ? 1 : undefined,
   };
   return Object.entries(values)
     .map(([name, value]) => (value === undefined ? '' : `php_value[${name}] = ${value}\n`))

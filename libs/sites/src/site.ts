@@ -58,6 +58,8 @@ export interface PhpPool {
   /** How many requests may run at once. */
   readonly workers: number;
   readonly settings: PhpSettings;
+  /** If true, PHP runs the code after `<?`, instead of sending it to visitors. Otherwise `php.ini` decides. */
+  readonly hasShortTags?: boolean | undefined;
   /** Whether `mail()` goes to the cluster's relay instead of the node's own sendmail. */
   readonly usesMailRelay?: boolean;
   /** Whether the node's own sendmail is that of Postfix. */

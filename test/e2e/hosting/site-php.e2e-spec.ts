@@ -17,7 +17,13 @@ import { Stores } from '../harness/stores.js';
 const ONE_TIME = 'good for one login';
 const SECTIONS = ['mounts', 'sites'];
 const PHP = { versions: ['7.4', '8.2'], unenforcedBecause: null, hits: [] };
-const NOTE = { file: 'admin/.htaccess', line: 3, text: 'Require valid-user', effect: 'closed' };
+const NOTE = {
+  file: 'admin/.htaccess',
+  line: 3,
+  text: 'Require valid-user',
+  effect: 'closed',
+  explanation: 'Use Apache.',
+};
 const HTACCESS = { fileCount: 2, isComplete: true, noteCount: 1, notes: [NOTE] };
 
 let stores: Stores;
@@ -88,7 +94,7 @@ afterAll(async () => {
 
 describe('the PHP settings and limits of a site', () => {
   it('add nothing to the document while they have their defaults', async () => {
-    await expect.poll(served).toMatchObject({ user: 'shop' });
+    await expect.poll(served).toMatchObject({ user: 'shop', hasShortTags: true });
     expect(Object.keys(served() ?? {}).filter((field) => /^(documentRoot|phpSettings|limits)$/.test(field))).toEqual(
       [],
     );

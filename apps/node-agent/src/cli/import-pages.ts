@@ -40,6 +40,7 @@ export async function importPages(
     from: found,
     former,
     leftOut,
+    warnings,
   } = await withTrustedSource(resolve(source), new Set(served.map(({ uid }) => uid)), (trusted) =>
     importSite({ site, source: trusted, from, www: SITES_FOLDER, now: clock.now() }),
   );
@@ -51,7 +52,7 @@ export async function importPages(
           .map(({ path }) => path)
           .slice(0, 20)
           .join(', ')}.\n`;
-  return `Imported ${files} from ${found === '' ? source : found} into ${name}, on every node.\n${besides}The previous files are in ${former}. Remove them once you have checked the site.\n`;
+  return `Imported ${files} from ${found === '' ? source : found} into ${name}, on every node.\n${besides}${warnings.map((line) => `${line}\n`).join('')}The previous files are in ${former}. Remove them once you have checked the site.\n`;
 }
 
 function siteOf(name: string, served: readonly ServedSite[]): ServedSite {

@@ -5,6 +5,7 @@ import type { Plugin } from 'esbuild';
 /** The functions that run in a process of their own, and the modules that export them. */
 export const PARSER_MODULES = {
   examineHtaccessFiles: '#libs/sites',
+  inheritHtaccess: '#libs/sites',
   readCpanelMail: '#libs/mail',
   readCpanelSettings: '../databases/cpanel/cpanel-settings.js',
 } as const;

@@ -82,6 +82,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       program,
       workers: limitsOf(site).phpWorkers,
       settings,
+      hasShortTags: site.hasShortTags,
       usesMailRelay: circumstances.usesMailRelay,
       hasPostfix: circumstances.hasPostfix,
       ...database,

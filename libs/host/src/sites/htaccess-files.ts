@@ -3,7 +3,12 @@ import { wrapCommand } from '../processes/run-as.js';
 
 export interface FoundHtaccessFiles {
   /** Each character stands for one byte. A directory starts and ends with a slash. A text ends one byte after 1 MiB. */
-  readonly files: readonly { readonly directory: string; readonly text: string }[];
+  readonly files: readonly {
+    readonly directory: string;
+    readonly text: string;
+    /** If true, the file is the `passenger_wsgi.py` of a Python application, and its text was not read. */
+    readonly isPassengerEntry?: boolean;
+  }[];
   /** False if the search ran out of time, or the files were too large. */
   readonly isComplete: boolean;
 }
@@ -23,12 +28,12 @@ alarm $seconds;
 $/ = "\0";
 for my $depths ([1, 3], [4, 20]) {
   my @where = ('-L', "$root/", '-xdev', '-mindepth', $depths->[0], '-maxdepth', $depths->[1]);
-  $search = open my $found, '-|', 'find', @where, qw(-name .htaccess -type f -printf %P\0) or die "Cannot start find: $!\n";
+  $search = open my $found, '-|', 'find', @where, qw{( -name .htaccess -o -name passenger_wsgi.py ) -type f -printf %P\0} or die "Cannot start find: $!\n";
   while (my $name = <$found>) {
     chomp $name;
     my $text = '';
     # Apache refuses a directory whose .htaccess it cannot read.
-    if (open my $file, '<', "$root/$name") { read $file, $text, 1024 * 1024 + 1 } elsif ($!{EACCES}) { $text = 'Require all denied' }
+    if ($name =~ /\.py\z/) { } elsif (open my $file, '<', "$root/$name") { read $file, $text, 1024 * 1024 + 1 } elsif ($!{EACCES}) { $text = 'Require all denied' }
     give_up() if ($bytes_left -= 100 + length($name) + length $text) < 0;
     print unpack('H*', $name), ' ', unpack('H*', $text), "\n";
   }
@@ -47,9 +52,10 @@ export async function readHtaccessFiles(
   const search = { program: '/usr/bin/perl', args: ['-e', SEARCH_SCRIPT, root, String(SEARCH_SECONDS)] };
   const command = wrapCommand(search, { user: { uid, gid: uid }, deathSignal: 'KILL' });
   const { stdout } = await commands.run({ ...command, timeoutMs: 3 * SEARCH_SECONDS * 1000 });
-  const files = [...stdout.matchAll(/^(\w+) (\w*)$/gm)].map(([, name = '', text = '']) => ({
-    directory: `/${fromHex(name).slice(0, -'.htaccess'.length)}`,
-    text: fromHex(text),
-  }));
+  const files = [...stdout.matchAll(/^(\w+) (\w*)$/gm)].map(([, name = '', text = '']) => {
+    const path = `/${fromHex(name)}`;
+    const file = { directory: path.slice(0, path.lastIndexOf('/') + 1), text: fromHex(text) };
+    return path.endsWith('.py') ? { ...file, isPassengerEntry: true } : file;
+  });
   return { files, isComplete: stdout.endsWith('complete\n') };
 }

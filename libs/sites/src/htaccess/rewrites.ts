@@ -8,6 +8,10 @@ export interface Rewrite {
   readonly effect: 'forbids' | 'stops' | 'other';
   /** Matches the paths to which the rule applies. Null if that depends on more than the path. */
   readonly pattern: string | null;
+  /** Like `pattern`, but without the conditions that depend on more than the path. */
+  readonly widestPattern: string | null;
+  /** Whether a condition tests if the requested file exists. */
+  readonly testsFile: boolean;
   /** True for rules whose work nginx does anyway, such as passing unknown paths to `index.php`. */
   readonly isBuiltIn: boolean;
 }
@@ -21,6 +25,8 @@ interface Guard {
 
 /** How the rules of WordPress multisite begin. */
 const MULTISITE_PREFIX = '^([_0-9a-zA-Z-]+/)?';
+
+const FILE_TEST = /^(%\{(REQUEST|SCRIPT)_FILENAME\}|%\{DOCUMENT_ROOT\}\/?%\{REQUEST_URI\}) !?-[fs]\b/i;
 
 const flagsOf = ({ args }: Directive): string[] => (args[2] ?? '').toLowerCase().split(/[[\],\s]/);
 const ignoresCase = (directive: Directive): boolean => flagsOf(directive).some((flag) => /^(nc|nocase)$/.test(flag));
@@ -49,9 +55,13 @@ export function readRewrites(directives: readonly Directive[], directory: string
   const base = literal(directory);
   const rewrites: Rewrite[] = [];
   let conditions: (string | null)[] = [];
+  let testsFile = false;
   let guards: Guard[] = [];
   for (const directive of directives) {
-    if (directive.name === 'rewritecond') conditions.push(translateCondition(directive));
+    if (directive.name === 'rewritecond') {
+      conditions.push(translateCondition(directive));
+      testsFile ||= FILE_TEST.test(directive.args.join(' '));
+    }
     if (directive.name !== 'rewriterule') continue;
     const [source = '', target = ''] = directive.args;
     const flags = flagsOf(directive);
@@ -62,15 +72,19 @@ export function readRewrites(directives: readonly Directive[], directory: string
       toLookahead(source, base, ignoresCase(directive)),
     ];
     const lookaheads = joinLookaheads(parts);
+    const widest = joinLookaheads(parts.filter((part, index) => part !== null || index === parts.length - 1));
     const forbids = has(/^(f|forbidden|g|gone|r(edirect)?=[45]\d\d)$/);
     const isNeutral = target === '-' || /^[\w/.-]*index\.php$/.test(target) || source.startsWith(MULTISITE_PREFIX);
     rewrites.push({
       directive,
       effect: forbids ? 'forbids' : target === '-' && has(/^(l|last|end)$/) ? 'stops' : 'other',
       pattern: lookaheads === null ? null : `^${lookaheads}${base}`,
+      widestPattern: widest === null ? null : `^${widest}${base}`,
+      testsFile,
       isBuiltIn: !forbids && isNeutral,
     });
     conditions = [];
+    testsFile = false;
     guards = guards.filter((guard) => (guard.remaining -= 1) > 0).slice(-20);
     const skipped = Number(flags.find((flag) => /^s(kip)?=\d+$/.test(flag))?.split('=')[1] ?? 0);
     const known = lookaheads !== null && lookaheads.length < 1000 ? lookaheads : null;

@@ -55,6 +55,26 @@ describe(translateHtaccess.name, () => {
     expect(outcomeOf('Deny from all \\')).toEqual([true]);
   });
 
+  it.each([
+    ['RewriteRule ^.*$ /public/$1 [NC,L,QSA]', true],
+    ['RewriteCond %{REQUEST_URI} !^/public/; RewriteRule ^(.*)$ /public/$1 [L,QSA]', true],
+    ['RewriteRule ^$ app/webroot/ [L]; RewriteRule (.*) app/webroot/$1 [L]', true],
+    ['RewriteRule !^web/ web%{REQUEST_URI} [L]', true],
+    ['RewriteRule ^(?!public/)(.*) public/index.php [L]', true],
+    ['RewriteCond %{HTTP_HOST} ^www; RewriteRule ^ public/index.php [L]', true],
+    ['RewriteCond %{HTTP_HOST} ^blog; RewriteRule ^(.*)$ blog/$1 [L]', false],
+    ['RewriteCond %{REQUEST_FILENAME} -f; RewriteRule ^ - [L]; RewriteRule ^(.*)$ public/$1', false],
+    ['RewriteRule ^img/(.*)$ assets/$1', false],
+    ['RewriteRule ^(.*)$ index.php/$1 [L]', false],
+    ['RewriteRule ^(.*)$ /index.php/$1 [L]', false],
+    ['RewriteRule ^(.*)$ https://shop.example/$1 [R=301]', false],
+    ['RewriteEngine off; RewriteRule ^(.*)$ public/$1', false],
+  ])('knows whether %j hides the files beside a subdirectory', (text, isHiding) => {
+    const { rules, notes } = translateHtaccess([{ directory: '/', text: text.replaceAll('; ', '\n') }]);
+    const isExplained = notes.some(({ explanation }) => explanation?.includes('Set the document root to'));
+    expect([rules.byDiversion.length > 0, isExplained]).toEqual([isHiding, isHiding]);
+  });
+
   it('makes rules of a bounded size', () => {
     const files = Array.from({ length: 1000 }, (_, n) => ({
       directory: `/${n}${'a'.repeat(3000)}/`,
@@ -76,6 +96,12 @@ describe(translateHtaccess.name, () => {
       'RewriteRule ',
       'RedirectMatch 403 ',
       'Redirect 403 ',
+      'AddHandler cgi-script ',
+      'RemoveHandler ',
+      'SetHandler cgi-script ',
+      'PassengerAppRoot ',
+      'SetEnv DIRECTORATE_PUBLIC ',
+      'RewriteRule (.*) public/$1 ',
       '',
     ];
     const line = fc
@@ -85,7 +111,7 @@ describe(translateHtaccess.name, () => {
     fc.assert(
       fc.property(bytes, fc.array(line), (name, lines) => {
         const { rules } = translateHtaccess([{ directory: `/${name}/`, text: lines.join('\n') }]);
-        for (const { pattern } of [...rules.byHost, ...rules.byRequire, ...rules.byPath]) {
+        for (const { pattern } of Object.values({ ...rules }).flat()) {
           expect(pattern).toMatch(/^(?:[\w/^$.*+?|(){},:=!<[\]-]|\\[xzbdswDSW])+$/);
           count += 1;
         }

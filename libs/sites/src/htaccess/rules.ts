@@ -1,15 +1,21 @@
 import type { HtaccessNote } from '#libs/contracts';
+import { PUBLIC_VARIABLE } from '../private-files.js';
 import { evaluateAccess, isAccessDirective, listSelectiveLines } from './access.js';
 import { parseDirectives, type Directive } from './directives.js';
-import { noteOn, noteOnFault } from './notes.js';
+import { explainDiversion, findDiversion } from './diversion.js';
+import { ABOUT_HANDLERS, type HandlerLine, matchHandledFiles, namesOnlyPhp, readHandlerLine } from './handlers.js';
+import { noteOn, noteOnFault, noteOnPassengerEntry, noteOnShortTags } from './notes.js';
+import { ABOUT_PASSENGER, findPassengerLine, matchApplicationFiles } from './passenger.js';
 import { literal, MAX_PATTERN_LENGTH, translatePattern, wildcardsToPattern } from './pattern.js';
-import { readRewrites } from './rewrites.js';
+import { readRewrites, type Rewrite } from './rewrites.js';
 
 /** An `.htaccess`. Each character of its directory and its text stands for one byte. */
 export interface HtaccessFile {
   /** The directory as a URL path that ends with a slash, such as `/` or `/data/`. */
   readonly directory: string;
   readonly text: string;
+  /** If true, this is no `.htaccess`, but the `passenger_wsgi.py` that marks the directory of a Python application. */
+  readonly isPassengerEntry?: boolean;
 }
 
 export interface PathRule {
@@ -18,7 +24,7 @@ export interface PathRule {
   readonly isClosed: boolean;
 }
 
-/** Apache decides these three questions separately. In each list the first matching rule counts. */
+/** A path is refused if any list closes it. In each list the first matching rule counts. */
 export interface AccessRules {
   /** From `Order`, `Allow` and `Deny`, for the path of a file. */
   readonly byHost: readonly PathRule[];
@@ -26,6 +32,14 @@ export interface AccessRules {
   readonly byRequire: readonly PathRule[];
   /** From rewrite rules and handlers, for the whole path of a request. */
   readonly byPath: readonly PathRule[];
+  /** The source code and data of applications for Passenger. */
+  readonly ofApplications: readonly PathRule[];
+  /** Scripts that cannot run. This list and the next one close only files that exist. */
+  readonly byHandler: readonly PathRule[];
+  /** The files that a rewrite into a subdirectory hides. */
+  readonly byDiversion: readonly PathRule[];
+  /** The exceptions from `PRIVATE_FILE`. */
+  readonly published: readonly PathRule[];
 }
 
 /** These two bound the time that one site's rules can cost nginx for each request. */
@@ -40,7 +54,15 @@ export const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandl
 
 const ANY_PHP_FILE = String.raw`.*\x2ephp(?:/|\z)`;
 
-export const NO_RULES: AccessRules = { byHost: [], byRequire: [], byPath: [] };
+export const NO_RULES: AccessRules = {
+  byHost: [],
+  byRequire: [],
+  byPath: [],
+  ofApplications: [],
+  byHandler: [],
+  byDiversion: [],
+  published: [],
+};
 
 /** Finds what a site's `.htaccess` files deny, and which of their lines have no effect without Apache. */
 export function translateHtaccess(files: readonly HtaccessFile[]): { rules: AccessRules; notes: HtaccessNote[] } {
@@ -53,10 +75,11 @@ export function translateHtaccess(files: readonly HtaccessFile[]): { rules: Acce
   return { rules: translation.finish(), notes: translation.notes };
 }
 
-/** Keeps the rules that turn PHP off in a directory. Apache ignores `php_flag engine off`, so nginx enforces it. */
-export const selectRulesBesideApache = ({ byPath }: AccessRules): AccessRules => ({
-  byHost: [],
-  byRequire: [],
+/** Keeps the rules that Apache does not enforce itself, because it ignores `php_flag engine off` and Passenger's lines. */
+export const selectRulesBesideApache = ({ byPath, ofApplications, published }: AccessRules): AccessRules => ({
+  ...NO_RULES,
+  ofApplications,
+  published,
   byPath: byPath
     .filter(({ pattern, isClosed }) => isClosed && pattern.endsWith(ANY_PHP_FILE))
     // nginx cannot see whether Apache answers for a directory with its index.php.
@@ -66,6 +89,13 @@ export const selectRulesBesideApache = ({ byPath }: AccessRules): AccessRules =>
     })),
 });
 
+/** The directory of a file, or a `<Files>` section in it. */
+interface Section {
+  readonly pattern: string | null;
+  readonly kind: 'directories' | 'patterns';
+  readonly namesOnlyPhp?: boolean;
+}
+
 /** Collects rules in the order in which Apache merges them, in which a later rule overrides an earlier one. */
 class Translation {
   readonly notes: HtaccessNote[] = [];
@@ -73,14 +103,26 @@ class Translation {
   private readonly ofFiles = { byHost: [] as PathRule[], byRequire: [] as PathRule[] };
   private readonly rewrites: PathRule[] = [];
   private readonly unconditional = new Set<string>();
+  private readonly ofApplications: PathRule[] = [];
+  /** Apache lets the handler of a section override that of an extension. */
+  private readonly handlers = { ofExtensions: [] as PathRule[], ofSections: [] as PathRule[] };
+  /** The lines that have made extensions scripts. */
+  private readonly scriptLines: { directory: string; setting: string; extensions: ReadonlySet<string> }[] = [];
+  private readonly byDiversion: PathRule[] = [];
+  private readonly published: PathRule[] = [];
   private readonly left = { patterns: MAX_PATTERNS, directories: MAX_DIRECTORIES, characters: MAX_CHARACTERS };
   private directory = '/';
   /** Matches the directory of the current file. */
   private base = '/';
 
-  addFile({ directory, text }: HtaccessFile): void {
+  addFile({ directory, text, isPassengerEntry = false }: HtaccessFile): void {
     this.directory = directory;
     this.base = literal(directory);
+    if (isPassengerEntry) {
+      const isClosed = this.add(this.ofApplications, matchApplicationFiles(this.base, false), true);
+      this.notes.push(noteOnPassengerEntry(directory, isClosed ? 'closed' : 'exposed'));
+      return;
+    }
     const { directives, fault } = parseDirectives(text);
     const everything = `^${this.base.slice(0, -1)}(?:/|\\z)`;
     if (fault !== null) {
@@ -90,8 +132,20 @@ class Translation {
       return;
     }
     const first = this.notes.length;
-    this.addSection(directives, everything, 'directories');
-    this.addRewrites(directives);
+    const application = findPassengerLine(directives);
+    if (application !== null)
+      this.withhold(
+        this.ofApplications,
+        application.line,
+        matchApplicationFiles(this.base, application.isNode),
+        ABOUT_PASSENGER,
+      );
+    const others = directives.filter((directive) => directive !== application?.line);
+    this.addHandlerExceptions(others, everything);
+    this.addSection(others, { pattern: everything, kind: 'directories' });
+    const rewrites = readRewrites(directives, directory);
+    const diverting = this.addDiversion(directives, rewrites);
+    this.addRewrites(rewrites.filter(({ directive }) => directive !== diverting));
     for (const note of this.notes.splice(first).sort((one, other) => one.line - other.line)) this.notes.push(note);
   }
 
@@ -104,10 +158,15 @@ class Translation {
         ...this.rewrites,
         ...[...this.unconditional].map((pattern) => ({ pattern, isClosed: true })),
       ]),
+      ofApplications: this.ofApplications,
+      byHandler: inOrderOfPriority([...this.handlers.ofExtensions, ...this.handlers.ofSections]),
+      byDiversion: inOrderOfPriority(this.byDiversion),
+      published: this.published,
     };
   }
 
-  private addSection(directives: readonly Directive[], pattern: string | null, kind: 'directories' | 'patterns'): void {
+  private addSection(directives: readonly Directive[], section: Section): void {
+    const { pattern, kind } = section;
     const access = evaluateAccess(directives);
     const lists = kind === 'directories' ? this.ofDirectories : this.ofFiles;
     if (access.byHost !== null || access.byRequire !== null) {
@@ -118,17 +177,23 @@ class Translation {
         for (const line of listSelectiveLines(directives)) this.note(line, isClosed ? 'closed' : 'exposed');
       } else for (const line of directives.filter(isAccessDirective)) this.note(line, 'exposed');
     }
-    for (const directive of directives) if (!isAccessDirective(directive)) this.addOther(directive);
+    for (const directive of directives) if (!isAccessDirective(directive)) this.addOther(directive, section);
   }
 
-  private addOther(directive: Directive): void {
+  private addOther(directive: Directive, section: Section): void {
     const { name, args, text, children } = directive;
     const { base } = this;
+    const handler = readHandlerLine(directive);
     if (name === '<files' || name === '<filesmatch') {
       const source = args.at(-1) ?? '';
       const isWildcard = name === '<files' && args[0] !== '~';
       const pattern = translatePattern(isWildcard ? wildcardsToPattern(source) : source, '(?<=/)');
-      this.addSection(children, pattern === null ? null : `^${base}(?:.*/)?(?=[^/]*\\z)[^/]*?${pattern}`, 'patterns');
+      const files = pattern === null ? null : `^${base}(?:.*/)?(?=[^/]*\\z)[^/]*?${pattern}`;
+      this.addSection(children, { pattern: files, kind: 'patterns', namesOnlyPhp: namesOnlyPhp(directive) });
+    } else if (handler?.isScript === true) {
+      this.addScripts(directive, handler, section);
+    } else if (name === 'setenv' && args[0] === PUBLIC_VARIABLE && (args[1] ?? '') !== '') {
+      if (!this.add(this.published, section.pattern, false)) this.note(directive, 'ignored');
     } else if (WITHOUT_PHP.test(text) && this.directory !== '/') {
       this.close(directive, `^${base}${ANY_PHP_FILE}`, 'directories');
     } else if (name === 'redirectmatch' && /^(4\d\d|gone)$/i.test(args[0] ?? '')) {
@@ -137,12 +202,57 @@ class Translation {
     } else if (name === 'redirect' && /^(4\d\d|gone)$/i.test(args[0] ?? '')) {
       this.close(directive, `^(?=${base})${literal((args[1] ?? '').replace(/\/$/, ''))}(?:/|\\z)`, 'directories');
     } else if (!HARMLESS.test(text)) {
-      this.note(directive, children.some(isAccessDirective) ? 'exposed' : 'ignored');
+      const effect = children.some(isAccessDirective) ? 'exposed' : 'ignored';
+      this.notes.push(noteOnShortTags(this.directory, directive) ?? noteOn(this.directory, directive, effect));
+      // The condition of a section such as `<If>` may be met.
+      for (const child of children) if (readHandlerLine(child)?.isScript === true) this.addOther(child, section);
     }
   }
 
-  private addRewrites(directives: readonly Directive[]): void {
-    const rewrites = readRewrites(directives, this.directory);
+  private addScripts(directive: Directive, handler: HandlerLine, section: Section): void {
+    const { extensions, setting } = handler;
+    const rules = extensions === null ? this.handlers.ofSections : this.handlers.ofExtensions;
+    const pattern = section.pattern === null ? null : matchHandledFiles(handler, section.pattern);
+    if (this.scriptLines.length < MAX_PATTERNS)
+      this.scriptLines.push({ directory: this.directory, setting, extensions: new Set(extensions) });
+    if (section.namesOnlyPhp === true) {
+      this.add(rules, pattern, true);
+      this.note(directive, 'ignored');
+    } else this.withhold(rules, directive, pattern, ABOUT_HANDLERS);
+  }
+
+  /** Serves the extensions again that a file above has made scripts, and this one makes ordinary files. */
+  private addHandlerExceptions(directives: readonly Directive[], section: string): void {
+    const above = this.scriptLines.filter(({ directory }) => this.directory.startsWith(directory));
+    for (const handler of directives.map(readHandlerLine)) {
+      if (handler === null || handler.isScript) continue;
+      const extensions = (handler.extensions ?? []).filter((extension) => {
+        const causes = above.filter((line) => line.extensions.has(extension));
+        return causes.length > 0 && causes.every(({ setting }) => setting === handler.setting);
+      });
+      if (extensions.length > 0)
+        this.add(this.handlers.ofExtensions, matchHandledFiles({ ...handler, extensions }, section), false);
+    }
+  }
+
+  /** Returns the rule that sends the directory's requests into a subdirectory, if there is one. */
+  private addDiversion(directives: readonly Directive[], rewrites: readonly Rewrite[]): Directive | null {
+    const engine = directives.findLast(({ name }) => name === 'rewriteengine');
+    // The rewrite rules of a directory replace those above it.
+    if (this.byDiversion.length > 0 && (engine !== undefined || rewrites.length > 0))
+      this.add(this.byDiversion, `^${this.base}`, false, 'directories');
+    const diversion = engine?.args[0]?.toLowerCase() === 'off' ? null : findDiversion(rewrites, this.directory);
+    if (diversion === null) return null;
+    this.withhold(
+      this.byDiversion,
+      diversion.directive,
+      diversion.pattern,
+      explainDiversion(diversion, this.directory),
+    );
+    return diversion.directive;
+  }
+
+  private addRewrites(rewrites: readonly Rewrite[]): void {
     const lastForbidding = rewrites.findLastIndex(({ effect, pattern }) => effect === 'forbids' && pattern !== null);
     const isNeeded = (index: number): boolean => index <= lastForbidding || this.rewrites.length > 0;
     const rules: PathRule[] = [];
@@ -159,6 +269,25 @@ class Translation {
     if (pattern !== null && pattern.length <= MAX_PATTERN_LENGTH && this.unconditional.has(pattern)) return;
     if (this.reserve(pattern, kind)) this.unconditional.add(pattern);
     else this.note(directive, 'exposed');
+  }
+
+  private withhold(rules: PathRule[], directive: Directive, pattern: string | null, explanation: string): void {
+    const isClosed = this.add(rules, pattern, true);
+    const why = isClosed
+      ? explanation
+      : 'The files that this line protects can be downloaded. Move them out of the document root.';
+    this.notes.push(noteOn(this.directory, directive, isClosed ? 'closed' : 'exposed', why));
+  }
+
+  private add(
+    rules: PathRule[],
+    pattern: string | null,
+    isClosed: boolean,
+    kind: Section['kind'] = 'patterns',
+  ): boolean {
+    if (!this.reserve(pattern, kind)) return false;
+    rules.push({ pattern, isClosed });
+    return true;
   }
 
   private reserve(pattern: string | null, kind: 'directories' | 'patterns'): pattern is string {

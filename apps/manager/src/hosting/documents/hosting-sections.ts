@@ -328,6 +328,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     state,
     php,
     ...(site.documentRoot === '' ? {} : { documentRoot: site.documentRoot }),
+    ...(site.hasShortTags ? { hasShortTags: true } : {}),
     ...(site.usesApache ? { usesApache: true } : {}),
     ...(Object.keys(site.phpSettings).length === 0 ? {} : { phpSettings: site.phpSettings }),
     ...(Object.keys(site.limits).length === 0 ? {} : { limits: site.limits }),

@@ -70,6 +70,7 @@ export class SiteRows {
           quotaFiles: spec.quotaFiles ?? 0,
           php: spec.php ?? true,
           ...mergePhpSpec(DEFAULT_PHP_COLUMNS, spec),
+          hasShortTags: true,
           keepsFilesOpen: spec.keepsFilesOpen ?? false,
           ...certified,
           automaticHttps: spec.automaticHttps ?? 'enabled',

@@ -43,6 +43,10 @@ export class SiteEntity extends TaggedEntity {
   @Column('boolean', { default: false })
   usesApache!: boolean;
 
+  /** Whether `short_open_tag` is on unless a `.user.ini` turns it off. False for sites from before release 0.4. */
+  @Column('boolean', { default: false })
+  hasShortTags!: boolean;
+
   @Column('jsonb', { default: {} })
   phpSettings!: PhpSettings;
 

@@ -261,7 +261,7 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     });
     const many = texts.map((text, index) => {
       const source = text.join('');
-      const lines = `<FilesMatch ${source}>\nDeny from all\n</FilesMatch>\n<Files ${source}>\nRequire all denied\n</Files>\nRewriteRule ${source} - [F]`;
+      const lines = `<FilesMatch ${source}>\nDeny from all\n</FilesMatch>\n<Files ${source}>\nRequire all denied\n</Files>\nRewriteRule ${source} - [F]\nAddHandler cgi-script ${source}\nRewriteCond %{REQUEST_URI} ${source}\nRewriteRule (.*) public/$1\n<Files ${source}>\nSetHandler cgi-script\n</Files>`;
       const { rules: accessRules } = translateHtaccess([
         { directory: index % 2 === 0 ? '/' : `/${source}/`, text: lines },
       ]);

@@ -21,8 +21,18 @@ const NODE_REST_FACTOR = 10;
 const LONGEST_REST_MS = 3000;
 
 const rules = z.array(z.object({ pattern: z.string(), isClosed: z.boolean() }));
-const storedRules = z.record(z.string(), z.object({ byHost: rules, byRequire: rules, byPath: rules }));
-const LISTS = ['byHost', 'byRequire', 'byPath'] as const;
+const sinceRelease04 = rules.default([]);
+const siteRules = z.object({
+  byHost: rules,
+  byRequire: rules,
+  byPath: rules,
+  ofApplications: sinceRelease04,
+  byHandler: sinceRelease04,
+  byDiversion: sinceRelease04,
+  published: sinceRelease04,
+});
+const storedRules = z.record(z.string(), siteRules);
+const LISTS = siteRules.keyof().options;
 
 interface HtaccessWatchOptions {
   readonly port: Pick<SitePort, 'readHtaccessFiles'>;
@@ -150,7 +160,12 @@ export class HtaccessWatch {
       this.revision += 1;
       await this.save();
     }
-    return { fileCount: files.length, isComplete, noteCount, notes };
+    return {
+      fileCount: files.filter(({ isPassengerEntry }) => isPassengerEntry !== true).length,
+      isComplete,
+      noteCount,
+      notes,
+    };
   }
 
   private save(): Promise<void> {
@@ -168,7 +183,6 @@ function digestOf({ files, isComplete }: FoundHtaccessFiles): string {
 
 /** A search that ran out of time must not open a path. For each list, it counts only if it found at least as many rules. */
 function keepMissing(found: AccessRules, former: AccessRules): AccessRules {
-  const longer = (list: keyof AccessRules): AccessRules[typeof list] =>
-    found[list].length >= former[list].length ? found[list] : former[list];
-  return { byHost: longer('byHost'), byRequire: longer('byRequire'), byPath: longer('byPath') };
+  const shorter = LISTS.filter((list) => list !== 'published' && found[list].length < former[list].length);
+  return { ...found, ...Object.fromEntries(shorter.map((list) => [list, former[list]])) };
 }

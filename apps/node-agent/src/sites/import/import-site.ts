@@ -6,6 +6,7 @@ import { readLines } from '../../shared/read-lines.js';
 import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
 import { type ChosenPages, readSource, severalWebRoots } from './import-source.js';
+import { protectPages } from './protect-pages.js';
 import { LISTING_LINE_BYTES } from './source-files.js';
 
 /** Arguments of find(1) that match the leftovers of interrupted imports: work directories unchanged for a day. */
@@ -36,6 +37,8 @@ export interface ImportedFiles {
   readonly former: string;
   /** The parts of the source that were not imported. */
   readonly leftOut: readonly LeftOut[];
+  /** What was done to keep files private, and what the owner has to check. */
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -62,9 +65,10 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
     const entries = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) => onEntry?.(done, files));
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
     await asUser('/usr/bin/chmod', ['-R', 'u+rwX,go+rX', fresh]);
+    const warnings = await protectPages(site.uid, fresh, pages);
     await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);
-    return { entries, from: chosen, former, leftOut: contents.besides(chosen) };
+    return { entries, from: chosen, former, leftOut: contents.besides(chosen), warnings };
   } catch (error) {
     await asUser('/usr/bin/rm', ['-rf', fresh]).catch(() => undefined);
     throw explained(error, site, home);

@@ -1,6 +1,7 @@
 import { DomainError } from '#libs/errors';
 import { Contents } from './contents.js';
 import { findCpanelHost, HOST_FILE } from './cpanel-hosts.js';
+import { HtaccessEntries } from './htaccess-entries.js';
 import { NameBudget } from './name-budget.js';
 import { listArchive, listSource, readTexts, type Entry, type SourceFiles } from './source-files.js';
 import { WebRoot } from './web-root.js';
@@ -32,6 +33,8 @@ export interface ChosenPages {
   /** The directory or archive that has the web root, and the path of the web root in it. */
   readonly files: SourceFiles;
   readonly directory: string;
+  /** The `.htaccess` files in the directories above the web root, as they are listed in `files`. */
+  readonly parentFiles: readonly Entry[];
 }
 
 /** A directory or tar archive that another hosting panel exported. */
@@ -50,9 +53,11 @@ export async function readSource(path: string, question: SourceQuestion): Promis
   const contents = new Contents();
   const archives = new Map<string, number>();
   const hostFiles: Entry[] = [];
+  const htaccess = new HtaccessEntries();
   const budget = new NameBudget('settings files and inner archives');
   const onEntry = (entry: Entry): void => {
     const { path: name, bytes, isRegularFile } = entry;
+    htaccess.see(entry);
     root.see(name);
     contents.see(name, bytes);
     const isHostFile = isRegularFile && HOST_FILE.test(name);
@@ -71,7 +76,8 @@ export async function readSource(path: string, question: SourceQuestion): Promis
   if (from === undefined) throw noWebRoot('the source', 'DIRECTORY, or --from . to publish everything');
   if (from === null) return { contents, choices, pages: null };
   const archive = [...archives].find(([name]) => `${from}/`.startsWith(`${name}/`));
-  if (archive === undefined) return { contents, choices, pages: { from, files, directory: from } };
+  if (archive === undefined)
+    return { contents, choices, pages: { from, files, directory: from, parentFiles: htaccess.listAbove(from) } };
   const [name, bytes] = archive;
   contents.forget(name, bytes);
   const pages = await readInnerArchive(files, name, contents, { ...question, from: from.slice(name.length + 1) });
@@ -106,7 +112,10 @@ async function readInnerArchive(
     });
   }
   const root = new WebRoot();
-  const onEntry = ({ path, bytes }: Entry): void => {
+  const htaccess = new HtaccessEntries();
+  const onEntry = (entry: Entry): void => {
+    const { path, bytes } = entry;
+    htaccess.see(entry);
     root.see(path);
     contents.see(`${name}/${path}`, bytes);
   };
@@ -116,7 +125,7 @@ async function readInnerArchive(
   const [directory] = choices;
   if (directory === undefined) throw noWebRoot(name, `${name}/DIRECTORY`);
   if (choices.length > 1) throw severalWebRoots(choices.map(inSource));
-  return { from: inSource(directory), files, directory };
+  return { from: inSource(directory), files, directory, parentFiles: htaccess.listAbove(directory) };
 }
 
 /** Narrows the candidates to the one that is named after a domain of the site, if there is exactly one. */

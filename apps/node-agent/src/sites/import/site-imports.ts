@@ -71,7 +71,7 @@ export class SiteImports {
         told = percent;
         onProgress(percent, `Imported ${done} of about ${files} files`);
       };
-      const { entries, from, former, leftOut } = await importSite({
+      const { entries, from, former, leftOut, warnings } = await importSite({
         site: { user: wanted.site, uid, domains: wanted.domains },
         source,
         from: wanted.from ?? undefined,
@@ -86,6 +86,7 @@ export class SiteImports {
       });
       const besides = listed(leftOut);
       if (besides.length > 0) onProgress(99, `left out: ${besides.map(({ path }) => path).join(', ')}`);
+      for (const warning of warnings) onProgress(99, warning);
       return {
         entries,
         from: oneLine(from, 1000),
