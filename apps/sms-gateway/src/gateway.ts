@@ -19,6 +19,7 @@ import { Inbox } from './received/inbox.js';
 import { Received } from './received/received.js';
 import { SmppListener } from './smpp/smpp-listener.js';
 import { MessageStore } from './spool/message-store.js';
+import { NodeLock } from './node-lock.js';
 import { OutageMode } from './outage-mode.js';
 import { Spool } from './spool/spool.js';
 import { GATEWAY_VERSION } from './version.js';
@@ -46,6 +47,7 @@ const smppKeyPair = ({ keyPair, file }: LoadedConfiguration): TlsKeyPair =>
 export class Gateway {
   ports: Ports = { http: 0, smpp: 0, smppTls: 0 };
   private readonly logger = new Logger('Gateway');
+  private readonly lock = new NodeLock();
   private readonly configuration: Configuration;
   private readonly journal: JournalClient;
   private readonly links: LinkSet;
@@ -113,7 +115,14 @@ export class Gateway {
     });
     const { journal, links, allowances, spool } = this;
     const store = new MessageStore(journal, spool);
-    const dispatcher = new Dispatcher({ journal, spool, links, now, complaints: complaints() });
+    const dispatcher = new Dispatcher({
+      journal,
+      spool,
+      links,
+      now,
+      findOriginal: (message) => this.outage.peers.findOriginal(message, journal.fault === null),
+      complaints: complaints(),
+    });
     const inbox = new Inbox({ journal, store, dispatcher, now, complaints: complaints() });
     [this.dispatcher, this.inbox] = [dispatcher, inbox];
     this.received = new Received({ store, dispatcher, inbox });
@@ -155,18 +164,20 @@ export class Gateway {
     this.notices = new Notices({ journal, smpp: this.smpp, now, complaints: complaints() });
   }
 
-  /** Rejects if the configuration file cannot be read or a port is in use. */
+  /** Rejects if the configuration file cannot be read, the node already runs a gateway, or a port is in use. */
   async start(logger: LoggerService | false): Promise<void> {
     await this.configuration.start();
-    const { ports } = this.configuration.now.file;
+    const { machineId, ports } = this.configuration.now.file;
+    await this.lock.acquire(machineId);
+    // The first request can repeat, look up or cancel a message that an earlier process has left in the spool.
+    await this.spool.open();
     this.ports = {
       http: await this.http.listen(ports.http, logger),
       smpp: await this.smpp.listen(ports.smpp, null),
       smppTls: await this.smpp.listen(ports.smppTls, smppKeyPair(this.configuration.now)),
     };
-    // Connect to the journal only now that the ports are bound. Holding the ports proves that no other process on this
-    // node is acting as the gateway.
-    await this.outage.start();
+    // Only a gateway that has got its ports may take over the node's session at the journal.
+    this.outage.start();
     this.journal.start();
     this.dispatcher.start();
     this.timer = setInterval(() => this.beat(), BEAT_MS);
@@ -190,6 +201,7 @@ export class Gateway {
     await this.journal.stop();
     await this.http.stop();
     await this.outage.stop();
+    this.lock.release();
   }
 
   private async drain(): Promise<void> {

@@ -38,7 +38,7 @@ const today = (): string => new Date().toISOString().slice(0, 10);
 /** Keeps a gateway working while the journal is unavailable, and merges its spool afterwards. */
 export class OutageMode {
   readonly sender: SpoolSender;
-  private readonly peers: Peers;
+  readonly peers: Peers;
   private readonly listener: PeerListener;
   private timers: NodeJS.Timeout[] = [];
   private merging: Promise<void> | null = null;
@@ -60,13 +60,12 @@ export class OutageMode {
     });
   }
 
-  async start(): Promise<void> {
+  start(): void {
     const { spool } = this.options;
     const report = (): void => {
       this.listener.update();
       this.peers.report();
     };
-    await spool.open();
     this.timers = [
       setInterval(() => this.poll(), POLL_MS),
       setInterval(report, REPORT_MS),
@@ -166,6 +165,7 @@ export class OutageMode {
       links: held.map(({ id, trouble, outlet }) => ({ linkId: id, trouble, window: outlet?.window ?? 0 })),
       binds: allowances.binds(),
       optOuts: spool.listUnmergedOptOuts(),
+      spooledCount: spool.messages.size,
     };
   }
 
@@ -177,6 +177,10 @@ export class OutageMode {
         return promises.answer(peerId, request.status, links.listOwnIds());
       case 'send':
         return (links.all.get(request.linkId)?.outlet ?? NO_OUTLET).send(request.message, request.sentPartIds);
+      case 'find-original': {
+        const repeat = await spool.findRepeat(request.message);
+        return repeat?.is === 'known' ? repeat.as : null;
+      }
       case 'alarm': {
         const { id, from, to, text } = request;
         const message = buildOwnMessage(

@@ -53,6 +53,7 @@ async function startPair({ onTestFinished }: TestContext, linkSettings: Partial<
     start,
     rows,
     kill: async (name: Name) => running.get(name)?.end('SIGKILL'),
+    signal: async (name: Name, signal: 'SIGSTOP' | 'SIGCONT') => running.get(name)?.end(signal),
     texts: () => provider.sent.map(({ text }) => text).toSorted(),
     post: (name: Name, message: object, key?: string) =>
       call(
@@ -106,7 +107,8 @@ describe('gateways without their journal', () => {
   });
 
   it('lose nothing when the holder is killed, bind only together, and mark every duplicate', async (context) => {
-    const { provider, cluster, post, texts, kill, start, rows, closeJournal, expectBalance } = await startPair(context);
+    const { provider, cluster, post, texts, kill, signal, start, rows, closeJournal, expectBalance } =
+      await startPair(context);
     const before = await post('other', { text: 'before' }, 'first');
     await until(() => cluster.states(), { sent: 1 });
     await closeJournal();
@@ -124,8 +126,11 @@ describe('gateways without their journal', () => {
     expect((await post('other', { text: 'retried' }, 'second')).status).toBe(202);
     await new Promise((resolve) => setTimeout(resolve, 5000));
     expect([provider.binds, texts()]).toEqual([0, ['before']]);
+    // A gateway that answers would recognize the repeat.
+    await signal('other', 'SIGSTOP');
     await start('holder');
     await post('holder', { text: 'retried' }, 'second');
+    await signal('other', 'SIGCONT');
     await until(texts, ['before', 'forwarded', 'own', 'retried', 'retried']);
     await cluster.openJournal();
     await expectBalance(5);

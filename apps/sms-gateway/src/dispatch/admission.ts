@@ -12,9 +12,11 @@ import type { WriteBack } from './write-back.js';
 
 export interface AdmissionOptions {
   readonly journal: Pick<JournalClient, 'request' | 'fault' | 'epoch' | 'isExpelled'>;
-  readonly spool: Pick<Spool, 'accept' | 'findUnmerged' | 'keys'>;
+  readonly spool: Pick<Spool, 'accept' | 'findRepeat' | 'hasUnmergedOriginal' | 'keys'>;
   readonly links: Pick<LinkSet, 'all'>;
   readonly now: () => { readonly router: SmsRouter };
+  /** Asks the other gateways for the id of the message that this one repeats. Returns null if none needs to be asked. */
+  readonly findOriginal: (message: NewMessage) => Promise<string | null> | null;
   readonly claims: Claims;
   readonly writeBack: WriteBack;
 }
@@ -77,15 +79,18 @@ export class Admission {
 
   /** Resolves when the message is durable: to null if it was stored normally, otherwise to the journal's exception. */
   async accept(message: NewMessage, wanted: string | null = null): Promise<Exception | null> {
-    const { journal, links, now, claims, spool } = this.options;
+    const { journal, links, now, claims, spool, findOriginal } = this.options;
     if (journal.isExpelled) throw new JournalUnavailable(NOT_A_GATEWAY);
+    const search = message.key === null ? null : findOriginal(message);
+    // Without a search nothing is awaited, so that the message keeps its place in the order of arrival.
+    const originalId = search === null ? null : await search;
+    if (originalId !== null)
+      return (await spool.findRepeat(message)) ?? { id: message.id, is: 'known', as: originalId };
     const choice =
       wanted === null ? now().router.choose(message, links.all) : { route: null, linkId: wanted, isDetour: false };
     const { route, linkId } = choice;
     if (route === null && wanted === null) throw new NoRoute();
-    if (journal.fault !== null) return spool.accept(message, wanted, null);
-    const unmerged = spool.findUnmerged(message);
-    if (unmerged !== null) return unmerged;
+    if (journal.fault !== null || spool.hasUnmergedOriginal(message)) return spool.accept(message, wanted, null);
     const link = message.dueInMs > 0 ? undefined : links.all.get(linkId ?? '');
     const isTaken =
       link !== undefined &&

@@ -12,6 +12,7 @@ import { WriteBack } from './write-back.js';
 export interface DispatcherOptions {
   readonly journal: AdmissionOptions['journal'];
   readonly spool: AdmissionOptions['spool'];
+  readonly findOriginal: AdmissionOptions['findOriginal'];
   readonly links: LinkSet;
   readonly now: () => { readonly section: SmsSection; readonly router: SmsRouter };
   readonly complaints: Complaints;
@@ -28,11 +29,19 @@ export class Dispatcher {
   private readonly writeBack: WriteBack;
 
   constructor(private readonly options: DispatcherOptions) {
-    const { journal, links, now, spool } = options;
+    const { journal, links, now, spool, findOriginal } = options;
     const onError = (error: unknown): void => this.logError(error);
     this.writeBack = new WriteBack({ journal, onError, onFreeSlot: () => this.claims.requestClaim() });
     this.claims = new Claims({ journal, links, now, writeBack: this.writeBack, onError });
-    this.admission = new Admission({ journal, links, now, spool, claims: this.claims, writeBack: this.writeBack });
+    this.admission = new Admission({
+      journal,
+      links,
+      now,
+      spool,
+      findOriginal,
+      claims: this.claims,
+      writeBack: this.writeBack,
+    });
   }
 
   start(): void {

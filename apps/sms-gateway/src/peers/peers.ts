@@ -4,6 +4,7 @@ import { messageOf } from '#libs/errors';
 import { PeerConnection } from '#libs/sms-peer';
 import type { Outlet, SendOutcome } from '../links/transport.js';
 import type { BindPromises } from '../links/bind-promises.js';
+import type { KeyedMessage } from '../spool/recent-keys.js';
 
 export interface PeersOptions {
   readonly file: () => SmsGatewayFile;
@@ -12,18 +13,29 @@ export interface PeersOptions {
 }
 
 const ANSWER_MS = 5000;
+/** After this long, the risk of a duplicate is preferred to a client that waits. */
+const SEARCH_MS = 2000;
 const promisedIds = z.array(z.string());
+
+const NOT_FOUND = new Error('the gateway does not know the key');
+
+/** A gateway of release 0.3 reports no count, and cannot be asked. */
+const mayHaveOriginal = (status: PeerStatus, hasJournal: boolean): boolean =>
+  status.spooledCount !== undefined && (status.spooledCount > 0 || !status.hasJournal || !hasJournal);
 
 /** This gateway's connections to the other gateways. */
 export class Peers {
   private readonly connections = new Map<string, PeerConnection>();
   private readonly reports = new Map<string, Promise<void>>();
+  /** The gateways that have reported their status to this process at least once. */
+  private readonly heardIds = new Set<string>();
   private isStopped = false;
 
   constructor(private readonly options: PeersOptions) {}
 
   /** Sends this gateway's status to each other gateway that has answered the previous one. */
   report(): void {
+    for (const [peerId] of this.options.promises.listStatuses()) this.heardIds.add(peerId);
     for (const gateway of this.listOthers()) {
       const { machineId } = gateway;
       if (this.reports.has(machineId)) continue;
@@ -65,6 +77,30 @@ export class Peers {
       };
     }
     return null;
+  }
+
+  /**
+   * Asks the gateways that may know more than the journal for the id of the message that this one repeats. Returns null
+   * at once if there are none, which is the normal case.
+   */
+  findOriginal({ id, accountId, key, to, text }: KeyedMessage, hasJournal: boolean): Promise<string | null> | null {
+    const statuses = new Map(this.options.promises.listStatuses());
+    const searches: Promise<string>[] = [];
+    for (const [peerId, connection] of this.connections) {
+      const status = statuses.get(peerId);
+      // A gateway whose reports have stopped is probably dead.
+      const isAsked = status === undefined ? !this.heardIds.has(peerId) : mayHaveOriginal(status, hasJournal);
+      if (!isAsked || !connection.isOpen) continue;
+      const answer = connection.request({ verb: 'find-original', message: { id, accountId, key, to, text } });
+      searches.push(answer.then((found) => (typeof found === 'string' ? found : Promise.reject(NOT_FOUND))));
+    }
+    if (searches.length === 0) return null;
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, SEARCH_MS, null);
+      void Promise.any(searches)
+        .then(resolve, () => resolve(null))
+        .finally(() => clearTimeout(timer));
+    });
   }
 
   stop(): void {

@@ -19,7 +19,6 @@ export class MessageStore {
     prepare?: () => Promise<void>,
   ): Promise<JournalAnswer<Kind['verb']> | null> {
     const { journal, spool } = this;
-    await spool.ready;
     // An opt-in must not overtake an opt-out that is still in the spool.
     if (delivery.verb === 'receipts' || spool.deliveries.size === 0) {
       try {
@@ -48,7 +47,6 @@ export class MessageStore {
   }
 
   async find(accountId: string, id: string): Promise<MessageWithHistory | null> {
-    await this.spool.ready;
     const entry = this.spool.messages.get(id);
     if (entry?.accountId === accountId) return describeEntry(entry);
     return (await this.journal.runUnlessDown(() => this.journal.request('find', { accountId, id }))).message;
@@ -56,7 +54,6 @@ export class MessageStore {
 
   /** Returns false if it is too late. */
   async cancel(accountId: string, id: string): Promise<boolean> {
-    await this.spool.ready;
     const { messages, lockedIds } = this.spool;
     const entry = messages.get(id);
     if (entry?.accountId !== accountId)

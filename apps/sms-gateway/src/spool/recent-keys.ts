@@ -1,6 +1,8 @@
 import { hash } from 'node:crypto';
 import type { Exception, NewMessage } from '../journal/new-message.js';
 
+export type KeyedMessage = Pick<NewMessage, 'id' | 'accountId' | 'key' | 'to' | 'text'>;
+
 interface Known {
   readonly id: string;
   readonly digest: string;
@@ -10,8 +12,8 @@ interface Known {
 /** A generation holds the keys of a full spool. */
 const GENERATION_SIZE = 100_000;
 
-const nameOf = ({ accountId, key }: NewMessage): string => `${accountId} ${key?.text}`;
-const digestOf = ({ to, text }: NewMessage): string => hash('sha1', `${to} ${text}`, 'base64');
+const nameOf = ({ accountId, key }: KeyedMessage): string => `${accountId} ${key?.text}`;
+const digestOf = ({ to, text }: KeyedMessage): string => hash('sha1', `${to} ${text}`, 'base64');
 
 /** The latest idempotency keys that this gateway has seen, by which it recognizes retries without the journal. */
 export class RecentKeys {
@@ -33,7 +35,7 @@ export class RecentKeys {
   }
 
   /** Returns null unless an earlier message has this message's key. */
-  findRepeat(message: NewMessage): Exception | null {
+  findRepeat(message: KeyedMessage): Exception | null {
     if (message.key === null) return null;
     const known = this.newer.get(nameOf(message)) ?? this.older.get(nameOf(message));
     if (known === undefined || known.untilMs < Date.now()) return null;

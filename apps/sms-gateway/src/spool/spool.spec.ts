@@ -34,8 +34,8 @@ beforeEach(async () => {
 
 const refuse = () => Promise.reject(new JournalUnavailable('the manager is down'));
 
-/** A gateway that has just started without its journal, and has not opened its spool yet. */
-function startGateway(path = directory) {
+/** A gateway that has just started without its journal. */
+async function startGateway(path = directory) {
   const spool = new Spool({
     directory: () => path,
     limits: () => ({ mostMessages: 10 }),
@@ -43,50 +43,53 @@ function startGateway(path = directory) {
     complain: () => undefined,
   });
   onTestFinished(() => spool.close());
+  await spool.open();
   return { spool, store: new MessageStore({ request: refuse, runUnlessDown: refuse }, spool) };
 }
 
 async function restartWithOrder() {
-  const { spool } = startGateway();
-  await spool.open();
+  const { spool } = await startGateway();
   await spool.accept(ORDER, null, null);
   await spool.close();
   return startGateway();
 }
 
-describe('a request that arrives before the spool is open', () => {
+it('keeps a repeat from the journal while its original is still being written', async () => {
+  const { spool } = await startGateway();
+  const written = spool.accept(ORDER, null, null);
+  expect(spool.hasUnmergedOriginal({ ...ORDER, id: 'retry' })).toBe(true);
+  await written;
+});
+
+describe('the first request after a start', () => {
   it('stores its message, and raises no alarm', async () => {
-    const { spool } = startGateway();
-    await Promise.all([spool.accept(ORDER, null, null), spool.open()]);
+    const { spool } = await startGateway();
+    await spool.accept(ORDER, null, null);
     expect(spool.messages.get(ORDER.id)).toMatchObject({ state: 'queued' });
     expect(spool.fault).toBeNull();
   });
 
   it('stores what a provider delivers', async () => {
-    const { spool, store } = startGateway();
-    await Promise.all([store.storeDelivery({ verb: 'receipts', receipts: [] }), spool.open()]);
+    const { spool, store } = await startGateway();
+    await store.storeDelivery({ verb: 'receipts', receipts: [] });
     expect(spool.deliveries.size).toBe(1);
   });
 
   it('is recognized as the retry of a message from before the restart', async () => {
     const { spool } = await restartWithOrder();
-    const [answer] = await Promise.all([spool.accept({ ...ORDER, id: 'retry' }, null, null), spool.open()]);
+    const answer = await spool.accept({ ...ORDER, id: 'retry' }, null, null);
     expect(answer).toEqual({ id: 'retry', is: 'known', as: ORDER.id });
   });
 
   it('finds and cancels a message from before the restart', async () => {
-    const { spool, store } = await restartWithOrder();
-    const [found, isCancelled] = await Promise.all([
-      store.find('shop', ORDER.id),
-      store.cancel('shop', ORDER.id),
-      spool.open(),
-    ]);
+    const { store } = await restartWithOrder();
+    const [found, isCancelled] = await Promise.all([store.find('shop', ORDER.id), store.cancel('shop', ORDER.id)]);
     expect(found).toMatchObject({ id: ORDER.id });
     expect(isCancelled).toBe(true);
   });
 
   it('is refused with the cause if the spool cannot be opened', async () => {
-    const { spool } = startGateway('/dev/null/spool');
-    await expect(Promise.all([spool.accept(ORDER, null, null), spool.open()])).rejects.toThrow('ENOTDIR');
+    const { spool } = await startGateway('/dev/null/spool');
+    await expect(spool.accept(ORDER, null, null)).rejects.toThrow('ENOTDIR');
   });
 });

@@ -7,7 +7,7 @@ import { newId } from '../shared/new-id.js';
 import { oneLine } from '../shared/one-line.js';
 import { DurableMap } from './durable-map.js';
 import { OptOutCopy } from './opt-out-copy.js';
-import { RecentKeys } from './recent-keys.js';
+import { type KeyedMessage, RecentKeys } from './recent-keys.js';
 import { applyOutcome, createEntry, type SpoolEntry } from './spool-entry.js';
 
 /** Something that a provider has delivered, as the request that will store it in the journal. */
@@ -36,8 +36,6 @@ export class Spool {
   readonly keys = new RecentKeys();
   /** The messages that are being sent, merged or cancelled. Only the task that added an id may change its entry. */
   readonly lockedIds = new Set<string>();
-  /** Resolves when the first attempt to open the spool has ended. The gateway's ports are open before that. */
-  readonly ready: Promise<void>;
   /** Why the spool last refused a write. It is cleared after the manager has had time to raise an alarm. */
   fault: string | null = null;
   private readonly numbers: DurableMap<number>;
@@ -45,7 +43,6 @@ export class Spool {
   private readonly firstWrites = new Map<string, Promise<void>>();
   private pausedUntilMs = 0;
   private isOpen = false;
-  private markReady?: () => void;
 
   constructor(private readonly options: SpoolOptions) {
     const { complain } = options;
@@ -53,9 +50,6 @@ export class Spool {
     this.deliveries = new DurableMap(complain);
     this.numbers = new DurableMap(complain);
     this.optOuts = new OptOutCopy(this.numbers);
-    this.ready = new Promise((resolve) => {
-      this.markReady = resolve;
-    });
   }
 
   /** Why the spool cannot accept messages, or null if it can. */
@@ -70,7 +64,7 @@ export class Spool {
 
   /** Loads what an earlier process has left. A gateway also works without its spool, so this never rejects. */
   async open(): Promise<void> {
-    if (!this.isOpen) await this.load().finally(this.markReady);
+    if (!this.isOpen) await this.load();
   }
 
   async close(): Promise<void> {
@@ -82,13 +76,9 @@ export class Spool {
    * message is only kept safe here, and is sent when the journal is back.
    */
   async accept(message: NewMessage, linkId: string | null, offer: Promise<unknown> | null): Promise<Exception | null> {
-    if (!this.isOpen) await this.ready;
     const { id, accountId, to } = message;
     const repeat = this.keys.findRepeat(message);
-    if (repeat !== null) {
-      await this.firstWrites.get(repeat.as ?? '');
-      return repeat;
-    }
+    if (repeat !== null) return this.awaitOriginal(repeat);
     if (this.messages.get(id) !== undefined) return null;
     if (accountId !== null && this.optOuts.has(to)) return { id, is: 'opted-out', as: null };
     const { refusal } = this;
@@ -98,10 +88,17 @@ export class Spool {
     return null;
   }
 
-  /** Returns null unless the message has the idempotency key of a message that the journal does not have yet. */
-  findUnmerged(message: NewMessage): Exception | null {
-    const repeat = this.messages.size === 0 ? null : this.keys.findRepeat(message);
-    return this.messages.get(repeat?.as ?? '') === undefined ? null : repeat;
+  /** Resolves to null unless this gateway has seen the message's idempotency key, and when the original is durable. */
+  async findRepeat(message: KeyedMessage): Promise<Exception | null> {
+    const repeat = this.keys.findRepeat(message);
+    return repeat === null ? null : this.awaitOriginal(repeat);
+  }
+
+  /** Whether the message has the idempotency key of a message that the journal does not have yet. */
+  hasUnmergedOriginal(message: NewMessage): boolean {
+    if (this.messages.size + this.firstWrites.size === 0) return false;
+    const originalId = this.keys.findRepeat(message)?.as ?? '';
+    return this.messages.get(originalId) !== undefined || this.firstWrites.has(originalId);
   }
 
   async defer(delivery: Delivery): Promise<void> {
@@ -116,6 +113,11 @@ export class Spool {
     return [...this.unmergedOptOuts];
   }
 
+  private async awaitOriginal(repeat: Exception): Promise<Exception> {
+    await this.firstWrites.get(repeat.as ?? '');
+    return repeat;
+  }
+
   private async load(): Promise<void> {
     try {
       const directory = this.options.directory();
@@ -126,8 +128,9 @@ export class Spool {
       this.noteFault(`the spool cannot be opened: ${messageOf(error)}`);
       return;
     }
+    // After a first attempt has failed, requests arrive meanwhile, so all keys must be known before the first write.
+    for (const [, entry] of this.messages.entries()) this.keys.add(entry, entry.acceptedMs);
     for (const [id, entry] of this.messages.entries()) {
-      this.keys.add(entry, entry.acceptedMs);
       if (entry.state === 'sending')
         await this.messages.force(id, applyOutcome(entry, { kind: 'uncertain', reason: 'the gateway was restarted' }));
       this.options.onQueued(id);

@@ -15,6 +15,8 @@ const peerStatus = z.object({
   binds: z.array(z.object({ accountId: id, count: z.int() })),
   /** The opt-outs that the journal does not have yet. Opt-ins wait for it, because only it can put both in order. */
   optOuts: z.array(z.string()),
+  /** How many of its messages the journal does not have yet. Absent before release 0.4. */
+  spooledCount: z.int().optional(),
 });
 
 export const peerRequest = z.discriminatedUnion('verb', [
@@ -34,6 +36,11 @@ export const peerRequest = z.discriminatedUnion('verb', [
       options: true,
     }),
     sentPartIds: z.array(z.string()),
+  }),
+  /** The answer is the id of an earlier message with the same idempotency key and content, or null. */
+  z.object({
+    verb: z.literal('find-original'),
+    message: acceptedMessage.pick({ id: true, accountId: true, key: true, to: true, text: true }),
   }),
   /** Sent by the agent of the gateway's own node when no manager is running. */
   z.object({ verb: z.literal('alarm'), id, from: line(20), to: line(20), text: acceptedMessage.shape.text }),

@@ -111,7 +111,7 @@ export function createDispatch(): DispatchFixture {
     complain: () => undefined,
   });
   void spool.open();
-  const admission = new Admission({ journal, spool, links, now, claims, writeBack });
+  const admission = new Admission({ journal, spool, links, now, findOriginal: () => null, claims, writeBack });
   return { journal, first, second, admission, claims, writeBack, errors };
 }
 
