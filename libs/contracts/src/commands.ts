@@ -3,7 +3,7 @@ import { PACKAGE_SETS } from './package-sets.js';
 import { siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
-import { databaseDump, databaseImport, siteDumpTransfer } from './databases.js';
+import { databaseDump, databaseImport, importGuard, siteDumpTransfer } from './databases.js';
 import { networkOrder } from './network-settings.js';
 import { nfsExportRequest } from './nfs-export.js';
 import { machineState } from './machine-state.js';
@@ -107,6 +107,11 @@ export const commandPayloads = {
   'database.import': databaseImport,
   /** Write or load a dump in the directory of a site that this node serves. Never repeated after an interruption. */
   'database.site-dump': siteDumpTransfer,
+  /**
+   * Keep the contents of a database while an app server loads a dump into it, and put them back if that fails. Never
+   * repeated after an interruption. Known to agents since 0.4.
+   */
+  'database.guard-import': importGuard,
   /** Read the databases, their users and the cron jobs from a cPanel backup in the import directory. Repeatable. */
   'cpanel.examine': cpanelQuestion,
   /** Load the dumps of a cPanel backup into the databases of the same names. Never repeated after an interruption. */

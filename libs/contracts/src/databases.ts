@@ -62,6 +62,10 @@ export const hostedDatabase = z.object({
   quotaBytes: z.number().min(0),
 });
 
+/** The account that runs imports into a database, and is the definer of the views and routines that have no other. */
+export const importUserOf = (database: Pick<HostedDatabase, 'id'>): string =>
+  `${OWN_SQL_PREFIX}_${database.id.toLowerCase()}`;
+
 export const hostedDatabaseUser = z.object({
   id,
   siteId: id,
@@ -136,7 +140,12 @@ export const siteDumpTransfer = databaseDump.extend({
   file: dumpFileName.nullable(),
   /** After this time the node refuses to begin, so that a node that was down replaces no newer data. */
   until: instant,
+  /** Set if the database's node has been sent `database.guard-import` with this id. Known to agents since 0.4. */
+  guard: z.strictObject({ id, importUser: line(80) }).optional(),
 });
+/** The version of the messages since which a customer's import is guarded. */
+export const GUARDED_IMPORTS_SINCE = 4;
+export const importGuard = databaseImport.extend({ guardId: id, user: sqlName, password: z.string().max(2000) });
 
 export type HostedDatabase = z.infer<typeof hostedDatabase>;
 export type HostedDatabaseUser = z.infer<typeof hostedDatabaseUser>;

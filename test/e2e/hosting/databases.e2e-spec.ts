@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import {
+  importUserOf,
   KNOWN_SECTIONS,
   machineState,
   type CommandType,
@@ -68,6 +69,8 @@ let installation: 'failed' | 'succeeded' = 'failed';
 let one: PlayedNode;
 let two: PlayedNode;
 
+let reportedVersion = '0.3.0';
+
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
 const serverOn = ({ document }: PlayedNode): DatabaseServer | undefined => document?.sections?.databaseServers?.[0];
 const listDatabases = async (site: string): Promise<Database[]> =>
@@ -110,7 +113,10 @@ async function playNode(number: number): Promise<PlayedNode> {
       const databaseServers = [{ ...server, ...change }];
       const mounted = { state: 'mounted', detail: '', since: new Date().toISOString() } as const;
       const mounts = (node.document?.sections?.mounts ?? []).map(({ id }) => ({ id, ...mounted }));
-      return machine.report(redis, machine.machineReport({ ...facts, hasEtcd: true, databaseServers, mounts }));
+      return machine.report(
+        redis,
+        machine.machineReport({ ...facts, agentVersion: reportedVersion, hasEtcd: true, databaseServers, mounts }),
+      );
     },
   };
   const results: Partial<Record<CommandType, object>> = {
@@ -295,6 +301,25 @@ describe('a database', () => {
     expect(foreign.status).toBe(403);
     for (const table of ['command', 'operation', 'audit_entry'])
       expect(JSON.stringify(await manager.query(`TABLE ${table}`)), table).not.toContain(PASSWORD);
+  });
+
+  it("has the database's node guard a customer's import, unless an agent is too old for that", async () => {
+    const readGuards = () =>
+      manager.query(`SELECT payload ->> 'guardId' AS id FROM command WHERE type = 'database.guard-import'`);
+    expect([await readGuards(), siteDumpOrders.filter((order) => 'guard' in (order as object))]).toEqual([[], []]);
+    reportedVersion = '0.4.0';
+    const reporting = setInterval(() => void one.report(), 1000);
+    onTestFinished(() => {
+      clearInterval(reporting);
+      reportedVersion = '0.3.0';
+    });
+    const path = `/databases/${(await listDatabases('shop'))[0]?.id}/site-dumps/import`;
+    const order = { user: 'anna', password: PASSWORD, file: 'old.sql' };
+    await whileReporting({}, () => admin.post(path, order, { prefer: 'wait=30' }).then(readGuards)).toHaveLength(1);
+    const [guard] = await readGuards();
+    const importUser = importUserOf(serverOn(one)!.databases.find(({ name }) => name === 'shop_wp')!);
+    expect(siteDumpOrders.at(-1)).toMatchObject({ guard: { ...guard, importUser } });
+    expect(JSON.stringify(await manager.query('TABLE command'))).not.toContain(PASSWORD);
   });
 
   it.each([

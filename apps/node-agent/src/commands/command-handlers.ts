@@ -44,6 +44,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'database.dump': true,
   'database.import': false,
   'database.site-dump': false,
+  'database.guard-import': false,
   'cpanel.examine': true,
   'cpanel.import': false,
   'mail.list-queue': true,

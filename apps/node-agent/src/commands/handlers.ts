@@ -124,6 +124,7 @@ export function commandHandlers(parts: HandlerParts): CommandHandlers {
     'database.dump': (order) => parts.databaseTransfers.dump(order),
     'database.import': (order) => parts.databaseTransfers.import(order),
     'database.site-dump': (order) => parts.siteDumps.transfer(order),
+    'database.guard-import': (order) => parts.databaseTransfers.guard(order),
     'cpanel.examine': (question) => parts.cpanel.examine(question),
     'cpanel.import': (order, context) =>
       parts.cpanel.importDatabases(order, (percent, line) => context.progress(percent, line)),

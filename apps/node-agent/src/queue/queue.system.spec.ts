@@ -54,6 +54,7 @@ class Rig {
     'site.import': () => Promise.resolve(null),
     'database.dump': () => Promise.resolve(null),
     'database.import': () => Promise.resolve(null),
+    'database.guard-import': () => Promise.resolve(null),
     'database.site-dump': () => Promise.resolve(null),
     'wordpress.install': () => Promise.resolve(null),
     'packages.install': () => Promise.resolve(null),

@@ -84,7 +84,8 @@ export async function assertDatabaseIsIdle(tx: EntityManager, { id, name, spec }
   const open = await rowsOf(
     tx,
     `SELECT FROM command WHERE state IN ('pending', 'sent')
-       AND type IN ('database.dump', 'database.import', 'database.site-dump', 'backup.create', 'backup.restore')
+       AND type IN ('database.dump', 'database.import', 'database.site-dump', 'database.guard-import',
+         'backup.create', 'backup.restore')
        AND (payload ->> 'serviceId' = $1 AND payload ->> 'database' = $2 OR (payload -> 'databaseIds')::jsonb ? $3)`,
     [spec.service, name, id],
   );

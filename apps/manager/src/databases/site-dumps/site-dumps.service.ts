@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { ulid } from 'ulid';
+import { GUARDED_IMPORTS_SINCE, importUserOf, messagesVersionOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ChangeResult } from '../../changes/changes.service.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
@@ -15,6 +17,8 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { assertDatabaseIsIdle } from '../objects/database-transfers.js';
 import { type Database, Databases } from '../objects/databases.service.js';
+import { readClaims } from '../record/claims.js';
+import { ServiceConditions } from '../status/service-conditions.js';
 import type { CreateSiteDump } from './site-dump.dto.js';
 
 const BEGINS_WITHIN_MS = 15 * 60_000;
@@ -26,6 +30,7 @@ export class SiteDumps {
     private readonly databases: Databases,
     private readonly sites: SitesService,
     private readonly reports: Reports,
+    private readonly conditions: ServiceConditions,
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
     private readonly services: KindServices,
@@ -37,6 +42,7 @@ export class SiteDumps {
     const { name, siteId, spec } = database;
     const { user } = login;
     const nodes = await this.reports.readAll();
+    const writer = (await this.conditions.read()).get(spec.service)?.writer?.node;
     const action = file === null ? 'database.dump' : 'database.import';
     const title = file === null ? `Dump the database ${name}` : `Import ${file} into the database ${name}`;
     const password = await this.services.encryptSecret(login.password);
@@ -55,6 +61,7 @@ export class SiteDumps {
         await assertDatabaseIsIdle(tx, database);
         const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });
         const node = await chooseAppServer(tx, nodes, store.id);
+        const guard = file === null ? null : await planGuard(tx, database, writer, node);
         const subject = { type: 'database', id, name: `${site.name}/${name}` };
         const operation = await this.operations.create(tx, {
           kind: action,
@@ -64,19 +71,62 @@ export class SiteDumps {
           actor: recordedActor(actor),
         });
         const place = { site: site.name, store: store.name, serviceId: spec.service, database: name };
+        // The guard is first, so that its reason is reported if it stops the import.
+        if (guard !== null && file !== null) {
+          await this.outbox.add(tx, {
+            machineId: guard.node.id,
+            machineName: guard.node.name,
+            operationId: operation.id,
+            step: { name: `guard:${name}`, title: `Keep the present contents of ${name} on ${guard.node.name}` },
+            type: 'database.guard-import',
+            payload: { serviceId: spec.service, database: name, user, password, file, guardId: guard.id },
+          });
+        }
         await this.outbox.add(tx, {
           machineId: node.id,
           machineName: node.name,
           operationId: operation.id,
           step: { name: `transfer:${name}`, title: `${title} on ${node.name}` },
           type: 'database.site-dump',
-          payload: { ...place, user, password, file, until },
+          payload: {
+            ...place,
+            user,
+            password,
+            file,
+            until,
+            ...(guard && { guard: { id: guard.id, importUser: guard.importUser } }),
+          },
         });
         return { subject, before: null, after: { node: node.name, user, file }, object: operation };
       },
     });
     return { ...result, object: database, operation: result.object };
   }
+}
+
+/** The database's node undoes a failed import. Returns null if one of the two agents is too old for that. */
+async function planGuard(
+  tx: EntityManager,
+  { id, name, siteId }: Database,
+  writer: ReportingNode | undefined,
+  appServer: ReportingNode,
+): Promise<{ readonly id: string; readonly importUser: string; readonly node: ReportingNode } | null> {
+  if (writer === undefined) throw new DomainError('node-unreachable', `No node serves the database ${name}.`);
+  if ([writer, appServer].some(({ report }) => messagesVersionOf(report?.agentVersion) < GUARDED_IMPORTS_SINCE))
+    return null;
+  const claim = (await readClaims(tx, 'database', [siteId])).find(({ objectId }) => objectId === id);
+  if (claim === undefined) throw new DomainError('conflict', `The data of the database ${name} was purged.`);
+  // A node runs only a few commands at once, and must keep some capacity for its configuration.
+  const open = await rowsOf(
+    tx,
+    `SELECT FROM command WHERE machine_id = $1 AND state IN ('pending', 'sent') AND type = 'database.guard-import'`,
+    [writer.id],
+  );
+  if (open.length > 0)
+    throw new DomainError('node-busy', 'The database service is busy with another import.', {
+      hint: 'Try again later.',
+    });
+  return { id: ulid(), importUser: importUserOf(claim), node: writer };
 }
 
 /** A read-only user does not see the triggers, so its dump would be incomplete. */

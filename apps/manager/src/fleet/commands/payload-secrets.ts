@@ -28,6 +28,7 @@ const isSecretive = (type: CommandType, _payload: unknown): _payload is Secretiv
 const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
   'wordpress.install': ['databasePassword', 'adminPassword'],
   'database.site-dump': ['password'],
+  'database.guard-import': ['password'],
 };
 
 const listPasswords = (type: CommandType, payload: unknown): [field: string, encrypted: string][] =>

@@ -2,7 +2,7 @@ import {
   type DatabaseServer,
   type HostedDatabase,
   type HostedDatabaseUser,
-  OWN_SQL_PREFIX,
+  importUserOf,
   PASSWORD_HASH,
 } from '#libs/contracts';
 import { isIncomplete } from '../server/checkpoint-records.js';
@@ -40,9 +40,6 @@ const GROWING = ['INSERT', 'UPDATE', 'CREATE', 'INDEX', 'REFERENCES', 'CREATE VI
 const REFERRING = ['SELECT', 'SHOW VIEW', 'EXECUTE', 'REFERENCES'];
 const CONNECTIONS_PER_USER = 100;
 const NO_PASSWORD = `*${'0'.repeat(40)}`;
-
-/** The account that runs imports into a database, and is the definer of the views and routines that have no other. */
-export const importUserOf = ({ id }: HostedDatabase): string => `${OWN_SQL_PREFIX}_${id.toLowerCase()}`;
 
 const accountOf = (user: string): string => `${quoteName(user)}@'%'`;
 /** In a grant, an underscore matches any character unless it is escaped. */

@@ -1,10 +1,13 @@
 import { execFile } from 'node:child_process';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { chown, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
+import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { DatabaseNode, newDatabase, newServer, newUser } from '../testing/database-node.js';
+import { importUserOf } from '#libs/contracts';
+import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';
+import { SiteDumps } from './site-dumps.js';
 
 const run = promisify(execFile);
 const PATIENT = { timeout: 120_000, interval: 200 };
@@ -34,10 +37,16 @@ const SCHEMA = [
   `INSERT INTO invoices (item) VALUES ('tea')`,
 ];
 
+const HARM = `SET foreign_key_checks = 0; DROP VIEW audited; DROP FUNCTION count_audit; DROP EVENT tidy;
+    DROP TABLE parts; UPDATE invoices SET item = 'spoilt'; CREATE TABLE extra (id int); ALTER DATABASE COLLATE latin1_bin;\n`;
+const addMegabytes = (count: number): string =>
+  `CREATE TABLE big (text longtext);\n${`INSERT INTO big VALUES (repeat('x', 1000000)); DO sleep(0.1);\n`.repeat(count)}`;
+
 let node: DatabaseNode;
 /** The paths of the first dumps, by the name of the database. */
 const dumps = new Map<string, string>();
 const inShop = (...statements: string[]) => node.asUser('anna', 'USE shop', ...statements);
+const findSleeper = () => node.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
 const orderFor = (database: string) => ({ serviceId: server.id, database });
 
 async function writeImport(file: string, text: string): Promise<string> {
@@ -150,11 +159,6 @@ describe('a backup of unusual contents', { timeout: 300_000 }, () => {
 });
 
 describe('a failed import', { timeout: 300_000 }, () => {
-  const HARM = `SET foreign_key_checks = 0; DROP VIEW audited; DROP FUNCTION count_audit; DROP EVENT tidy;
-    DROP TABLE parts; UPDATE invoices SET item = 'spoilt'; CREATE TABLE extra (id int); ALTER DATABASE COLLATE latin1_bin;\n`;
-  const addMegabytes = (count: number): string =>
-    `CREATE TABLE big (text longtext);\n${`INSERT INTO big VALUES (repeat('x', 1000000)); DO sleep(0.1);\n`.repeat(count)}`;
-
   it('changes nothing after bad SQL', () => expectNoChange(() => importText(`${HARM}SELECT nothing;`), /at line 3/));
 
   it('is undone although a view is broken', async () => {
@@ -186,7 +190,6 @@ describe('a failed import', { timeout: 300_000 }, () => {
   it('is undone by the next agent if its own agent has died', async () => {
     const before = await readSite();
     const importing = importText(`${HARM}DO sleep(1000);`).catch(() => undefined);
-    const findSleeper = () => node.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
     await expect.poll(findSleeper, PATIENT).toHaveLength(1);
     // A write that the site made now would be lost.
     await expect(inShop('SELECT 1')).rejects.toThrow('locked');
@@ -200,7 +203,6 @@ describe('a failed import', { timeout: 300_000 }, () => {
   it('is undone after a crash of the server', async () => {
     const before = await readSite();
     const importing = importText(`${HARM}DO sleep(1000);`).catch((error: unknown) => error);
-    const findSleeper = () => node.asRoot(`SELECT 1 FROM information_schema.processlist WHERE info LIKE 'DO sleep%'`);
     await expect.poll(findSleeper, PATIENT).toHaveLength(1);
     await node.service.server.kill();
     expect(await importing).toBeInstanceOf(Error);
@@ -217,6 +219,68 @@ describe('a failed import', { timeout: 300_000 }, () => {
     onTestFinished(() => resize('1g'));
     await resize(`${Number(/\d+/.exec(stdout)?.[0]) + 150}m`);
     await expectNoChange(() => importText(HARM + addMegabytes(200)), /free space/);
+  });
+});
+
+describe("a customer's import", { timeout: 300_000 }, () => {
+  const uid = 58_411;
+  const inSite = (path: string): string => join(node.directory, 'www/shop', path);
+  /** Runs both commands of the operation, and fails with the first error, as the manager does. */
+  async function importAsCustomer(text: string, password = PASSWORD): Promise<void> {
+    await writeFile(inSite('dumps/mine.sql'), text);
+    const places = { www: inSite('..'), runDirectory: join(node.directory, 'run'), clock: node.clock };
+    const appServer = new SiteDumps({ ...places, sites: () => [{ user: 'shop', uid, state: 'active' }] });
+    const order = { ...orderFor(shop.name), user: anna.name, password, file: 'mine.sql' };
+    const guard = { id: ulid(), importUser: importUserOf(shop) };
+    const outcomes = await Promise.allSettled([
+      node.agent.transfers.guard({ ...order, guardId: guard.id }),
+      appServer.transfer({ ...order, site: 'shop', store: 'main', until: '2999-01-01T00:00:00Z', guard }),
+    ]);
+    for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+  }
+  const apply = (quotaBytes: number) =>
+    node.apply({ ...server, databases: [{ ...shop, quotaBytes }, archive, foreign] }, [
+      { serviceId: server.id, host: node.address, port: server.port },
+    ]);
+
+  beforeAll(async () => {
+    await mkdir(inSite('dumps'), { recursive: true });
+    for (const path of ['.', 'dumps']) await chown(inSite(path), uid, uid);
+    await apply(0);
+  });
+
+  it('brings a dump back, with the importing user as the definer', async () => {
+    const before = await readSite();
+    await inShop('DELETE FROM invoices');
+    await importAsCustomer((await readDump(shop.name)).replaceAll('`anna`@', '`somebody`@'));
+    expect(await readSite()).toEqual(before);
+    await expectWorking();
+  });
+
+  it('changes nothing after bad SQL', () =>
+    expectNoChange(() => importAsCustomer(`${HARM}SELECT nothing;`), /at line 3/));
+
+  it('changes nothing if it is refused before it begins', async () => {
+    await expectNoChange(() => importAsCustomer(''), /is empty/);
+    await expectNoChange(() => importAsCustomer(HARM, 'wrong'), /cannot open the database/);
+  });
+
+  it('changes nothing if the app server dies', async () => {
+    const dying = async (): Promise<void> => {
+      const importing = importAsCustomer(`${HARM}DO sleep(1000);`).catch((error: unknown) => error);
+      await expect.poll(findSleeper, PATIENT).toHaveLength(1);
+      await node.asRoot(`KILL CONNECTION USER ${importUserOf(shop)}`);
+      throw await importing;
+    };
+    await expectNoChange(dying, /stopped/);
+  });
+
+  it('changes nothing if the result exceeds the quota', async () => {
+    onTestFinished(async () => {
+      await apply(0);
+    });
+    await apply(2 ** 20);
+    await expectNoChange(() => importAsCustomer(HARM + addMegabytes(3)), /quota/);
   });
 });
 
@@ -285,6 +349,6 @@ describe('an import', { timeout: 300_000 }, () => {
       'CREATE DEFINER=bert@`%` VIEW of_bert AS SELECT 1;\nCREATE DEFINER=root@localhost VIEW of_root AS SELECT 1;',
     );
     const views = await inShop(`SELECT DISTINCT definer FROM information_schema.views WHERE table_name LIKE 'of%'`);
-    expect(views).toEqual([{ definer: `directorate_${shop.id.toLowerCase()}@%` }]);
+    expect(views).toEqual([{ definer: `${importUserOf(shop)}@%` }]);
   });
 });

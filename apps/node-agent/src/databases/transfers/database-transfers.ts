@@ -11,6 +11,7 @@ import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
 import type { HostedService } from '../hosted-service.js';
 import type { SqlAccess } from '../server/sql.js';
 import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty, nameDump } from './dump-database.js';
+import { guardImport } from './guard-import.js';
 import { explainUnsaved } from './load-dump.js';
 import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
 
@@ -63,6 +64,11 @@ export class DatabaseTransfers {
     { discardsDamaged = false }: { readonly discardsDamaged?: boolean | undefined } = {},
   ): Promise<Map<string, ImportResult>> {
     return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged });
+  }
+
+  async guard(order: CommandPayload<'database.guard-import'>): Promise<null> {
+    await guardImport(order, await this.find(order), this.clock);
+    return null;
   }
 
   /** A command can arrive together with the document that adds its database, and overtake it. */

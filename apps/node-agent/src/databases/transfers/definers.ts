@@ -1,5 +1,4 @@
-import type { HostedDatabase } from '#libs/contracts';
-import { importUserOf } from '../accounts/plan-accounts.js';
+import { type HostedDatabase, importUserOf } from '#libs/contracts';
 import {
   dropPrograms,
   readPrograms,

@@ -42,6 +42,7 @@ export function explainUndoneImport(file: string, cause: unknown): DomainError {
   return new DomainError('command-failed', message, { cause });
 }
 
+/** For a customer's import that was not guarded, because the manager or the database's node is older than 0.4. */
 export function explainStoppedImport(
   file: string,
   previousDump: string | null,

@@ -11,7 +11,15 @@ import type { ImportResult } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
-import { type DumpLoad, explainStoppedImport, explainUnsaved, loadDump, readCollations } from './load-dump.js';
+import { loadGuarded } from './guarded-load.js';
+import {
+  type DumpLoad,
+  explainStoppedImport,
+  explainUndoneImport,
+  explainUnsaved,
+  loadDump,
+  readCollations,
+} from './load-dump.js';
 
 export interface SiteDumpsOptions {
   readonly sites: () => readonly Pick<ServedSite, 'user' | 'uid' | 'state'>[];
@@ -32,6 +40,14 @@ interface WrittenDump {
   readonly notes: readonly string[];
 }
 
+interface PreparedImport {
+  readonly decode: ReturnType<typeof chooseDecoder>;
+  readonly previous: WrittenDump | null;
+  readonly rewriter: DumpRewriter;
+}
+
+type Guard = NonNullable<CommandPayload<'database.site-dump'>['guard']>;
+
 /** The agent holds one line in memory. mariadb-dump writes lines of about 1 MiB, unless a single row is larger. */
 const LINE_MAX_MEGABYTES = 32;
 const CLEANUP_MS = 30_000;
@@ -40,7 +56,7 @@ const WITHOUT_ROUTINES = 'The new dump has no stored routines, because some of t
 
 /**
  * Writes and loads dumps in a site's directory. Files are accessed as the site's Linux user, and the database as one
- * of the site's database users, so a customer reaches nothing that the site's own PHP could not.
+ * of the site's database users or as its import user, so a customer reaches nothing outside the site.
  */
 export class SiteDumps {
   constructor(private readonly options: SiteDumpsOptions) {}
@@ -59,7 +75,7 @@ export class SiteDumps {
     });
     return withTimeLimit<WrittenDump | ImportResult>(clock, HOUR_MS, 'The transfer', (signal) => {
       const transfer = { access, name, signal, uid: site.uid, directory: `${www}/${site.user}/dumps` };
-      return file === null ? this.dump(transfer) : this.import(transfer, file);
+      return file === null ? this.dump(transfer) : this.import(transfer, file, order.guard);
     });
   }
 
@@ -88,25 +104,39 @@ export class SiteDumps {
     return { file, notes: skipsRoutines ? [WITHOUT_ROUTINES] : [] };
   }
 
-  private async import(transfer: Transfer, file: string): Promise<ImportResult> {
+  private async import(transfer: Transfer, file: string, guard: Guard | undefined): Promise<ImportResult> {
     const { access, name, uid, directory, signal } = transfer;
-    const decode = chooseDecoder(file, await readHead(transfer, file));
-    await assertMayCreate(transfer);
-    const isEmpty = await isDatabaseEmpty(access, name);
-    const previous = isEmpty ? null : await this.dump(transfer).catch(explainUnsaved);
-    const previousDump = previous?.file ?? null;
-    const rewriter = new DumpRewriter(await readCollations(access));
-    const output = (contents: Readable): Promise<void> => {
-      const sql = rewriteDump(decode(contents), rewriter, LINE_MAX_MEGABYTES);
-      return loadDump({ access, name, runsAs: { uid, gid: uid }, sql, signal });
+    const prepare = async (): Promise<PreparedImport> => {
+      const decode = chooseDecoder(file, await readHead(transfer, file));
+      await assertMayCreate(transfer);
+      const previous = (await isDatabaseEmpty(access, name)) ? null : await this.dump(transfer).catch(explainUnsaved);
+      return { decode, previous, rewriter: new DumpRewriter(await readCollations(access)) };
     };
-    await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
-      throw explainStoppedImport(file, previousDump, error, previous?.notes);
-    });
-    return {
-      previousDump,
-      notes: [...(previous?.notes ?? []), ...rewriter.notes, ...(rewriter.definers.size > 0 ? [WITHOUT_DEFINERS] : [])],
+    const load = async ({ decode, previous, rewriter }: PreparedImport, login: Transfer['access']): Promise<void> => {
+      const output = (contents: Readable): Promise<void> => {
+        const sql = rewriteDump(decode(contents), rewriter, LINE_MAX_MEGABYTES);
+        return loadDump({ access: login, name, runsAs: { uid, gid: uid }, sql, signal });
+      };
+      await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
+        throw guard === undefined
+          ? explainStoppedImport(file, previous?.file ?? null, error, previous?.notes)
+          : explainUndoneImport(file, error);
+      });
     };
+    const loadUnguarded = async (): Promise<PreparedImport> => {
+      const prepared = await prepare();
+      await load(prepared, access);
+      return prepared;
+    };
+    const { previous, rewriter } = await (guard === undefined
+      ? loadUnguarded()
+      : loadGuarded({ access, guard, clock: this.options.clock, signal, prepare, load }));
+    const notes = [
+      ...(previous?.notes ?? []),
+      ...rewriter.notes,
+      ...(rewriter.definers.size > 0 ? [WITHOUT_DEFINERS] : []),
+    ];
+    return { previousDump: previous?.file ?? null, notes };
   }
 }
 
