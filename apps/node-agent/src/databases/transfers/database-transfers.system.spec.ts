@@ -146,6 +146,9 @@ describe('a backup of unusual contents', { timeout: 300_000 }, () => {
     await other(
       'CREATE TABLE `a.b?` (id int, CHECK (id > 0))',
       'SET check_constraint_checks = 0',
+      'CREATE TRIGGER ended BEFORE INSERT ON `a.b?` FOR EACH ROW SET @seen = 1;',
+      'CREATE TRIGGER remarked BEFORE UPDATE ON `a.b?` FOR EACH ROW BEGIN /* it is ;; */ SET @seen = 1; END',
+      'CREATE TRIGGER last_words BEFORE DELETE ON `a.b?` FOR EACH ROW SET @seen = 1; -- the end',
       'INSERT INTO `a.b?` VALUES (-1)',
       `CREATE VIEW wide AS SELECT ${wide} FROM \`a.b?\``,
       `CREATE PROCEDURE script() BEGIN SELECT ';;';\nCREATE DATABASE IF NOT EXISTS other;\nEND`,
@@ -154,6 +157,7 @@ describe('a backup of unusual contents', { timeout: 300_000 }, () => {
     const { file } = await node.agent.transfers.dump(orderFor(foreign.name));
     await restore(new Map([[foreign.name, file]]));
     expect(await other('SELECT c1099 FROM wide')).toEqual([{ c1099: '-1' }]);
+    expect(await other('SHOW TRIGGERS')).toHaveLength(3);
     expect(JSON.stringify(await other('SHOW CREATE PROCEDURE script'))).toContain('CREATE DATABASE');
   });
 });

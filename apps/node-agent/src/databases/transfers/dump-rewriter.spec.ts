@@ -29,6 +29,7 @@ describe(rewriteDump.name, () => {
     ['/*!40000 DROP DATABASE IF EXISTS `old`*/;', ''],
     ["# it's\n/* a 'comment\n*/ DEFINER=a@b", "# it's\n/* a 'comment\n*/ "],
     ['LOCK TABLES `a b` WRITE;\nUNLOCK TABLES;', '\nUNLOCK TABLES;'],
+    ["DELIMITER ;;\n/*!1 a /* b\nc */ d /* e */ '/* f */' */;;", "DELIMITER ;;\n/*!1 a  \n d   '/* f */' */;;"],
   ])('turns %j into %j', async (dump, expected) => {
     expect(await rewrite(dump)).toBe(expected);
   });

@@ -49,7 +49,7 @@ function unquote(name: string): string {
 
 /**
  * Adapts an SQL dump from another server, line by line, so that an account without global privileges can load it into
- * one database. Strings and comments are never changed, and every line keeps its number.
+ * one database. Strings are never changed, and every line keeps its number.
  */
 export class DumpRewriter {
   /** What was changed, for the user. */
@@ -114,21 +114,28 @@ export class DumpRewriter {
       const pattern = ENDINGS[this.open ?? ''] ?? TOKEN;
       pattern.lastIndex = position;
       const match = pattern.exec(line);
-      if (match === null || match[0] === '#' || match[0] === '--') return result + line.slice(copiedTo);
+      if (match === null || match[0] === '#' || match[0] === '--')
+        return this.isDroppingComment() ? result : result + line.slice(copiedTo);
       position = match.index + match[0].length;
       if (this.open !== null) {
         // A match without the group is a backslash and the character after it.
+        if (this.isDroppingComment()) copiedTo = position;
         if (match[1] !== undefined) this.open = null;
         else if (!this.hasBackslashEscapes) position -= 1;
         continue;
       }
       const replacement = this.replaceToken(match);
       if (replacement === null) this.open = match[0];
-      else {
-        result += line.slice(copiedTo, match.index) + replacement;
+      if (replacement !== null || this.isDroppingComment()) {
+        result += line.slice(copiedTo, match.index) + (replacement ?? ' ');
         copiedTo = position;
       }
     }
+  }
+
+  /** A dump wraps each trigger and event in a comment. The client loses the code after a second comment inside it. */
+  private isDroppingComment(): boolean {
+    return this.open === '/*' && this.delimiter !== ';';
   }
 
   /** Returns null for a token that begins a string, a name or a comment. */
