@@ -27,20 +27,20 @@ export async function statAsSite(
   return printed === '' ? null : { isDirectory: printed.endsWith(' directory\n'), mode: Number.parseInt(printed, 8) };
 }
 
+/** One process makes both renames, because the site has no pages if the agent is killed between them. */
+const REPLACE_SCRIPT = String.raw`my ($pages, $fresh, $former) = @ARGV;
+rename($pages, $former) or ($!{ENOENT} and mkdir($former, 0755)) or die "cannot move $pages: $!\n";
+rename $fresh, $pages and exit;
+my $reason = "$!";
+rename $former, $pages;
+die "cannot move $fresh: $reason\n";`;
+
 /**
  * Replaces the site's `html` directory with `fresh`. The old directory is kept as `former`. If the site had no `html`
  * directory, `former` is created empty.
  */
-export async function replacePages(run: RunAsSite, home: string, fresh: string, former: string): Promise<void> {
-  await run('/usr/bin/mv', ['-T', `${home}/html`, former]).catch(async (error: unknown) => {
-    if (!/cannot stat .*No such file or directory/.test(messageOf(error))) throw error;
-    await run('/usr/bin/mkdir', ['-m', '0755', former]);
-  });
-  await run('/usr/bin/mv', ['-T', fresh, `${home}/html`]).catch(async (error: unknown) => {
-    await run('/usr/bin/mv', ['-T', former, `${home}/html`]);
-    throw error;
-  });
-}
+export const replacePages = (run: RunAsSite, home: string, fresh: string, former: string): Promise<void> =>
+  run('/usr/bin/env', ['-C', '/', '/usr/bin/perl', '-e', REPLACE_SCRIPT, `${home}/html`, fresh, former]);
 
 /** Call this after older messages were copied into the mailboxes below a directory. */
 export const removeDuplicateMessages = (run: RunAsSite, directory: string): Promise<void> =>

@@ -89,6 +89,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
       if (this.running === null) await this.load();
       const due = this.running === null ? this.due() : undefined;
       if (due !== undefined) void this.makeScheduled(due);
+      await this.removeLeftovers?.();
     };
     this.loop = new WakeableLoop({ name: `backing up ${kind}s`, intervalMs: POLL_MS, clock, log, work });
   }
@@ -193,6 +194,9 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
     }
     return restic.snapshots(name);
   }
+
+  /** Is called every minute, to clean up after an agent that was killed. */
+  protected removeLeftovers?(): Promise<void>;
 
   protected abstract save(subject: Subject, label: BackupLabel, consent: BackupConsent): Promise<SavedBackup>;
 

@@ -31,6 +31,8 @@ export interface SiteRestore {
    * directory, and `mail` adds lost messages. `home` does both, and restores the other entries that the site has lost.
    */
   readonly replaces: 'nothing' | RestoredFiles | 'home';
+  /** Is called with the directory for the restored files before it is created. */
+  readonly announce?: (path: string) => Promise<void>;
 }
 
 export interface RestoredSite {
@@ -55,6 +57,7 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   // Ignore the quota, because the site holds both its current and its restored files for a while.
   const run = asSiteUser(uid, { ignoresQuota: true });
   const { bavail, bsize } = await statfs(root);
+  await wanted.announce?.(folder);
   // An archive of the mail alone has no entry for the directory `mail`, which tar would open to all users.
   await run('/usr/bin/mkdir', ['-m', '0700', folder, ...(replaces === 'mail' ? [`${folder}/mail`] : [])]);
   try {
@@ -70,9 +73,7 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     if (replaces === 'nothing') return { at, folder, replaced: null, hasMail: false };
     if (replaces !== 'mail') await movePagesIntoPlace(run, { home, folder, replaced, date });
   } catch (error) {
-    // Make everything writable first, because rm(1) cannot empty a read-only directory.
-    await run('/usr/bin/chmod', ['-R', 'u+rwX', folder]).catch(() => undefined);
-    await run('/usr/bin/rm', ['-rf', folder]);
+    await removeCopy(uid, folder);
     if (!/not found in snapshot/.test(messageOf(error))) throw error;
     if (replaces === 'mail') throw new DomainError('not-found', `The backup of ${date} has no mail.`, { cause: error });
     throw new DomainError('not-found', `The backup of ${date} has no site ${site}.`, {
@@ -88,6 +89,13 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   const hasMail = replaces !== 'pages' && (await mergeRestoredMail(run, folder, home));
   const formerPages = replaces === 'mail' ? null : await keepUnlessEmpty(run, replaced);
   return { at, folder: await keepUnlessEmpty(run, folder), replaced: formerPages, hasMail };
+}
+
+export async function removeCopy(uid: number, path: string): Promise<void> {
+  const run = asSiteUser(uid, { ignoresQuota: true });
+  // Make everything writable first, because rm(1) cannot empty a read-only directory.
+  await run('/usr/bin/chmod', ['-R', 'u+rwX', path]).catch(() => undefined);
+  await run('/usr/bin/rm', ['-rf', path]);
 }
 
 /**

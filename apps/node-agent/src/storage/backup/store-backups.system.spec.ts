@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import {
   chmod,
   chown,
@@ -15,6 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { StoreDirectory } from '#libs/contracts';
 import { pipeProgram } from '#libs/host';
 import { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
@@ -159,7 +161,10 @@ describe.runIf(process.getuid?.() === 0)(restoreSite.name, () => {
 
 describe(StoreBackups.name, () => {
   const clock = new FakeClock();
-  const make = async (restic: Partial<StoreBackupsOptions['restic']>): Promise<StoreBackups> => {
+  const make = async (
+    restic: Partial<StoreBackupsOptions['restic']>,
+    store: ReturnType<StoreBackupsOptions['stores']>[number] = STORE,
+  ): Promise<StoreBackups> => {
     const backups = new StoreBackups({
       restic: {
         place: '/mnt/disk',
@@ -177,7 +182,7 @@ describe(StoreBackups.name, () => {
       folder: new StateDirectory(base),
       clock,
       log: quiet,
-      stores: () => [STORE],
+      stores: () => [store],
       rootOf: () => root,
       onChange: () => undefined,
     });
@@ -206,6 +211,27 @@ describe(StoreBackups.name, () => {
     await vi.waitFor(() => expect(agent.statusOf(STORE.id).state).toBe('done'), { timeout: 30_000 });
     await agent.stop();
   });
+
+  it.runIf(process.getuid?.() === 0)(
+    "deletes the half-restored copy of a killed agent, which fills the site's quota",
+    async () => {
+      const store = { ...STORE, folders: [{ name: 'shop', uid: UID, state: 'present' } as StoreDirectory] };
+      const snapshots = () =>
+        Promise.resolve([{ id: '1', at: new Date(), path: root, without: [], backupName: '2026-12-20' }]);
+      const killed = await make({ snapshots, dump: () => new Promise(() => undefined) }, store);
+      void killed.restoreFiles('main', 'shop', '2026-12-20', 'pages');
+      const copy = await vi.waitUntil(async () => (await readdir(home)).find((name) => name !== 'html'), {
+        timeout: 30_000,
+      });
+      const next = await make({}, store);
+      next.start();
+      onTestFinished(() => next.stop());
+      await vi.waitUntil(() => !existsSync(join(home, copy)) && next.statusOf(STORE.id).state === 'done', {
+        timeout: 20_000,
+      });
+      expect(await readdir(home)).toEqual(['html']);
+    },
+  );
 
   it('reports a backup as successful even if older backups could not be pruned', async () => {
     const backups = await make({ forget: () => Promise.reject(new Error('locked')) });

@@ -6,6 +6,7 @@ import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
 import { restoreSite } from './restore-site.js';
 import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
 import { type BackupLabel, coversDirectory, selectExpired, type Snapshot } from './snapshots.js';
+import { UnfinishedRestores } from './unfinished-restores.js';
 
 type Store = Pick<KeptStore, 'id' | 'name' | 'folders'>;
 
@@ -18,8 +19,11 @@ export interface StoreBackupsOptions extends BackupOptions {
 
 /** Backs up the stores that this node hosts, and restores the files of their sites. */
 export class StoreBackups extends NightlyBackups<Store> {
+  private readonly unfinished: UnfinishedRestores;
+
   constructor(protected override readonly options: StoreBackupsOptions) {
     super(options, 'store', options.stores);
+    this.unfinished = new UnfinishedRestores(options.folder);
   }
 
   /** Lists the snapshots that have the site's files by their names, newest first. */
@@ -42,21 +46,19 @@ export class StoreBackups extends NightlyBackups<Store> {
     const { root, directory } = this.findSite(store, site);
     const snapshot = (await this.listSnapshotsOf(store, site)).get(backupName);
     const { uid } = directory;
-    const restored = await restoreSite({
-      restic,
-      snapshots: snapshot === undefined ? [] : [snapshot],
-      store,
-      root,
-      site,
-      uid,
-      day: undefined,
-      replaces,
-    });
+    const snapshots = snapshot === undefined ? [] : [snapshot];
+    const restored = await this.unfinished.track(store, uid, (announce) =>
+      restoreSite({ restic, snapshots, store, root, site, uid, day: undefined, replaces, announce }),
+    );
     const loans = await lendQuotaForCopies(folder, directory, restored, clock.now());
     return [
       ...(replaces === 'mail' ? [] : [describeRestore({ site, root, replaces: true }, restored, loans)]),
       ...(restored.hasMail ? ['The mailboxes got the messages of the backup that they lacked.'] : []),
     ].join(' ');
+  }
+
+  protected override removeLeftovers(): Promise<void> {
+    return this.unfinished.removeAbandoned(this.options.stores().map(({ name }) => name));
   }
 
   protected async save(store: Store, label: BackupLabel, { resume }: BackupConsent): Promise<SavedBackup> {
