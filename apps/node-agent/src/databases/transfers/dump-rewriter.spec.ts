@@ -16,6 +16,11 @@ async function rewrite(dump: string, chunkBytes = 1000): Promise<string> {
 }
 
 describe(rewriteDump.name, () => {
+  it('refuses a line that is longer than any statement that the server accepts', async () => {
+    const chunks = Array.from({ length: 300 }).fill(Buffer.alloc(2 ** 20, 'a'));
+    await expect(rewriteDump(Readable.from(chunks), new DumpRewriter(KNOWN)).next()).rejects.toThrow('256 MiB');
+  });
+
   it.each([
     ['/*!50017 DEFINER=`a``b`@`%`*/ /*!50003 TRIGGER t', '/*!50017 */ /*!50003 TRIGGER t'],
     ['create definer = root@localhost procedure p()', 'create  procedure p()'],

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
 
-const NAME = String.raw`(?:\`(?:[^\`]|\`\`){0,255}\`|'[^']{0,255}'|"[^"]{0,255}"|[\w.%$-]+)`;
+const NAME = String.raw`(?:\`(?:[^\`]|\`\`){0,255}\`|'[^']{0,255}'|"[^"]{0,255}"|[\w.%$-]{1,255})`;
 /** InnoDB lacks these row formats, or cannot store a row with many long texts in them. */
 const OLD_ROW_FORMAT = String.raw`\bROW_FORMAT=(?:FIXED|PAGE|COMPACT|REDUNDANT)\b`;
 /** The byte order mark of UTF-8, read as Latin-1. */
@@ -18,7 +18,7 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
   '/*': /(\*\/)/g,
 };
 const USE = new RegExp(String.raw`^USE\s+(${NAME})\s*(?:;\s*)?$`, 'i');
-const ALTER_DATABASE = new RegExp(String.raw`^ALTER DATABASE \`(?:[^\`]|\`\`)*\``, 'i');
+const ALTER_DATABASE = new RegExp(String.raw`^ALTER DATABASE \`(?:[^\`]|\`\`){0,255}\``, 'i');
 /** Statements about the whole server, or about the database under its previous name. */
 const SKIPPED =
   /^(?:\/\*!\d+\s*)?(?:(?:CREATE|DROP) (?:DATABASE|SCHEMA)\b|SET @@(?:SESSION\.SQL_LOG_BIN|GLOBAL\.GTID_PURGED)\b)[^;]*;\s*$/i;
@@ -41,6 +41,8 @@ const DEFINERS_MAX = 20_000;
 /** A customer's dump must not keep the agent from its other work, or fill its memory. */
 const TOKENS_PER_TURN = 20_000;
 const NOTES_MAX = 20;
+/** The server's `max_allowed_packet`. */
+const STATEMENT_MAX_MEGABYTES = 256;
 
 function unquote(name: string): string {
   const [mark = ''] = /^[`'"]/.exec(name) ?? [];
@@ -171,7 +173,7 @@ export class DumpRewriter {
 export async function* rewriteDump(
   chunks: AsyncIterable<Buffer>,
   rewriter: DumpRewriter,
-  lineMaxMegabytes = Infinity,
+  lineMaxMegabytes = STATEMENT_MAX_MEGABYTES,
 ): AsyncGenerator<Buffer> {
   let rest = '';
   for await (const chunk of chunks) {

@@ -54,7 +54,8 @@ export async function scanStore(
 ): Promise<ScannedDirectory[]> {
   const tallies = new Map<string, Tally>();
   const prefix = onlySite === undefined ? '' : `${onlySite}/`;
-  const args = [`${root}/${prefix}`, '-xdev', '-type', 'f', '-printf', String.raw`%s %b %n ${prefix}%P\0`];
+  // A site can nest directories without end. restic cannot open a longer path anyway.
+  const args = [`${root}/${prefix}`, '-xdev', '-type', 'f', '-printf', String.raw`%s %b %n ${prefix}%.4096P\0`];
   const command = wrapCommand({ program: 'find', args }, { prefix: ['/usr/bin/nice'], deathSignal: 'KILL' });
   const output = async (from: Readable): Promise<void> => {
     let rest = '';
