@@ -1,6 +1,7 @@
 import { SCRIPT_HANDLER } from './htaccess/handlers.js';
+import { PUBLIC_VARIABLE } from './htaccess/rules.js';
 import { apacheNameOf, poolsDirectoryOf } from './php-fpm.js';
-import { PRIVATE_FILE, PUBLIC_VARIABLE } from './private-files.js';
+import { PRIVATE_FILE } from './private-files.js';
 import type { SiteApache, WebPlaces } from './site.js';
 import { word } from './word.js';
 

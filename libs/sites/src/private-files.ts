@@ -1,6 +1,3 @@
-/** Set in an `.htaccess` with `SetEnv`, this variable publishes files although their names match `PRIVATE_FILE`. */
-export const PUBLIC_VARIABLE = 'DIRECTORATE_PUBLIC';
-
 /** What log rotation, editors and people append to the name of a copy. */
 const COPY = String.raw`(?:[._-]\d[\d_-]*)?(?:\.(?:bak|backup|old|orig|save|txt|gz|bz2|xz|zip))?~?\z`;
 

@@ -36,6 +36,14 @@ export function readHandlerLine({ name, args }: Directive): HandlerLine | null {
   return extensions.length === 0 ? null : { isScript, setting, extensions };
 }
 
+/** Lists the lines that make files CGI scripts where CGI is off. Security plugins close files in this way on purpose. */
+export function listClosingHandlers(directives: readonly Directive[]): Set<Directive> {
+  const isCgiOff = directives.some(
+    ({ name, args }) => name === 'options' && args.some((one) => /^-ExecCGI$/i.test(one)),
+  );
+  return new Set(directives.filter(({ name, args }) => isCgiOff && name === 'addhandler' && args[0] === 'cgi-script'));
+}
+
 /** Whether a section such as `<FilesMatch "\.(php[45]?|phtml)$">` seems to name only PHP's own extensions. */
 export function namesOnlyPhp({ name, args }: Directive): boolean {
   const source = args.at(-1) ?? '';

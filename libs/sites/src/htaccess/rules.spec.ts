@@ -31,6 +31,8 @@ describe(translateHtaccess.name, () => {
     ['RewriteCond %{REQUEST_METHOD} GET; RewriteRule .* - [S=1]; RewriteRule .* - [F]', [false, 'exposed']],
     ['RedirectMatch 404 /secret', [true]],
     ['<IfModule mod_php.c>; php_flag engine off; </IfModule>', [true]],
+    ['Options -ExecCGI; AddHandler cgi-script .php .pl .py .htm', [false]],
+    ['AddHandler cgi-script .py', [false, 'closed']],
     ['# a comment; Options -Indexes; php_value memory_limit 1G', [false, 'ignored']],
   ])('reads %j', (text, expected) => {
     expect(outcomeOf(text)).toEqual(expected);

@@ -1,9 +1,15 @@
 import type { HtaccessNote } from '#libs/contracts';
-import { PUBLIC_VARIABLE } from '../private-files.js';
 import { evaluateAccess, isAccessDirective, listSelectiveLines } from './access.js';
 import { parseDirectives, type Directive } from './directives.js';
 import { explainDiversion, findDiversion } from './diversion.js';
-import { ABOUT_HANDLERS, type HandlerLine, matchHandledFiles, namesOnlyPhp, readHandlerLine } from './handlers.js';
+import {
+  ABOUT_HANDLERS,
+  type HandlerLine,
+  listClosingHandlers,
+  matchHandledFiles,
+  namesOnlyPhp,
+  readHandlerLine,
+} from './handlers.js';
 import { noteOn, noteOnFault, noteOnPassengerEntry, noteOnShortTags } from './notes.js';
 import { ABOUT_PASSENGER, findPassengerLine, matchApplicationFiles } from './passenger.js';
 import { literal, MAX_PATTERN_LENGTH, translatePattern, wildcardsToPattern } from './pattern.js';
@@ -51,6 +57,9 @@ const MAX_CHARACTERS = 256 * 1024;
 const HARMLESS =
   /^(Rewrite(Engine|Base|Cond|Rule)\b|Auth\w+ |Options( +(None|-\w+|\+?FollowSymLinks|\+?SymLinksIfOwnerMatch))+$|DirectoryIndex( +index\.(php|html?))+$)/i;
 export const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandler +(none|default-handler|Drupal_))/i;
+
+/** Set with `SetEnv`, this variable publishes files although their names match `PRIVATE_FILE`. */
+export const PUBLIC_VARIABLE = 'DIRECTORATE_PUBLIC';
 
 const ANY_PHP_FILE = String.raw`.*\x2ephp(?:/|\z)`;
 
@@ -114,6 +123,7 @@ class Translation {
   private directory = '/';
   /** Matches the directory of the current file. */
   private base = '/';
+  private closingHandlers: ReadonlySet<Directive> = new Set();
 
   addFile({ directory, text, isPassengerEntry = false }: HtaccessFile): void {
     this.directory = directory;
@@ -141,6 +151,7 @@ class Translation {
         ABOUT_PASSENGER,
       );
     const others = directives.filter((directive) => directive !== application?.line);
+    this.closingHandlers = listClosingHandlers(others);
     this.addHandlerExceptions(others, everything);
     this.addSection(others, { pattern: everything, kind: 'directories' });
     const rewrites = readRewrites(directives, directory);
@@ -215,7 +226,9 @@ class Translation {
     const pattern = section.pattern === null ? null : matchHandledFiles(handler, section.pattern);
     if (this.scriptLines.length < MAX_PATTERNS)
       this.scriptLines.push({ directory: this.directory, setting, extensions: new Set(extensions) });
-    if (section.namesOnlyPhp === true) {
+    if (this.closingHandlers.has(directive)) {
+      if (!this.add(rules, pattern, true)) this.note(directive, 'exposed');
+    } else if (section.namesOnlyPhp === true) {
       this.add(rules, pattern, true);
       this.note(directive, 'ignored');
     } else this.withhold(rules, directive, pattern, ABOUT_HANDLERS);

@@ -1,6 +1,6 @@
 import type { HtaccessNote } from '#libs/contracts';
 import { MAX_LINE_BYTES, parseDirectives, type Directive } from './directives.js';
-import { ABOUT_HANDLERS, readHandlerLine } from './handlers.js';
+import { ABOUT_HANDLERS, listClosingHandlers, readHandlerLine } from './handlers.js';
 import { noteOn, noteOnFault, noteOnPassengerEntry, noteOnShortTags } from './notes.js';
 import { ABOUT_PASSENGER, findPassengerLine } from './passenger.js';
 import { WITHOUT_PHP, type HtaccessFile } from './rules.js';
@@ -18,8 +18,9 @@ export function listNotesUnderApache(files: readonly HtaccessFile[]): HtaccessNo
     // Of the faults, only a long line stops Apache, too.
     if (fault !== null) return fault.text.length > MAX_LINE_BYTES ? [noteOnFault(directory, fault)] : [];
     const line = findPassengerLine(directives)?.line;
+    const closing = listClosingHandlers(directives);
     const notes = listNotes(
-      directives.filter((directive) => directive !== line),
+      directives.filter((directive) => directive !== line && !closing.has(directive)),
       directory,
     );
     return line === undefined ? notes : [noteOn(directory, line, 'closed', ABOUT_PASSENGER), ...notes];

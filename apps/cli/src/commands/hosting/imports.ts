@@ -62,10 +62,13 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
       if (options.cpanel === true) await importAccount(session, id, source, options);
       const answer = await session.api.POST('/api/v1/sites/{id}/import', { params, body: { source, ...pages } });
       const operation = await reportChange(session, unwrap(answer).body, options);
-      const { leftOut = [], former } = (operation?.result ?? {}) as Partial<Imported>;
+      const { leftOut = [], former, warnings = [] } = (operation?.result ?? {}) as Partial<Imported>;
       if (leftOut.length > 0) session.printer.note(`Skipped: ${leftOut.map(({ path }) => path).join(', ')}.`);
       if (former !== undefined)
         session.printer.note(`The previous web files were moved to ${former}, next to the new ones.`);
+      // The last lines of the log can arrive after the operation has ended.
+      for (const warning of warnings)
+        if (operation?.log.some(({ line }) => line.endsWith(warning)) !== true) session.printer.note(warning);
       if (options.cpanel !== true) return;
       if ((await findMailService(session)) === undefined)
         session.printer.note('The mail was skipped, because the cluster has no mail service.');
@@ -94,6 +97,7 @@ async function importAccount(
 interface Imported {
   readonly leftOut: readonly Schemas['ImportLeftOutView'][];
   readonly former: string;
+  readonly warnings: readonly string[];
 }
 
 function printExamination({ printer }: Session, site: string, examination: Schemas['ImportExaminationView']): void {

@@ -68,6 +68,18 @@ describe.runIf(process.getuid?.() === 0)(SiteImports.name, () => {
     expect(told).toContain('99 Check the absolute paths in these files and links: .user.ini, members/.htaccess');
   });
 
+  it('ends with the private files and the lines that close files', async () => {
+    await write({
+      'b/homedir/public_html/error_log': 'x',
+      'b/homedir/public_html/.htaccess': 'RewriteEngine on\nRewriteRule ^(.*)$ public/$1',
+    });
+    pack('shop.tar.gz', 'b');
+    const { warnings = [] } = importResult.parse(await make('shop.tar.gz'));
+    expect(warnings.join('\n')).toMatch(
+      /such as error_log\n\.htaccess:2: .*document root to public.*\n.*sites htaccess/,
+    );
+  });
+
   it('lists the available sources, and what would be imported and skipped', async () => {
     pack('shop.tar.gz', 'b');
     await write({ 'imports/two/a.example/html/index.html': 'a', 'imports/two/b.example/html/index.html': 'b' });

@@ -91,6 +91,7 @@ export class SiteImports {
         entries,
         from: oneLine(from, 1000),
         leftOut: besides,
+        warnings: [...warnings],
         former: former.slice(`${www}/${wanted.site}/`.length),
       };
     });
