@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { type Claim, type Heard, withHeard } from '../fleet/segment/claims.js';
 import { SegmentQuestions } from '../fleet/segment/segment-questions.js';
-import { sqlStateOf } from '../platform/database/sql-state.js';
+import { repeatAfterDeadlock } from '../platform/database/deadlocks.js';
 import { AuditService } from '../records/audit/audit.service.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { IdempotencyService } from '../platform/idempotency/idempotency.service.js';
@@ -23,10 +23,6 @@ export type BatchResult<T> = Omit<ChangeResult<T>, 'object'> & {
   /** What each change did, in the same order. */
   readonly changed: readonly Changed<T>[];
 };
-
-const DEADLOCK = '40P01';
-/** A change only writes to the database, so it can be repeated after PostgreSQL has ended it to resolve a deadlock. */
-const DEADLOCK_RETRIES = 2;
 
 type Work<T> = Pick<Change<T>, 'action' | 'work'>;
 type Propagate<T> = (tx: EntityManager, changed: readonly Changed<T>[]) => Promise<Propagated>;
@@ -117,15 +113,9 @@ export class ChangesService {
       if (!frame.dryRun) await this.record(tx, attempt, changed, result.operation?.id ?? null);
       return result;
     };
-    for (let left = DEADLOCK_RETRIES; ; left -= 1) {
-      try {
-        return await this.running.track(() =>
-          frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make),
-        );
-      } catch (error) {
-        if (left === 0 || sqlStateOf(error) !== DEADLOCK) throw error;
-      }
-    }
+    return repeatAfterDeadlock(() =>
+      this.running.track(() => (frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make))),
+    );
   }
 
   private async record<T>(

@@ -29,7 +29,7 @@ export class CommandRelay extends BackgroundLoop {
   ) {
     super(POLL_MS, 0, 'Commands cannot be sent');
     this.runs.onConnected(async ({ isNew }) => {
-      if (isNew) await this.commands.makeDue();
+      if (isNew) await this.commands.makeAllDue();
       setImmediate(() => this.runSoon());
     });
   }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type CommandOutcome, listHashes, type ListHashes } from '#libs/contracts';
 import { type EntityManager, In, IsNull } from 'typeorm';
 import { Clock } from '../../platform/config/clock.js';
-import { preparedRows } from '../../platform/database/prepared.js';
+import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
@@ -10,6 +10,7 @@ import type { Command, CommandState, NamedCommand } from './command.js';
 import type { CommandsQuery } from './commands-query.dto.js';
 import { CommandEntity } from './command.entity.js';
 import { retryDelayMs } from './retry-schedule.js';
+import { IN_LOCK_ORDER } from './command-locks.js';
 
 const LIST: ListRules<CommandEntity> = {
   entity: CommandEntity,
@@ -78,10 +79,18 @@ export class CommandRepository {
     );
   }
 
-  /** Makes all unanswered commands due immediately. */
-  async makeDue(manager: EntityManager = this.transactor.reader, machineId: string | null = null): Promise<void> {
+  /** Makes the unanswered commands of all nodes due immediately. */
+  async makeAllDue(): Promise<void> {
+    const { reader } = this.transactor;
+    const sql = `SELECT DISTINCT machine_id AS id FROM command WHERE state IN ('pending', 'sent')`;
+    for (const { id } of await rowsOf<{ id: string }>(reader, sql)) await this.makeDue(reader, id);
+  }
+
+  /** Makes the unanswered commands of a node due immediately. */
+  async makeDue(manager: EntityManager, machineId: string): Promise<void> {
     await manager.query(
-      `UPDATE command SET next_attempt_at = $1 WHERE state IN ('pending', 'sent') AND ($2::text IS NULL OR machine_id = $2)`,
+      `UPDATE command SET next_attempt_at = $1 WHERE id = ANY (ARRAY(
+         SELECT id FROM command WHERE machine_id = $2 AND state IN ('pending', 'sent') ${IN_LOCK_ORDER}))`,
       [this.clock.now(), machineId],
     );
   }
@@ -98,11 +107,8 @@ export class CommandRepository {
 
   /** Locks and returns the unanswered commands of a node, oldest first. */
   async openOf(tx: EntityManager, machineId: string): Promise<Command[]> {
-    const builder = tx.createQueryBuilder(CommandEntity, 'command').setLock('pessimistic_write');
-    return builder
-      .where('command.machineId = :machineId AND command.finishedAt IS NULL', { machineId })
-      .orderBy('command.id')
-      .getMany();
+    const clause = `WHERE machine_id = $1 AND finished_at IS NULL ${IN_LOCK_ORDER}`;
+    return (await readEntities(tx, CommandEntity, clause, [machineId])).reverse();
   }
 
   /**

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { IN_LOCK_ORDER } from '../commands/command-locks.js';
 
 /** The configuration document revisions that a node has answered, and the newest revision that exists for it. */
 export interface Answered {
@@ -36,9 +37,7 @@ export class FollowUpsRepository {
    * method before locking an operation.
    */
   async holdAnswers(tx: EntityManager): Promise<void> {
-    await tx.query(
-      `SELECT FROM command WHERE type = 'machine-state.apply' AND finished_at IS NULL ORDER BY id DESC FOR UPDATE`,
-    );
+    await tx.query(`SELECT FROM command WHERE type = 'machine-state.apply' AND finished_at IS NULL ${IN_LOCK_ORDER}`);
   }
 
   /**

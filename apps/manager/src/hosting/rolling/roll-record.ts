@@ -48,8 +48,7 @@ export async function readMinimum(tx: EntityManager): Promise<number | null> {
 
 /**
  * Locks the unanswered configuration commands, so that no answer to them can be recorded during this transaction.
- * Returns false instead of waiting if an answer is being recorded right now. Answers lock their commands in no fixed
- * order, so waiting could cause a deadlock.
+ * Returns false instead of waiting if an answer is being recorded right now.
  */
 export async function holdAnswers(tx: EntityManager): Promise<boolean> {
   const open = `FROM command WHERE type = 'machine-state.apply' AND finished_at IS NULL`;

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import type { Actor } from '../../platform/actor/actor.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
@@ -14,6 +15,7 @@ import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { CommandPayloads } from '../../fleet/commands/command-payloads.js';
 import { CommandQueues } from '../../fleet/commands/command-queues.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
+import { repeatAfterDeadlock } from '../../platform/database/deadlocks.js';
 
 type AskedObject = { readonly id: string; readonly revision: number };
 
@@ -84,7 +86,7 @@ export class CommandsService {
     }
     const isTaken =
       command.attempts === 0 || (await this.queues.withdrawCommand(command.machineId, id).catch(() => false));
-    await this.transactor.run(async (tx) => {
+    const cancel = async (tx: EntityManager): Promise<void> => {
       const locked = await this.commands.lock(tx, id);
       if (locked === null || locked.finishedAt !== null)
         throw new DomainError('conflict', 'The command has already finished.');
@@ -96,7 +98,8 @@ export class CommandsService {
       const message = `Cancelled by ${userName}.`;
       await this.operations.fail(locked.operationId, { code: 'cancelled', message, hint: null }, tx);
       await this.answers.cancel(tx, locked, message);
-    });
+    };
+    await repeatAfterDeadlock(() => this.transactor.run(cancel));
     return this.get(id);
   }
 }

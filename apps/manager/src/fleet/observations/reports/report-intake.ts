@@ -16,6 +16,7 @@ import { RateLimit } from './rate-limit.js';
 import { copyAlarm } from './copy-alarm.js';
 import { ReportNews } from '../report-news.js';
 import { type OriginDecision, originOf, ReportOrigins } from './report-origins.js';
+import { lockForAnswers } from '../../commands/command-locks.js';
 
 /** One entry of a node's report stream in Redis. */
 export interface StreamEntry {
@@ -66,7 +67,11 @@ export class ReportIntake {
       ({ entry, report }) => report.kind === 'machine' && this.isOwn(machine.id, report, entry.at),
     );
     const newest = own.at(-1);
+    const answeredIds = parsed.flatMap(({ report }) =>
+      report.kind === 'outcome' ? report.outcome.commandId : report.kind === 'progress' ? report.commandId : [],
+    );
     const settle = await this.transactor.run(async (tx) => {
+      await lockForAnswers(tx, machine.id, answeredIds);
       const faults: string[] = [];
       const counted: ArrivedReport[] = [];
       const events: EventReport[] = [];
