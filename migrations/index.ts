@@ -81,6 +81,7 @@ import { HaRun1798800000000 } from './1798800000000-ha-run.js';
 import { RoleTies1798900000000 } from './1798900000000-role-ties.js';
 import { StoreQuotaPath1798920000000 } from './1798920000000-store-quota-path.js';
 import { SiteShortTags1799000400000 } from './1799000400000-site-short-tags.js';
+import { TableChanges1799000500000 } from './1799000500000-table-changes.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -167,4 +168,5 @@ export const MIGRATIONS = [
   RoleTies1798900000000,
   StoreQuotaPath1798920000000,
   SiteShortTags1799000400000,
+  TableChanges1799000500000,
 ];

@@ -41,7 +41,10 @@ export class HaWatch extends BackgroundLoop {
   protected async work(): Promise<void> {
     const run = await this.runs.find();
     const step = run?.state === 'running' ? findCurrentStep(run) : undefined;
-    if (run === null || step === undefined) return;
+    if (run === null || step === undefined) {
+      this.sleepUntilChanged(['ha_run']);
+      return;
+    }
     try {
       const next = { ...step, ...(await this.advance(run, step)) };
       if (!isDeepStrictEqual(next, step)) await this.store(run, next, null);

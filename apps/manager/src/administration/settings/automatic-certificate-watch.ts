@@ -21,5 +21,6 @@ export class AutomaticCertificateWatch extends BackgroundLoop {
     const hasCertificate = (await this.settings.readAutomaticCertificate()) !== null;
     if (hasCertificate || this.hadCertificate) await this.writer.syncFile();
     this.hadCertificate = hasCertificate;
+    if (!hasCertificate) this.sleepUntilChanged(['automatic_certificate', 'service_domain']);
   }
 }

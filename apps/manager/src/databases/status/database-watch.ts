@@ -47,6 +47,7 @@ export class DatabaseWatch extends ReportWatch {
     const bySite = [...groupBy(databases, ({ siteId }) => siteId).values()];
     await this.keepRaised('database-quota', bySite.flatMap(toQuotaAlarm), unmeasuredIds);
     await this.checkBackups(services);
+    if (services.length === 0) this.sleepUntilChanged(['database_service']);
   }
 
   private async checkBackups(services: readonly ServiceCondition[]): Promise<void> {

@@ -49,6 +49,7 @@ export class CommandRelay extends BackgroundLoop {
     const claimed = await this.commands.claim(this.term.epoch);
     for (const command of claimed) await this.send(command);
     if (claimed.length > 0) this.runSoon();
+    else if (!(await this.commands.hasUnanswered())) this.sleepUntilChanged(['command']);
   }
 
   private async send(command: Command): Promise<void> {

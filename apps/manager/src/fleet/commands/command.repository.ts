@@ -136,6 +136,12 @@ export class CommandRepository {
     return listHashes.safeParse(row?.held).data ?? {};
   }
 
+  /** True if a command is waiting to be sent, or may have to be sent again. */
+  async hasUnanswered(): Promise<boolean> {
+    const sql = `SELECT 1 FROM command WHERE state IN ('pending', 'sent') LIMIT 1`;
+    return (await preparedRows(this.transactor.reader, sql)).length > 0;
+  }
+
   /** True if a command of this operation is unanswered. */
   async hasOpen(tx: EntityManager, operationId: string): Promise<boolean> {
     const sql = 'SELECT 1 FROM command WHERE operation_id = $1 AND finished_at IS NULL LIMIT 1';

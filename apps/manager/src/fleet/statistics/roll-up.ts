@@ -59,8 +59,11 @@ export class StatisticsRollUp {
     let limit = new Date(this.clock.now().getTime() - LATENESS_MS);
     for (const step of STEPS) {
       const target = floorTo(step.to.seconds, limit);
-      while (await this.advance(step, target));
-      const done = await this.doneUntil(step.to);
+      let done = await this.doneUntil(step.to);
+      if (done < target) {
+        while (await this.advance(step, target));
+        done = await this.doneUntil(step.to);
+      }
       limit = done < target ? done : target;
     }
   }

@@ -34,7 +34,8 @@ export class DnsWatch extends BackgroundLoop {
     const service = await readDnsService(transactor.reader);
     const servers = service === undefined ? [] : await this.nameServers.read();
     await keepNodeAlarms({ alarms, transactor }, CODE, servers, toAlarm);
-    if (service !== undefined) await this.adjustRealServers(service);
+    if (service === undefined) this.sleepUntilChanged(['dns_service']);
+    else await this.adjustRealServers(service);
   }
 
   private async adjustRealServers({ id, name }: DnsServiceEntity): Promise<void> {

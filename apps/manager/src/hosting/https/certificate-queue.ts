@@ -50,7 +50,10 @@ export class CertificateQueue extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const authorities = await readEnabledAuthorities(this.transactor.reader);
-    if (authorities.length === 0) return;
+    if (authorities.length === 0) {
+      this.sleepUntilChanged(['certificate_authority']);
+      return;
+    }
     // This keeps the status of each CA current, even while no certificate is due.
     for (const authority of authorities) this.sessions.connect(authority).catch(() => undefined);
     const thumbprint = await readThumbprint(this.transactor.reader);

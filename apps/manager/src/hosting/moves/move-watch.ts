@@ -55,7 +55,10 @@ export class MoveWatch extends BackgroundLoop {
     await this.releaseOld();
     const open = await this.moves.open();
     this.hasMoves = open.length > 0;
-    if (open.length === 0) return;
+    if (open.length === 0) {
+      this.sleepUntilChanged(['site_move'], () => this.isReleaseDue());
+      return;
+    }
     const groups = groupsOf(open);
     const scene = await this.readScene(groups.flat());
     for (const group of groups) {
@@ -142,10 +145,13 @@ export class MoveWatch extends BackgroundLoop {
     await this.operations.measure(operationId, (done * 100 + shares) / all.length, tx);
   }
 
+  private isReleaseDue(): boolean {
+    return this.clock.now().getTime() - this.releasedAtMs >= RELEASES_EVERY_MS;
+  }
+
   private async releaseOld(): Promise<void> {
-    const nowMs = this.clock.now().getTime();
-    if (nowMs - this.releasedAtMs < RELEASES_EVERY_MS) return;
-    this.releasedAtMs = nowMs;
+    if (!this.isReleaseDue()) return;
+    this.releasedAtMs = this.clock.now().getTime();
     await this.transactor.run(async (tx) => {
       const names = await this.moves.release(tx, null);
       if (names.length === 0) return;

@@ -90,6 +90,7 @@ export class StorageWatch extends ReportWatch {
     // After a restart of the manager, it takes some reports until a large store's usage is known again.
     if (seen.some(({ condition }) => condition.observed?.isUsageOmitted === true)) raised.delete('site-quota');
     await this.clearOthers(wanted, raised, unknownIn(seen));
+    if (stores.length === 0) this.sleepUntilChanged(['store']);
   }
 
   private async findStoreAlarms(

@@ -34,6 +34,7 @@ export class DrainWatch extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const active = await this.drains.active();
+    if (active.length === 0) this.sleepUntilChanged(['drain']);
     for (const id of this.lastLines.keys()) if (!active.some((drain) => drain.id === id)) this.lastLines.delete(id);
     for (const drain of active) {
       await this.advance(drain).catch((error: unknown) =>

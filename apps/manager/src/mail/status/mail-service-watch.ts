@@ -36,6 +36,7 @@ export class MailServiceWatch extends ReportWatch {
     if (this.wasUnserved && !wasUnserved) return;
     const alarm = condition && toAlarm(condition);
     await keepAlarms({ alarms, transactor }, CODE, alarm === null ? [] : [alarm]);
+    if (condition === null) this.sleepUntilChanged(['mail_service']);
   }
 }
 

@@ -41,13 +41,14 @@ export class EndpointCalls extends BackgroundLoop {
   }
 
   protected async work(): Promise<void> {
-    const waiting = await rowsOf<{ id: string; machineId: string }>(
+    const waiting = await rowsOf<{ id: string; machineId: string; isDue: boolean }>(
       this.transactor.reader,
-      `SELECT id, machine_id AS "machineId" FROM command
-       WHERE type = 'manager.moved' AND finished_at IS NULL AND superseded_by IS NULL AND created_at < $1`,
+      `SELECT id, machine_id AS "machineId", created_at < $1 AS "isDue" FROM command
+       WHERE type = 'manager.moved' AND finished_at IS NULL AND superseded_by IS NULL`,
       [new Date(this.clock.now().getTime() - QUEUE_MS)],
     );
-    const silent = waiting.filter(({ id }) => !this.notified.has(id));
+    if (waiting.length === 0) this.sleepUntilChanged(['command']);
+    const silent = waiting.filter(({ id, isDue }) => isDue && !this.notified.has(id));
     if (silent.length === 0) return;
     const cluster = await readCluster(this.transactor.reader);
     const endpoints = this.endpoints.listEndpoints(cluster);

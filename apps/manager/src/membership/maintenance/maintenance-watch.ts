@@ -27,6 +27,10 @@ export class MaintenanceWatch extends BackgroundLoop {
   }
 
   protected async work(): Promise<void> {
+    if (!(await this.maintenances.hasTimers())) {
+      this.sleepUntilChanged(['node_maintenance']);
+      return;
+    }
     for (const maintenance of await this.maintenances.expired()) await this.expire(maintenance);
   }
 

@@ -32,6 +32,10 @@ export class MaintenanceRepository {
     return rowsOf(this.transactor.reader, `${ROWS} AND m.ends_at <= clock_timestamp() ORDER BY machine.id`);
   }
 
+  async hasTimers(): Promise<boolean> {
+    return (await rowsOf(this.transactor.reader, 'SELECT FROM node_maintenance LIMIT 1')).length > 0;
+  }
+
   async find(nodeId: string, manager: EntityManager = this.transactor.reader): Promise<Maintenance | null> {
     const [row] = await rowsOf<Maintenance>(manager, `${ROWS} AND machine.id = $1`, [nodeId]);
     return row ?? null;

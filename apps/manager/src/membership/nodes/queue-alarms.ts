@@ -33,12 +33,14 @@ export class QueueAlarms extends BackgroundLoop {
   }
 
   protected async work(): Promise<void> {
-    await this.checkSilence();
-    await this.forgetScript();
+    const isSilenceRaised = (await this.alarms.raised('queue-silent')).has(QUEUE.id);
+    await this.checkSilence(isSilenceRaised);
+    const scriptAlarm = (await this.alarms.raised('unknown-script')).get(QUEUE.id);
+    if (scriptAlarm !== undefined) await this.forgetScript(scriptAlarm.lastAt);
+    else if (!isSilenceRaised) this.sleepUntilChanged(['alarm'], () => this.watchdog.silentForMs >= SILENCE_ALARM_MS);
   }
 
-  private async checkSilence(): Promise<void> {
-    const isRaised = (await this.alarms.raised('queue-silent')).has(QUEUE.id);
+  private async checkSilence(isRaised: boolean): Promise<void> {
     const { silentForMs, answersForMs } = this.watchdog;
     if (isRaised && answersForMs !== null) {
       await this.transactor.run((tx) => this.alarms.clear(tx, 'queue-silent', QUEUE.id));
@@ -55,9 +57,8 @@ export class QueueAlarms extends BackgroundLoop {
     );
   }
 
-  private async forgetScript(): Promise<void> {
-    const alarm = (await this.alarms.raised('unknown-script')).get(QUEUE.id);
-    if (alarm === undefined || this.clock.now().getTime() - alarm.lastAt.getTime() < SCRIPT_MEMORY_MS) return;
+  private async forgetScript(lastAt: Date): Promise<void> {
+    if (this.clock.now().getTime() - lastAt.getTime() < SCRIPT_MEMORY_MS) return;
     await this.transactor.run((tx) => this.alarms.clear(tx, 'unknown-script', QUEUE.id));
   }
 }

@@ -26,7 +26,10 @@ export class AlarmNotifier extends BackgroundLoop {
 
   async work(): Promise<void> {
     const reach = await this.notification.reachIfEnabled();
-    if (reach === null) return;
+    if (reach === null) {
+      this.sleepUntilChanged(['alarm_notification']);
+      return;
+    }
     await this.spread(reach).finally(() => this.outbox.send(reach));
   }
 

@@ -72,6 +72,11 @@ export class DeliveryRepository {
     return rows.map((row) => row.webhook_id);
   }
 
+  async hasPending(): Promise<boolean> {
+    const sql = `SELECT FROM webhook_delivery WHERE state = 'pending' LIMIT 1`;
+    return (await rowsOf(this.transactor.reader, sql)).length > 0;
+  }
+
   /** Claims the oldest due delivery and counts an attempt. Returns null if none is due. */
   async claim(webhookId: string): Promise<DeliveryEntity | null> {
     const now = this.clock.now();

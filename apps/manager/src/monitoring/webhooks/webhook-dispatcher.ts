@@ -1,7 +1,7 @@
-import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { EventsService } from '../../records/events/events.service.js';
+import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { Notifications } from '../../platform/database/notifications.js';
 import { DeliveryAttempt } from './delivery-attempt.js';
 import { DeliveryRepository } from './delivery.repository.js';
 
@@ -14,43 +14,37 @@ const DELETE_OLD_EVERY_MS = 3_600_000;
  * that a slow one does not delay the others.
  */
 @Injectable()
-export class WebhookDispatcher implements OnApplicationBootstrap, OnApplicationShutdown {
-  private readonly logger = new Logger(WebhookDispatcher.name);
+export class WebhookDispatcher extends BackgroundLoop {
   private readonly stopping = new AbortController();
   private readonly busy = new Map<string, Promise<void>>();
-  private running: Promise<void> | undefined;
   private deletedOldMs = performance.now();
 
   constructor(
     private readonly deliveries: DeliveryRepository,
     private readonly attempt: DeliveryAttempt,
-    private readonly events: EventsService,
-  ) {}
+    private readonly notifications: Notifications,
+  ) {
+    super(POLL_MS, 0, 'Webhook deliveries are delayed');
+  }
 
-  onApplicationBootstrap(): void {
-    this.running = this.run();
+  override onApplicationBootstrap(): void {
+    this.notifications.listen('directorate_event', () => this.runSoon());
+    super.onApplicationBootstrap();
   }
 
   /** Waits for running attempts to finish. Otherwise their messages would be delivered twice. */
-  async onApplicationShutdown(): Promise<void> {
+  override async onApplicationShutdown(): Promise<void> {
     this.stopping.abort();
-    await this.running;
+    await super.onApplicationShutdown();
     await Promise.all(this.busy.values());
   }
 
-  private async run(): Promise<void> {
-    const { signal } = this.stopping;
-    while (!signal.aborted) {
-      try {
-        const isMore = await this.deliveries.spread();
-        await this.begin();
-        if (performance.now() - this.deletedOldMs > DELETE_OLD_EVERY_MS) await this.deleteOld();
-        if (!isMore) await this.events.next(POLL_MS, signal);
-      } catch (error) {
-        this.logger.warn(`Webhook deliveries are delayed: ${messageOf(error)}`);
-        await sleep(POLL_MS);
-      }
-    }
+  protected async work(): Promise<void> {
+    const isMore = await this.deliveries.spread();
+    await this.serveDue();
+    if (performance.now() - this.deletedOldMs > DELETE_OLD_EVERY_MS) await this.deleteOld();
+    if (isMore) this.runSoon();
+    else if (!(await this.deliveries.hasPending())) this.sleepUntilChanged(['event', 'webhook_delivery']);
   }
 
   private async deleteOld(): Promise<void> {
@@ -58,7 +52,7 @@ export class WebhookDispatcher implements OnApplicationBootstrap, OnApplicationS
     this.deletedOldMs = performance.now();
   }
 
-  private async begin(): Promise<void> {
+  private async serveDue(): Promise<void> {
     const due = await this.deliveries.webhooksDue([...this.busy.keys()]);
     for (const webhookId of due.slice(0, MOST_AT_ONCE - this.busy.size)) {
       const work = this.serve(webhookId)

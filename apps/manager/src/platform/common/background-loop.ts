@@ -1,6 +1,7 @@
-import { Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
 import { Complaints } from '#libs/nest-kit';
+import { type ChangeMark, TableChanges, type WatchedTable } from './table-changes.js';
 
 /**
  * Runs `work` at an interval from startup to shutdown, never concurrently with itself. Errors are logged, and the next
@@ -9,6 +10,11 @@ import { Complaints } from '#libs/nest-kit';
 export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplicationShutdown {
   protected readonly logger = new Logger(this.constructor.name);
   protected readonly complaints = new Complaints(this.logger);
+  /** Missing in a loop that Nest has not created. Such a loop never sleeps. */
+  @Inject(TableChanges) private readonly tableChanges: TableChanges | undefined;
+  private mark: ChangeMark | undefined;
+  /** Set while the loop sleeps. */
+  private mustWake: (() => boolean) | null = null;
   private timer: NodeJS.Timeout | undefined;
   private running: Promise<void> | null = null;
   private isCalled = false;
@@ -34,7 +40,9 @@ export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplic
   onApplicationBootstrap(): void {
     const start = (): void => {
       this.begin();
-      this.timer = setInterval(() => this.begin(), this.everyMs).unref();
+      this.timer = setInterval(() => {
+        if (this.mustWake?.() !== false) this.begin();
+      }, this.everyMs).unref();
     };
     if (this.firstAfterMs === 0) start();
     else this.timer = setTimeout(start, this.firstAfterMs).unref();
@@ -53,6 +61,15 @@ export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplic
     this.begin();
   }
 
+  /**
+   * Call this in `work` when there is nothing to do until one of `tables` is written or `isDue` returns true. The loop
+   * then skips its runs, but keeps their rhythm, so it reacts as soon as a loop that polls. `runSoon` still runs it.
+   */
+  protected sleepUntilChanged(tables: readonly WatchedTable[], isDue: () => boolean = () => false): void {
+    const { mark } = this;
+    if (mark !== undefined) this.mustWake = () => mark.mayHaveChanged(tables) || isDue();
+  }
+
   private begin(): void {
     if (this.isStopping || this.isPaused()) return;
     this.running ??= this.run().finally(() => {
@@ -63,10 +80,13 @@ export abstract class BackgroundLoop implements OnApplicationBootstrap, OnApplic
   private async run(): Promise<void> {
     do {
       this.isCalled = false;
+      this.mustWake = null;
+      this.mark = this.tableChanges?.mark();
       try {
         await this.work();
         this.complaints.clear();
       } catch (error) {
+        this.mustWake = null;
         this.complaints.warn(this.waits === null ? messageOf(error) : `${this.waits}: ${messageOf(error)}`);
       }
     } while (this.mustRunAgain());

@@ -1,11 +1,15 @@
-import { Module } from '@nestjs/common';
+import { Global, Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { MANAGER_CONFIG, type ManagerConfig } from '../config/manager-config.js';
 import { dataSourceOptions } from './data-source-options.js';
 import { firstConnection } from './first-connection.js';
 import { Notifications } from './notifications.js';
 import { Transactor } from './transactor.js';
+import { TableChanges } from '../common/table-changes.js';
+import { TableListener } from './table-listener.js';
 
+/** Global, because every background loop depends on `TableChanges`. */
+@Global()
 @Module({
   imports: [
     TypeOrmModule.forRootAsync({
@@ -22,7 +26,7 @@ import { Transactor } from './transactor.js';
       },
     }),
   ],
-  providers: [Transactor, Notifications],
-  exports: [TypeOrmModule, Transactor, Notifications],
+  providers: [Transactor, Notifications, { provide: TableChanges, useClass: TableListener }],
+  exports: [TypeOrmModule, Transactor, Notifications, TableChanges],
 })
 export class DatabaseModule {}

@@ -6,7 +6,9 @@ import { MANAGER_CONFIG, type ManagerConfig } from '../config/manager-config.js'
 import { Complaints } from '#libs/nest-kit';
 import { databaseClient } from './database-client.js';
 
-export type NotificationChannel = 'directorate_operation' | 'directorate_command' | 'directorate_event';
+const CHANNELS = ['directorate_operation', 'directorate_command', 'directorate_event', 'directorate_table'] as const;
+
+export type NotificationChannel = (typeof CHANNELS)[number];
 type Handler = (payload: string) => void;
 
 const RECONNECT_MS = 500;
@@ -39,6 +41,11 @@ export class Notifications implements OnApplicationBootstrap, OnApplicationShutd
     return () => handlers.delete(handler);
   }
 
+  /** Replaces a connection that has stopped delivering. An orderly end would wait for the server's answer. */
+  reconnect(): void {
+    this.client?.connection.stream.destroy(new Error('it delivers no notifications'));
+  }
+
   async onApplicationBootstrap(): Promise<void> {
     await this.connect();
   }
@@ -57,9 +64,7 @@ export class Notifications implements OnApplicationBootstrap, OnApplicationShutd
     this.client = client;
     try {
       await client.connect();
-      for (const channel of ['directorate_operation', 'directorate_command', 'directorate_event'] as const) {
-        await client.query(`LISTEN ${channel}`);
-      }
+      for (const channel of CHANNELS) await client.query(`LISTEN ${channel}`);
       this.complaints.clear();
       for (const handlers of this.handlers.values()) for (const handler of handlers) handler('');
     } catch (error) {

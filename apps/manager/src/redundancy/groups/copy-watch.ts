@@ -29,6 +29,7 @@ export class CopyWatch extends BackgroundLoop {
     const groups = (await this.groups.all(transactor.reader)).filter(({ spec }) =>
       spec.identities.some(({ directories }) => directories !== undefined),
     );
+    if (groups.length === 0) this.sleepUntilChanged(['redundancy_group']);
     const views = groups.length === 0 ? [] : await this.views.views(groups);
     const wanted = views.flatMap((group) =>
       group.status.identities.flatMap(({ name, roleId, copies = [] }): NewAlarm[] => {

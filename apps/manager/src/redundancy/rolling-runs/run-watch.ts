@@ -49,7 +49,10 @@ export class RunWatch extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const run = await this.runs.find();
-    if (run?.state !== 'running') return;
+    if (run?.state !== 'running') {
+      this.sleepUntilChanged(['rolling_run']);
+      return;
+    }
     const step = currentStep(run);
     if (step === undefined) return this.store(run, null, { change: {} });
     const decision = await this.act(run, step, await this.decide(run, step));

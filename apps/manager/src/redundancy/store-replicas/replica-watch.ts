@@ -58,7 +58,9 @@ export class ReplicaWatch extends BackgroundLoop {
   }
 
   protected async work(): Promise<void> {
-    for (const store of await replicatedStores(this.transactor.reader)) {
+    const stores = await replicatedStores(this.transactor.reader);
+    if (stores.length === 0) this.sleepUntilChanged(['store']);
+    for (const store of stores) {
       const machines = await this.reports.readAll();
       if (advanced(store, machines) !== null) await this.recordPlacement(store, machines);
     }

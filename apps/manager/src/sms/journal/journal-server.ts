@@ -21,6 +21,8 @@ export interface JournalServerOptions {
   readonly leaseMs?: number;
   /** If absent, links are leased in PostgreSQL only. */
   readonly arbiter?: FindArbiter;
+  /** While this is false, messages are checked for expiry only every half minute. By default, it is always true. */
+  readonly hasGateways?: () => boolean;
   readonly onComplaint?: (complaint: string) => void;
   readonly onFailover?: (machineId: string, takeover: FailoverCounts) => void;
 }
@@ -124,8 +126,10 @@ export class JournalServer {
 
   private async sweep(nowMs: number): Promise<void> {
     await this.handler.endSilent();
+    const isStrayDue = nowMs - this.strayMs >= STRAY_MS;
+    if (!isStrayDue && this.options.hasGateways?.() === false) return;
     if ((await expireMessages(this.options.pool)) > 0) this.handler.sessions.announce('notices');
-    if (nowMs - this.strayMs < STRAY_MS) return;
+    if (!isStrayDue) return;
     this.strayMs = nowMs;
     await this.handler.endStray();
   }

@@ -17,6 +17,7 @@ const REMOVE_MS = 600_000;
 const DAY_MS = 86_400_000;
 
 const IS_GATEWAY = `SELECT EXISTS (SELECT FROM machine WHERE id = $1 AND state = 'member' AND 'sms' = ANY(roles)) AS "isGateway"`;
+const ANY_GATEWAY = `SELECT FROM machine WHERE 'sms' = ANY(roles) LIMIT 1`;
 
 /** Serves the journal to the cluster's SMS gateways, and deletes messages after their retention period. */
 @Injectable()
@@ -24,6 +25,7 @@ export class SmsJournal extends BackgroundLoop {
   private readonly pool: pg.Pool;
   private server: JournalServer | null = null;
   private arbiter: FindArbiter = () => Promise.resolve(null);
+  private hasGateways = true;
   private removedMs = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -49,11 +51,13 @@ export class SmsJournal extends BackgroundLoop {
   protected async work(): Promise<void> {
     if (this.config.journalPort === 0) return;
     this.server ??= await this.open();
-    const nowMs = performance.now();
-    if (nowMs - this.removedMs < REMOVE_MS) return;
+    this.hasGateways = (await this.pool.query(ANY_GATEWAY)).rows.length > 0;
+    const isRemovalDue = (): boolean => performance.now() - this.removedMs >= REMOVE_MS;
+    this.sleepUntilChanged(['machine'], isRemovalDue);
+    if (!isRemovalDue()) return;
     const days = await readRetentionDays(this.pool);
     if (days !== null) await removeOld(this.pool, firstIdOf(this.clock.now().getTime() - days * DAY_MS));
-    this.removedMs = nowMs;
+    this.removedMs = performance.now();
   }
 
   private async open(): Promise<JournalServer> {
@@ -62,6 +66,7 @@ export class SmsJournal extends BackgroundLoop {
       loadTlsOptions: () => this.certificates.ofManager(),
       port: this.config.journalPort,
       arbiter: this.arbiter,
+      hasGateways: () => this.hasGateways,
       mayJoin: async (machineId) => {
         const { rows } = await this.pool.query<{ isGateway: boolean }>(IS_GATEWAY, [machineId]);
         return rows[0]?.isGateway === true;

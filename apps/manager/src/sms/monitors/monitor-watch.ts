@@ -38,7 +38,10 @@ export class MonitorWatch extends BackgroundLoop {
 
   async work(): Promise<void> {
     const monitors = await readEntities(this.transactor.reader, SmsMonitorEntity, 'ORDER BY name');
-    if (monitors.length === 0) return;
+    if (monitors.length === 0) {
+      this.sleepUntilChanged(['sms_monitor']);
+      return;
+    }
     const statuses = await this.statuses.read();
     const ids = monitors.filter(({ id, spec }) => spec.enabled && statuses.has(id)).map(({ id }) => id);
     await this.transactor.run(async (tx) => {

@@ -78,7 +78,8 @@ export class SmsWatch extends BackgroundLoop {
         await this.transactor.run((tx) => this.alarms.clear(tx, code, id));
       }
     }
-    if (status.gateways.length > 0) await this.transactor.run((tx) => extendTally((sql) => tx.query(sql)));
+    if (status.gateways.length === 0) this.sleepUntilChanged(['machine']);
+    else await this.transactor.run((tx) => extendTally((sql) => tx.query(sql)));
   }
 
   private raiseAlarm(alarm: NewAlarm, known: Alarm | undefined): Promise<void> {

@@ -44,6 +44,7 @@ export class ConfirmationWatch extends BackgroundLoop {
     const waiting = await this.revisions.unconfirmed();
     if (waiting === null) {
       this.worse = null;
+      this.sleepUntilChanged(['configuration_revision']);
       return;
     }
     const reason = waiting.isOverdue ? 'It was not confirmed in time.' : await this.lastingHarm(waiting);

@@ -60,7 +60,9 @@ export class EventOverflow extends BackgroundLoop {
       await this.recordSummary(overflow);
       this.summarisedAtMs.set(id, nowMs);
     }
-    for (const [id, { lastAt }] of await this.alarms.raised('invalid-reports')) {
+    const raised = await this.alarms.raised('invalid-reports');
+    if (raised.size === 0) this.sleepUntilChanged(['alarm'], () => this.overflows.size > 0);
+    for (const [id, { lastAt }] of raised) {
       if (nowMs - lastAt.getTime() < QUIET_MS) continue;
       await this.transactor.run((tx) => this.alarms.clear(tx, 'invalid-reports', id));
     }

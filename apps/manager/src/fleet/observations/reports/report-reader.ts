@@ -14,6 +14,7 @@ import { RedisConnections } from '../../../platform/redis/redis-connections.js';
 import { RedisRuns } from '../../../platform/redis/redis-runs.js';
 import { ReportIntake, type StreamEntry } from './report-intake.js';
 import { STREAM_BEGIN, timeOf } from './stream-position.js';
+import { type ChangeMark, TableChanges } from '../../../platform/common/table-changes.js';
 
 const BLOCK_MS = 1000;
 const RETRY_MS = 500;
@@ -31,6 +32,7 @@ export class ReportReader implements OnApplicationBootstrap, OnApplicationShutdo
   private readonly complaints = new Complaints(new Logger(ReportReader.name));
   private readonly redis: Redis;
   private readonly cursors = new Map<string, string>();
+  private listed: { readonly mark: ChangeMark; readonly machines: readonly Machine[] } | null = null;
   private offsetMs = 0;
   private caughtUpMs = performance.now();
   private running: Promise<void> | undefined;
@@ -42,6 +44,7 @@ export class ReportReader implements OnApplicationBootstrap, OnApplicationShutdo
     private readonly machines: MachineRepository,
     private readonly intake: ReportIntake,
     private readonly transactor: Transactor,
+    private readonly tableChanges: TableChanges,
     private readonly clock: Clock,
   ) {
     this.redis = connections.connect('reports', { commandTimeout: BLOCK_MS * 10 });
@@ -87,8 +90,17 @@ export class ReportReader implements OnApplicationBootstrap, OnApplicationShutdo
     if (!this.stopping.signal.aborted) this.complaints.warn(`Reports cannot be processed: ${messageOf(error)}`);
   }
 
+  private async listReportingMachines(): Promise<readonly Machine[]> {
+    if (this.listed === null || this.listed.mark.mayHaveChanged(['machine'])) {
+      const mark = this.tableChanges.mark();
+      const all = await this.machines.list();
+      this.listed = { mark, machines: all.filter(({ state }) => state === 'member' || state === 'leaving') };
+    }
+    return this.listed.machines;
+  }
+
   private async round(): Promise<void> {
-    const machines = (await this.machines.list()).filter(({ state }) => state === 'member' || state === 'leaving');
+    const machines = await this.listReportingMachines();
     if (machines.length === 0) {
       await sleep(BLOCK_MS);
       return;

@@ -52,11 +52,16 @@ export class SilentMachines extends BackgroundLoop {
   protected async work(): Promise<void> {
     if (performance.now() - this.beganMs < LISTENING_MS) return;
     const sent = await this.sent();
+    if (sent.length === 0 && !(await this.hasOpenCommand())) this.sleepUntilChanged(['command']);
     const waiting = new Set(sent.map(({ operationId }) => operationId));
     for (const id of this.lastExplanations.keys()) if (!waiting.has(id)) this.lastExplanations.delete(id);
     for (const id of waiting) {
       await this.checkOperation(id, sent.filter(({ operationId }) => operationId === id)); // prettier-ignore
     }
+  }
+
+  private async hasOpenCommand(): Promise<boolean> {
+    return (await rowsOf(this.transactor.reader, 'SELECT FROM command WHERE finished_at IS NULL LIMIT 1')).length > 0;
   }
 
   private async checkOperation(id: string, sent: readonly SentDocument[]): Promise<void> {

@@ -33,6 +33,10 @@ export class StateJudge {
     private readonly clock: Clock,
   ) {}
 
+  async hasNodes(): Promise<boolean> {
+    return (await this.machines.list()).length > 0;
+  }
+
   /** Skips nodes that have just joined and not reported yet. */
   async nodes(): Promise<Judged[]> {
     const machines = (await this.machines.list()).filter(({ state }) => state !== 'joining');

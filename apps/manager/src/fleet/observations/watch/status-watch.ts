@@ -39,8 +39,11 @@ export class StatusWatch extends BackgroundLoop {
     const raised = (this.raised ??= await this.read());
     const services = await this.judge.services();
     const settled = [...services.values()].filter((one) => one !== null);
-    for (const one of [...(await this.judge.nodes()), ...settled]) await this.note(one, raised);
+    const nodes = await this.judge.nodes();
+    for (const one of [...nodes, ...settled]) await this.note(one, raised);
     for (const id of this.tracker.idsOf('virtual-service')) if (!services.has(id)) await this.forgetService(id, raised);
+    if (services.size + nodes.length === 0 && !(await this.judge.hasNodes()))
+      this.sleepUntilChanged(['machine', 'virtual_service']);
   }
 
   private async read(): Promise<Map<string, AlarmSummary>> {

@@ -36,7 +36,10 @@ export class Announcements extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const [waiting] = await rowsOf(this.transactor.reader, 'SELECT 1 AS one FROM configuration_change LIMIT 1');
-    if (waiting === undefined) return;
+    if (waiting === undefined) {
+      this.sleepUntilChanged(['configuration_change']);
+      return;
+    }
     while ((await this.transactor.run((tx) => this.announceBatch(tx))) === BATCH);
   }
 

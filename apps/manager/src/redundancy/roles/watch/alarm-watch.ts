@@ -9,6 +9,7 @@ import { RoleStatus } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
 import { roleAlarms } from './role-alarms.js';
 import { findFlappingVirtualIps } from './virtual-ip-alarms.js';
+import { areRolesUnused, ROLE_TABLES } from './unused-roles.js';
 
 /**
  * The time between two checks. It is longer than a failover or an election takes, so a problem that two consecutive
@@ -49,7 +50,10 @@ export class RoleAlarmWatch extends ReportWatch {
       ...roleAlarms(snapshot, roleViews(snapshot)),
       ...(await findFlappingVirtualIps(transactor.reader, await alarms.raised('virtual-ip-flapping'), snapshot.now)),
     ];
-    if (wanted.length === 0 && amiss?.size === 0) return;
+    if (wanted.length === 0 && amiss?.size === 0) {
+      if (areRolesUnused(snapshot)) this.sleepUntilChanged([...ROLE_TABLES, 'writer_role_switch']);
+      return;
+    }
     for (const code of CODES) {
       const raised = await alarms.raised(code);
       const own = wanted.filter((alarm) => alarm.code === code);

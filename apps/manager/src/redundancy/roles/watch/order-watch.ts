@@ -12,6 +12,7 @@ import { RoleStatus } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
 import { dueDrill } from './due-drill.js';
 import { SwitchRecord } from './switch-record.js';
+import { areRolesUnused, ROLE_TABLES } from './unused-roles.js';
 
 const INTERVAL_MS = 10_000;
 
@@ -46,6 +47,7 @@ export class OrderWatch extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const snapshot = await this.status.snapshot();
+    if (areRolesUnused(snapshot)) this.sleepUntilChanged(ROLE_TABLES);
     const roles = roleViews(snapshot);
     // Record the moves before the finished orders are removed, because the orders show who requested each move.
     await this.switches.recordNew(snapshot);
