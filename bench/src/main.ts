@@ -12,6 +12,7 @@ import { dnsBenches } from './dns/dns.js';
 import { failoverBenches } from './failover/failover.js';
 import { growth } from './growth/growth.js';
 import { idleAgent } from './idle/idle-agent.js';
+import { idleManager } from './idle/idle-manager.js';
 import { apiReads } from './panel/api-reads.js';
 import { panelJobs } from './panel/jobs/panel-jobs.js';
 import { panelList } from './panel/panel-list.js';
@@ -41,6 +42,7 @@ const BENCHES: readonly Bench[] = [
   managerTakeover,
   wholeCluster,
   idleAgent,
+  idleManager,
   apiReads,
   panelLoad,
   panelList,

@@ -40,6 +40,11 @@ export class BenchManager {
     return { manager: this.process.pid ?? 0, postgres: this.postgres.pid ?? 0 };
   }
 
+  /** Holds PostgreSQL's data and log. */
+  get postgresDir(): string {
+    return join(this.dir, 'pg');
+  }
+
   get token(): string {
     return this.#token;
   }
