@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import type { EntityManager } from 'typeorm';
 import { ulid } from 'ulid';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Report } from '#libs/contracts';
 import { FollowUpsRepository } from '../../../apps/manager/src/fleet/follow-ups/follow-ups.repository.js';
 import { ReportIntake } from '../../../apps/manager/src/fleet/observations/reports/report-intake.js';
+import { lockUntilCommit } from '../../../apps/manager/src/platform/database/advisory-locks.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/hand-machine.js';
@@ -38,14 +40,23 @@ async function sendDocument(): Promise<OpenCommand> {
   return command;
 }
 
-/** Stores the answers in one transaction, as the manager does with answers that have queued up in Redis. */
-function storeAnswers(...commands: readonly OpenCommand[]): Promise<void> {
+function toAnswer({ id }: OpenCommand): Report {
   const at = new Date().toISOString();
-  const ending = { outcome: 'succeeded', repeated: false, error: null, result: null, startedAt: at, finishedAt: at };
-  const entries = commands.map(({ id }, index) => ({
-    id: `${Date.now()}-${index}`,
-    at: new Date(),
-    text: JSON.stringify({ kind: 'outcome', at, outcome: { ...ending, commandId: id } }),
+  const times = { startedAt: at, finishedAt: at };
+  return {
+    kind: 'outcome',
+    at,
+    outcome: { commandId: id, outcome: 'succeeded', repeated: false, error: null, result: null, ...times },
+  };
+}
+
+/** Stores the reports in one transaction, as the manager does with reports that have queued up in Redis. */
+function storeReports(...reports: readonly Report[]): Promise<void> {
+  const at = new Date();
+  const entries = reports.map((report, index) => ({
+    id: `${at.getTime()}-${index}`,
+    at,
+    text: JSON.stringify(report),
   }));
   return cluster.manager.app.get(ReportIntake, { strict: false }).storeReports(DIRECTOR, entries);
 }
@@ -63,7 +74,7 @@ async function waitUntilBlocked(pattern: string, work: Promise<unknown>): Promis
 async function runBetweenAnswers<T>(rival: () => Promise<T>): Promise<T> {
   await blocker.rows('BEGIN');
   await blocker.rows('SELECT FROM operation_step WHERE operation_id = $1 FOR UPDATE', [older.operationId]);
-  const stored = storeAnswers(older, newer);
+  const stored = storeReports(toAnswer(older), toAnswer(newer));
   await waitUntilBlocked('operation_step', stored);
   const result = rival();
   await waitUntilBlocked('machine-state.apply', result);
@@ -109,9 +120,26 @@ describe("a node's answers do not deadlock", () => {
   it('with a task that updates their operation first and supersedes their commands later', async () => {
     await blocker.rows('BEGIN');
     await blocker.rows('SELECT FROM operation WHERE id = $1 FOR UPDATE', [newer.operationId]);
-    const stored = storeAnswers(newer);
+    const stored = storeReports(toAnswer(newer));
     await waitUntilBlocked('operation', stored);
     const superseded = blocker.rows('SELECT FROM command WHERE id = $1 FOR UPDATE', [newer.id]);
     await Promise.all([stored, superseded.finally(() => blocker.rows('ROLLBACK'))]);
+  });
+
+  it('with a change that records an event first, such as the start of a maintenance', async () => {
+    const event = { event: 'service-changed', severity: 'info', subject: 'x', message: 'It was restarted.' } as const;
+    const { stored } = await cluster.manager.app.get(Transactor, { strict: false }).reader.transaction(async (tx) => {
+      await lockUntilCommit(tx, 'event-order');
+      const storing = storeReports(toAnswer(newer), {
+        kind: 'event',
+        at: new Date().toISOString(),
+        steps: [],
+        ...event,
+      });
+      await waitUntilBlocked('advisory', storing);
+      await tx.query('SELECT FROM command WHERE id = $1 FOR UPDATE', [newer.id]);
+      return { stored: storing };
+    });
+    await stored;
   });
 });

@@ -20,6 +20,13 @@ export async function lockUntilCommit(tx: EntityManager, lock: AdvisoryLock): Pr
   await tx.query('SELECT pg_advisory_xact_lock($1)', [ADVISORY_LOCKS[lock]]);
 }
 
+/** Like `lockUntilCommit`, but returns false instead of waiting. */
+export async function tryLockUntilCommit(tx: EntityManager, lock: AdvisoryLock): Promise<boolean> {
+  const sql = 'SELECT pg_try_advisory_xact_lock($1) AS "isHeld"';
+  const [row] = await tx.query<{ isHeld: boolean }[]>(sql, [ADVISORY_LOCKS[lock]]);
+  return row?.isHeld === true;
+}
+
 /** Acquires the lock in shared mode until the transaction ends. */
 export async function shareLockUntilCommit(tx: EntityManager, lock: AdvisoryLock): Promise<void> {
   await tx.query('SELECT pg_advisory_xact_lock_shared($1)', [ADVISORY_LOCKS[lock]]);

@@ -70,8 +70,10 @@ export class ReportIntake {
     const answeredIds = parsed.flatMap(({ report }) =>
       report.kind === 'outcome' ? report.outcome.commandId : report.kind === 'progress' ? report.commandId : [],
     );
+    const recordsEvents =
+      this.copies.has(machine.id) || parsed.some(({ report }) => ['event', 'invalid'].includes(report.kind));
     const settle = await this.transactor.run(async (tx) => {
-      await lockForAnswers(tx, machine.id, answeredIds);
+      await lockForAnswers(tx, machine.id, answeredIds, recordsEvents);
       const faults: string[] = [];
       const counted: ArrivedReport[] = [];
       const events: EventReport[] = [];
