@@ -97,17 +97,18 @@ export class CpanelBackups {
     onProgress: (percent: number, line: string) => void,
   ): Promise<void> {
     const { files, dumps } = await this.open(source);
-    for (const [index, database] of databases.entries()) {
-      const member = dumps.get(database);
-      if (member === undefined) throw new DomainError('not-found', `${source} has no dump of ${database}.`);
-      await withDumpDirectory(this.databasesDir, async (directory) => {
-        const path = join(directory, `${database}.sql`);
+    await withDumpDirectory(this.databasesDir, async (directory) => {
+      const paths = new Map<string, string>();
+      for (const database of databases) {
+        const [member, path] = [dumps.get(database), join(directory, `${database}.sql`)];
+        if (member === undefined) throw new DomainError('not-found', `${source} has no dump of ${database}.`);
         await files.openFile(member)((sql) => writeDumpFile(sql, path));
         await this.transfers.waitUntilCreated({ serviceId, database });
-        for (const [, result] of await this.transfers.replace(serviceId, new Map([[database, path]])))
-          onProgress((100 * (index + 1)) / databases.length, describeImport(database, 'imported', result));
-      });
-    }
+        paths.set(database, path);
+      }
+      for (const [name, result] of await this.transfers.replace(serviceId, paths))
+        onProgress(100, describeImport(name, 'imported', result));
+    });
   }
 
   private async open(source: string): Promise<Backup> {

@@ -310,6 +310,14 @@ describe('a restore of several databases', { timeout: 300_000 }, () => {
     await restore(dumps);
   });
 
+  it('from a cPanel backup changes none of them if one fails', async () => {
+    await mkdir(join(node.directory, 'imports/account/mysql'), { recursive: true });
+    await writeImport('account/mysql/shop.sql', 'CREATE TABLE only_this (id int);');
+    await writeImport('account/mysql/shop-archive.sql', 'SELECT nothing;');
+    const order = { serviceId: server.id, source: 'account', databases: [shop.name, archive.name] };
+    await expectNoChange(() => node.agent.cpanel.importDatabases(order, () => undefined), /Unknown column/);
+  });
+
   it('changes none of them if one fails', async () => {
     await inShop(`INSERT INTO invoices (item) VALUES ('newer')`);
     const bad = await writeImport('bad.sql', 'CREATE TABLE audit (item text); SELECT nothing;');
