@@ -9993,7 +9993,7 @@ export interface components {
         };
         SiteBackupView: {
             /**
-             * @description The day of a nightly backup, or the time at which a user requested the backup.
+             * @description The day of a nightly backup, or the time of any other backup in UTC.
              * @example 2026-12-20
              */
             name: string;
@@ -12431,7 +12431,7 @@ export interface components {
             minutes?: number;
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.list" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */

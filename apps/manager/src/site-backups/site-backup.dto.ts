@@ -47,7 +47,7 @@ export class RestoreSiteBackup extends SitePartsChoice {
 }
 
 export class SiteBackupView {
-  /** The day of a nightly backup, or the time at which a user requested the backup. */
+  /** The day of a nightly backup, or the time of any other backup in UTC. */
   @ApiProperty({ example: '2026-12-20' })
   name!: string;
 
