@@ -20,7 +20,7 @@ export class HtaccessNoteView {
   effect!: (typeof HTACCESS_EFFECTS)[number];
 
   /** What visitors get and what to do, where the effect alone does not say it. */
-  explanation?: string;
+  explanation?: string | undefined;
 }
 
 export class HtaccessView {
