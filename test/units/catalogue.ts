@@ -77,22 +77,24 @@ function listChapters(): Unit[] {
   return [...chapters, manuals];
 }
 
-const listTrials = (): Unit[] =>
-  TRIALS.map(({ name }) =>
-    describeUnit('whole-cluster', name, 'test/whole-cluster/main.ts', { directory: 'test/whole-cluster/trials' }),
-  );
-
-function listStages(): Unit[] {
+function listTrialsAndStages(): Unit[] {
+  const entry = 'test/whole-cluster/main.ts';
   const finished = readProgress()?.finished ?? [];
-  return STAGES.map(({ name }) =>
-    describeUnit('two-servers', name, 'test/whole-cluster/main.ts', {
+  const nextStageId = finished.length === 0 ? undefined : `two-servers:${STAGES[finished.length]?.name ?? ''}`;
+  const trials = TRIALS.map(({ name }) =>
+    describeUnit('whole-cluster', name, entry, { directory: 'test/whole-cluster/trials', yieldsTo: nextStageId }),
+  );
+  const stages = STAGES.map(({ name }) =>
+    describeUnit('two-servers', name, entry, {
       file: 'test/whole-cluster/guide/two-servers.ts',
       covers: ['apps/manager/src/high-availability', 'docs/deployment.md', 'docs/two-servers.md'],
       needs: planStages([name], finished)
         .slice(0, -1)
         .map((stage) => `two-servers:${stage.name}`),
+      yieldsTo: finished.includes(name) ? nextStageId : undefined,
     }),
   );
+  return [...trials, ...stages];
 }
 
 const SELF_TEST = describeUnit('lab-self-test', 'self-test', 'lab/src/self-test.ts', { id: 'lab-self-test' });
@@ -103,6 +105,5 @@ export const listProgramUnits = (): Unit[] => [
   SELF_TEST,
   ...listTours(),
   ...listChapters(),
-  ...listTrials(),
-  ...listStages(),
+  ...listTrialsAndStages(),
 ];

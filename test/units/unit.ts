@@ -15,4 +15,6 @@ export interface Unit {
   readonly covers: readonly string[];
   /** The ids of the units that have to run before this one. */
   readonly needs: readonly string[];
+  /** The id of a unit that should run first, because this one would wipe the disks from which it continues. */
+  readonly yieldsTo?: string | undefined;
 }

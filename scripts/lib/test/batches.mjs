@@ -32,7 +32,9 @@ export function estimateSeconds(batch, { findTier, ledger }) {
   if (first === undefined) return 0;
   const { setupSeconds, typicalSeconds, workers = 1 } = findTier(first);
   // A failure may have come at once or only after a timeout, so its duration says little.
-  const durations = batch.map(({ id }) => (ledger[id]?.result === 'passed' ? ledger[id].seconds : typicalSeconds));
+  const durations = batch.map(({ id }) =>
+    ledger[id] === undefined || ledger[id].result === 'failed' ? typicalSeconds : ledger[id].seconds,
+  );
   const total = durations.reduce((sum, seconds) => sum + seconds, 0);
   return setupSeconds + MARGIN * Math.max(total / workers, ...durations);
 }
@@ -65,6 +67,7 @@ export function planBatches(candidates, seconds, planning) {
   const batches = new Map();
   let secondsLeft = seconds;
   for (const { unit, isUrgent } of candidates) {
+    if (!isUrgent && candidates.some((other) => other.unit.id === unit.yieldsTo)) continue;
     const needed = listNeeded(unit, planning);
     const key = planning.findTier(unit).isStaged === true ? (needed[0]?.id ?? '') : `${unit.group} ${isUrgent}`;
     const before = batches.get(key) ?? [];

@@ -55,6 +55,18 @@ describe(planBatches.name, () => {
     expect(plan(stages, ['two'], Infinity, { tried: new Set(['one']) })).toEqual([]);
   });
 
+  it('does not fill the time with a unit that would wipe the disks of an unfinished run', () => {
+    const stages = [unit('one', 'stages', { yieldsTo: 'two' }), unit('two', 'stages')];
+    const ledger = { two: passedIn(1000) };
+    expect(plan(stages, ['two', 'one'], 150, { ledger })).toEqual([]);
+    expect(plan(stages, ['one'], 150, { ledger })).toEqual([['one']]);
+  });
+
+  it('keeps a unit out of a slice that was too short for it before', () => {
+    const ledger = { a: { result: 'stopped', commit: 'any', seconds: 230 } };
+    expect(plan(units, ['a', 'b'], 330, { ledger })).toEqual([['b']]);
+  });
+
   it('never plans more than the time, and always starts with the first unit that fits', () => {
     const row = fc.record({ tier: fc.constantFrom(...Object.keys(TIERS)), seconds: fc.integer({ min: 1, max: 900 }) });
     const property = fc.property(

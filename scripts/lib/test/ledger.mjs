@@ -4,7 +4,12 @@ import { Refusal } from '../project.mjs';
 
 export const LEDGER = 'test/ledger.json';
 
-/** @typedef {{ result: 'passed' | 'failed', commit: string, seconds: number }} Entry */
+/**
+ * `stopped` means that the time limit ended a unit which was taking longer than expected. That counts as no result, but
+ * its duration keeps the unit out of slices that are too short for it.
+ *
+ * @typedef {{ result: 'passed' | 'failed' | 'stopped', commit: string, seconds: number }} Entry
+ */
 /** @typedef {Record<string, Entry>} Ledger The last result of each unit that has ever run, by the unit's id. */
 
 /**

@@ -65,6 +65,11 @@ describe(describeStatus.name, () => {
     );
   });
 
+  it('counts a stopped unit as never run', () => {
+    const { lines, isGreen } = describeStatus(unitsOf('a'), { a: entry('stopped', 'new') }, history);
+    expect([lines.at(-1), isGreen]).toEqual(['1 unit: 0 green, 0 red, 1 never run; there is no result yet', false]);
+  });
+
   it('is green only if every unit has passed', () => {
     expect([status('a', 'b'), status('a', 'c'), status('a', 'd')].map(({ isGreen }) => isGreen)).toEqual([
       true,

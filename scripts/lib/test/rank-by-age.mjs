@@ -17,9 +17,12 @@ export function rankByAge(units, ledger, history) {
   const neverRun = Number.MAX_SAFE_INTEGER;
   const ranked = units.map((unit) => {
     const entry = ledger[unit.id];
-    const commits = entry === undefined ? neverRun : (history.findAge(entry.commit)?.commits ?? neverRun - 1);
+    const commits =
+      entry === undefined || entry.result === 'stopped'
+        ? neverRun
+        : (history.findAge(entry.commit)?.commits ?? neverRun - 1);
     // Uncommitted changes are newer than the commit that they are based on.
-    const age = entry?.commit === history.head ? -1 : commits;
+    const age = entry?.result === 'passed' && entry.commit === history.head ? -1 : commits;
     return { unit, isUrgent: entry?.result === 'failed', age };
   });
   return ranked

@@ -17,11 +17,11 @@ import { findTier } from './tiers.mjs';
 import { listUnits } from './units.mjs';
 
 /** @import { Unit } from '../../../test/units/unit.js' */
-/** @import { UnitResult } from '../../../test/units/report-result.js' */
+/** @import { Entry } from './ledger.mjs' */
 /** @import { Options } from './options.mjs' */
 /** @import { Past, Plan } from './plan.mjs' */
 
-/** @typedef {{ options: Options, units: Unit[], past: Past | undefined, steps: Steps }} Context */
+/** @typedef {{ options: Options, units: Unit[], past: Past | undefined, steps: Steps, isRoot: boolean }} Context */
 
 /**
  * Runs `npm test` or one of its variants.
@@ -47,13 +47,13 @@ export async function runTests(args) {
     const isRoot = process.getuid?.() === 0;
     const past = readPast(options);
     await prepare(steps, listEarlyPackages(options, isRoot));
-    const context = { options, units: await listUnits(), past, steps };
+    const context = { options, units: await listUnits(), past, steps, isRoot };
     if (options.wantsStatus && past !== undefined) {
       const { lines, isGreen } = describeStatus(context.units, past.ledger, past.history);
       steps.say(lines.join('\n'));
       return isGreen ? 0 : 1;
     }
-    const plan = planTests(options, { ...context, isRoot });
+    const plan = planTests(options, context);
     if (!options.isDryRun) return await runPlan(plan, context, stop);
     steps.say(describePlan(plan, context).join('\n'));
     return 0;
@@ -91,11 +91,10 @@ function describePlan({ tiers, candidates }, context) {
   ];
 }
 
-/** @type {(result: UnitResult, context: Context) => void} */
-function record({ id, hasPassed, seconds, commit }, { options: { ledgerFile }, units, past, steps }) {
+/** @type {(id: string, outcome: Omit<Entry, 'commit'> & { commit?: string | undefined }, context: Context) => void} */
+function record(id, { result, seconds, commit }, { options: { ledgerFile }, units, past, steps }) {
   if (ledgerFile === undefined || past === undefined) return;
-  if (!hasPassed) steps.mark('✗', id);
-  const result = hasPassed ? 'passed' : 'failed';
+  if (result === 'failed') steps.mark('✗', id);
   const isKnown = (/** @type {string} */ key) => units.some((unit) => unit.id === key);
   recordResult(ledgerFile, id, { result, commit: commit ?? past.history.head, seconds: Math.ceil(seconds) }, isKnown);
 }
@@ -118,7 +117,9 @@ async function runPlan({ tiers, candidates, skipped }, context, stop) {
         },
         ledger: past?.ledger ?? {},
         commit: past?.history.head,
-        onResult: (result) => record(result, context),
+        onResult: ({ id, hasPassed, ...rest }) =>
+          record(id, { ...rest, result: hasPassed ? 'passed' : 'failed' }, context),
+        onOverrun: ({ id }, seconds) => record(id, { result: 'stopped', seconds }, context),
         secondsLeft,
         signal,
         steps,
@@ -128,7 +129,8 @@ async function runPlan({ tiers, candidates, skipped }, context, stop) {
   const stopped = tiers.map(({ name }) => name).filter((name) => !quick.some((result) => result.name === name));
   const omissions = { stopped, skipped, left: left.map((unit) => describeUnit(unit, context)) };
   steps.say(['', ...renderSummary(all, omissions, steps.elapsedMs / 1000)].join('\n'));
-  // The gate is green only if each of its units has shown that it passes.
-  const isIncomplete = options.scope === 'gate' && options.only === undefined && left.length > 0;
+  // Units may be left for the next slice, but not the pure specs, which no ledger remembers, nor a unit of the gate.
+  const isWholeGate = options.scope === 'gate' && options.only === undefined && context.isRoot;
+  const isIncomplete = stopped.length > 0 || (isWholeGate && left.length > 0);
   return !isIncomplete && all.every(({ failed }) => failed === 0) ? 0 : 1;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { planBatches } from './batches.mjs';
+import { estimateSeconds, planBatches } from './batches.mjs';
 import { runBatch } from './run-batch.mjs';
 
 /** @import { Unit } from '../../../test/units/unit.js' */
@@ -17,6 +17,7 @@ import { runBatch } from './run-batch.mjs';
  * @property {Ledger} ledger
  * @property {string | undefined} commit
  * @property {(result: UnitResult) => void} onResult
+ * @property {(unit: Unit, seconds: number) => void} onOverrun The time limit has ended a unit that was overdue.
  * @property {() => number} secondsLeft
  * @property {AbortSignal} signal Aborted at the time limit, and when the run is interrupted.
  * @property {Progress} steps
@@ -36,26 +37,37 @@ export async function runUnits(candidates, { findTier, ledger, commit, signal, s
   const [tried, reported] = [new Set(), new Set()];
   /** @type {Map<string, number>} */
   const batchCounts = new Map();
+  /** When the unit that is running began, as far as the results show it. */
+  let secondsLeftAtStart = Infinity;
   /** @param {UnitResult} result */
   const onResult = (result) => {
     reported.add(result.id);
     run.onResult(result);
+    secondsLeftAtStart = run.secondsLeft();
   };
   while (!signal.aborted) {
     const units = await run.listUnits();
     const waiting = candidates
       .filter(({ unit }) => !tried.has(unit.id))
       .map(({ unit, isUrgent }) => ({ unit: units.find(({ id }) => id === unit.id) ?? unit, isUrgent }));
-    const [batch = []] = planBatches(waiting, run.secondsLeft(), { units, findTier, ledger, tried });
+    const planning = { units, findTier, ledger, tried };
+    const [batch = []] = planBatches(waiting, run.secondsLeft(), planning);
     const [first] = batch;
     if (first === undefined) break;
     for (const { id } of batch) tried.add(id);
     const count = (batchCounts.get(first.group) ?? 0) + 1;
     batchCounts.set(first.group, count);
     const name = count === 1 ? first.group : `${first.group}-${count}`;
-    await run.prepareTier(findTier(first));
-    if (!signal.aborted)
-      results.push(await runBatch(findTier(first), batch, { name, commit, steps, signal, onResult }));
+    const tier = findTier(first);
+    await run.prepareTier(tier);
+    if (signal.aborted) break;
+    secondsLeftAtStart = run.secondsLeft() - tier.setupSeconds;
+    const result = await runBatch(tier, batch, { name, commit, steps, signal, onResult });
+    results.push(result);
+    const running = result.wasStopped === true ? batch.find(({ id }) => !reported.has(id)) : undefined;
+    const seconds = secondsLeftAtStart - run.secondsLeft();
+    if (running !== undefined && tier.setupSeconds + seconds >= estimateSeconds([running], planning))
+      run.onOverrun(running, seconds);
   }
   return { results, left: candidates.map(({ unit }) => unit).filter(({ id }) => !reported.has(id)) };
 }

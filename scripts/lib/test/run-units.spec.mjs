@@ -18,7 +18,7 @@ const TIER = { command: ['sh', '-c', PROGRAM, 'sh'], timeoutMinutes: 10, setupSe
 const GROUPS = ['spec-one', 'spec-two'];
 
 /** Runs the names of each list as one group. */
-async function run(lists, { stopsAfter, seconds = Infinity } = {}) {
+async function run(lists, { stopsAfter, seconds = 1000, overtime = 0 } = {}) {
   const units = lists.flatMap((names, place) => names.map((id) => ({ id, name: id, group: GROUPS[place], needs: [] })));
   const stop = new AbortController();
   const recorded = {};
@@ -33,7 +33,8 @@ async function run(lists, { stopsAfter, seconds = Infinity } = {}) {
         recorded[id] = hasPassed;
         if (id === stopsAfter) setTimeout(() => stop.abort(), 0);
       },
-      secondsLeft: () => seconds - 10 * Object.keys(recorded).length,
+      secondsLeft: () => seconds - 10 * Object.keys(recorded).length - (stop.signal.aborted ? overtime : 0),
+      onOverrun: ({ id }, took) => (recorded[id] = `stopped after ${took} s`),
       signal: stop.signal,
       steps: { mark: () => undefined, say: () => undefined },
     },
@@ -60,6 +61,11 @@ describe(runUnits.name, () => {
       left: ['hang', 'pass-2'],
       failed: 1,
     });
+  });
+
+  it('notes how long a unit has run if the time limit ends it later than it should have ended', async () => {
+    const { recorded } = await run([['pass', 'hang']], { stopsAfter: 'pass', overtime: 60 });
+    expect(recorded).toEqual({ pass: true, hang: 'stopped after 60 s' });
   });
 
   it('starts no unit that would end after the time limit', async () => {

@@ -34,16 +34,21 @@ function describeOldest(entries, history, nowMs) {
  * @returns {{ lines: string[], isGreen: boolean }}
  */
 export function describeStatus(units, ledger, history, nowMs = Date.now()) {
-  /** @type {(some: readonly Unit[], result?: string) => Unit[]} */
+  /** @type {(some: readonly Unit[], result: string) => Unit[]} */
   const withResult = (some, result) => some.filter(({ id }) => ledger[id]?.result === result);
-  /** @type {(some: readonly Unit[]) => string} */
-  const count = (some) =>
-    `${withResult(some, 'passed').length} green, ${withResult(some, 'failed').length} red, ${withResult(some).length} never run`;
+  /** @param {readonly Unit[]} some */
+  const count = (some) => {
+    const [green, red] = [withResult(some, 'passed').length, withResult(some, 'failed').length];
+    return `${green} green, ${red} red, ${some.length - green - red} never run`;
+  };
   const tiers = [...new Set(units.map(({ tier }) => tier))];
-  const entries = units.flatMap(({ id }) => ledger[id] ?? []);
+  const entries = units.flatMap(({ id }) => ledger[id] ?? []).filter(({ result }) => result !== 'stopped');
   return {
     lines: [
       ...withResult(units, 'failed').map(({ id }) => `red: ${id} (${ledger[id]?.commit})`),
+      ...withResult(units, 'stopped').map(
+        ({ id }) => `stopped after ${ledger[id]?.seconds} s, without a result: ${id}`,
+      ),
       ...tiers.map((name) => `${name.padEnd(14)} ${count(units.filter(({ tier }) => tier === name))}`),
       `${countOf(units.length, 'unit')}: ${count(units)}; ${describeOldest(entries, history, nowMs)}`,
     ],
