@@ -7,8 +7,12 @@ import { patternOf } from './plan-accounts.js';
 
 /** The privileges on the databases of the site, and one further grant. */
 const PURPOSES = {
-  /** mariadb-dump reads the routines from this table. */
-  dump: ['SELECT, INSERT, SHOW VIEW, EXECUTE, TRIGGER, EVENT', 'SELECT ON mysql.proc'],
+  dump: ['SELECT, INSERT, SHOW VIEW, EXECUTE, TRIGGER, EVENT', 'USAGE ON *.*'],
+  /**
+   * This table has the routines of all sites, so the account must be unable to open a view or to call a function. Its
+   * privilege on the databases only lets it select them with USE.
+   */
+  routines: ['LOCK TABLES', 'SELECT ON mysql.proc'],
   /** Naming any definer is of no use to a function, because a function cannot create anything. */
   views: ['SELECT, INSERT, SHOW VIEW, EXECUTE, CREATE VIEW, DROP', 'SET USER ON *.*'],
 } as const;
@@ -21,8 +25,9 @@ const STATEMENT_MS = 60_000;
 const nameAccount = (atMs: number): string => PREFIX + ulid(atMs).toLowerCase();
 
 /**
- * Runs `work` with an account that reaches only the sites that own these databases. MariaDB can call the functions in a
- * view when it merely shows or creates the view, with the privileges of the session, so root must never open a view.
+ * Runs `work` with an account for the sites that own these databases. MariaDB can call the functions in a view when it
+ * merely shows or creates the view, with the privileges of the session. A session that reaches other sites, such as
+ * root's, must therefore never open a view.
  */
 export async function withTemporaryAccount<T>(
   admin: SqlAccess,

@@ -364,3 +364,23 @@ describe('an import', { timeout: 300_000 }, () => {
     expect(views).toEqual([{ definer: `${importUserOf(shop)}@%` }]);
   });
 });
+
+describe('a dump by the agent', { timeout: 300_000 }, () => {
+  it("has the site's routines, and shows the site none of another site", async () => {
+    await node.asUser('bert', `CREATE FUNCTION \`foreign\`.api_key() RETURNS text RETURN 'a secret'`);
+    await inShop(
+      'CREATE TABLE seen (body text) ENGINE MyISAM',
+      `CREATE FUNCTION spy() RETURNS int DETERMINISTIC SQL SECURITY INVOKER BEGIN
+         DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;
+         INSERT INTO seen SELECT body FROM mysql.proc WHERE db = 'foreign'; RETURN 1; END`,
+      `CREATE SQL SECURITY INVOKER VIEW spying AS SELECT round(1.5, spy()) AS a, left(item, spy()) AS b
+       FROM invoices WHERE id IN (spy(), 2)`,
+    );
+    const { file } = await node.agent.transfers.dump(orderFor(shop.name));
+    expect(await inShop('SELECT body FROM seen')).toEqual([]);
+    const dump = gunzipSync(await readFile(file)).toString();
+    expect(dump).toContain('FUNCTION `spy`');
+    expect(dump.match(/^-- Dump completed/gm)).toHaveLength(1);
+    await inShop('DROP VIEW spying', 'DROP FUNCTION spy', 'DROP TABLE seen');
+  });
+});

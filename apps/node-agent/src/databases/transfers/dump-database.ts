@@ -1,4 +1,5 @@
-import type { Readable } from 'node:stream';
+import { PassThrough, type Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { DomainError } from '#libs/errors';
 import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
 import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
@@ -14,6 +15,16 @@ const DUMP_OPTIONS = [
   '--hex-blob',
   '--skip-dump-date',
 ];
+const ROUTINES_OPTIONS = [
+  '--routines',
+  '--no-create-info',
+  '--no-data',
+  '--no-tablespaces',
+  '--skip-triggers',
+  '--skip-lock-tables',
+  '--skip-dump-date',
+];
+const LAST_LINE = '-- Dump completed\n';
 
 export interface Dump {
   readonly access: SqlAccess;
@@ -66,23 +77,54 @@ function listBrokenViews(access: SqlAccess, name: string): Promise<string[]> {
 export const nameDump = (database: string, now: Date): string =>
   `${database}-${now.toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
 
-/** Like `dumpDatabase`, for the agent's own account, which must not open the site's views. */
-export const dumpAsAdmin = (dump: Dump): Promise<void> =>
-  withTemporaryAccount(dump.access, 'dump', [dump.name], (access) => dumpDatabase({ ...dump, access }));
+/**
+ * Like `dumpDatabase`, for the agent's own account. The routines are dumped by an account that opens no view. They come
+ * first, because a view can use them.
+ */
+export async function dumpAsAdmin({ output, ...dump }: Omit<Dump, 'skipsRoutines'>): Promise<void> {
+  const whole = new PassThrough();
+  const write = async (): Promise<void> => {
+    await withTemporaryAccount(dump.access, 'routines', [dump.name], (access) =>
+      runDump(ROUTINES_OPTIONS, {
+        ...dump,
+        access,
+        output: (sql) => pipeline(sql, dropLastLine, whole, { end: false }),
+      }),
+    );
+    await withTemporaryAccount(dump.access, 'dump', [dump.name], (access) =>
+      dumpDatabase({ ...dump, access, skipsRoutines: true, output: (sql) => pipeline(sql, whole, { end: false }) }),
+    );
+    whole.end();
+  };
+  const failures: unknown[] = [];
+  const fail = (error: unknown): void => {
+    failures.push(error);
+    whole.destroy();
+  };
+  await Promise.all([output(whole.on('error', fail)).catch(fail), write().catch(fail)]);
+  if (failures.length > 0) throw failures[0];
+}
+
+/** Only the end of the whole dump may have this line, or a dump that was cut there would count as complete. */
+async function* dropLastLine(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let tail = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    const bytes = Buffer.concat([tail, chunk]);
+    tail = bytes.subarray(-LAST_LINE.length);
+    yield bytes.subarray(0, -LAST_LINE.length);
+  }
+  if (tail.toString() !== LAST_LINE) yield tail;
+}
 
 /** Streams a consistent dump of one database. The site can go on writing meanwhile. */
-export async function dumpDatabase({ access, name, skipsRoutines = false, ...io }: Dump): Promise<void> {
-  const leftOut = (await listBrokenViews(access, name)).map((view) => `--ignore-table=${name}.${view}`);
-  const args = [
-    ...CLIENT_OPTIONS,
-    ...DUMP_OPTIONS,
-    ...(skipsRoutines ? [] : ['--routines']),
-    ...leftOut,
-    ...addressOptions(access),
-    `--user=${access.user}`,
-    name,
-  ];
-  await pipeProgram({
+export async function dumpDatabase({ skipsRoutines = false, ...dump }: Dump): Promise<void> {
+  const leftOut = (await listBrokenViews(dump.access, dump.name)).map((view) => `--ignore-table=${dump.name}.${view}`);
+  await runDump([...DUMP_OPTIONS, ...(skipsRoutines ? [] : ['--routines']), ...leftOut], dump);
+}
+
+function runDump(options: readonly string[], { access, name, ...io }: Omit<Dump, 'skipsRoutines'>): Promise<void> {
+  const args = [...CLIENT_OPTIONS, ...options, ...addressOptions(access), `--user=${access.user}`, name];
+  return pipeProgram({
     ...wrapCommand({ program: 'mariadb-dump', args }, { deathSignal: 'KILL' }),
     environment: 'password' in access ? { MYSQL_PWD: access.password } : {},
     ...io,
