@@ -5183,8 +5183,7 @@ export interface components {
             allScopes?: boolean;
             /**
              * Format: date-time
-             * @description When the token expires: at most one year from now.
-             * @example 2027-01-31T00:00:00Z
+             * @description When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now.
              */
             expiresAt: string;
             /**

@@ -2,7 +2,10 @@ import { readFile } from 'node:fs/promises';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
+const DAY_MS = 86_400_000;
+
 interface Schema {
+  readonly format?: string;
   readonly $ref?: string;
   readonly type?: string | readonly string[];
   readonly enum?: readonly unknown[];
@@ -73,6 +76,8 @@ function exampleOf(schema: Schema, known: Record<string, Schema>, depth = 0): un
   if (type === 'array') return schema.items === undefined ? [] : [exampleOf(schema.items, known, depth + 1)];
   if (type === 'number' || type === 'integer') return schema.minimum ?? 1;
   if (type === 'boolean') return true;
+  // A time must often be in the near future, so the document cannot have an example of it.
+  if (schema.format === 'date-time') return new Date(Date.now() + DAY_MS).toISOString();
   if (type === 'string') return 'text';
   const properties = Object.entries(schema.properties ?? {});
   return Object.fromEntries(properties.map(([name, inner]) => [name, exampleOf(inner, known, depth + 1)]));

@@ -38,8 +38,8 @@ export class TokenSpec {
   @IsBoolean()
   allScopes?: boolean;
 
-  /** When the token expires: at most one year from now. */
-  @ApiProperty({ format: 'date-time', example: '2027-01-31T00:00:00Z' })
+  /** When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now. */
+  @ApiProperty({ format: 'date-time' })
   @IsISO8601({ strict: true, strictSeparator: true })
   expiresAt!: string;
 
