@@ -1,7 +1,9 @@
 // A manager and agents of a release, inside the network and PID namespaces that release-fixture.mjs has created.
 import { randomUUID } from 'node:crypto';
-import { chownSync, cpSync, mkdirSync, readlinkSync } from 'node:fs';
+import { chownSync, cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { AGENT_PORT } from '#libs/contracts';
 import { findUser } from '#libs/host';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
 import { PATH, run, start, waitFor } from './processes.mjs';
@@ -9,7 +11,10 @@ import { PATH, run, start, waitFor } from './processes.mjs';
 export const PORTS = { http: 33080, api: 33443, redis: 33379 };
 export const MANAGER_ADDRESS = '198.51.100.1';
 export const PASSWORD = 'a password of a release';
+/** The release's agent, except that it keeps the IPVS table in memory and has plain directories as stores. */
+export const PORTABLE_AGENT = 'dist/test/manual/agent.js';
 const BRIDGE = 'segment';
+const PRIVATE_HOST = fileURLToPath(new URL('private-host.sh', import.meta.url));
 
 const ip = (words, prefix = []) => run([...prefix, 'ip', ...words.split(' ')]);
 
@@ -56,13 +61,14 @@ export class ReleaseCluster {
     await this.#serve(MANAGER_ADDRESS);
   }
 
-  /** Creates a network namespace on the bridge, and returns the command prefix that enters it. */
+  /** Creates a host on the bridge, with its own network and directories, and returns the command prefix that enters it. */
   async addHost(address) {
     const port = `port${(this.#hostCount += 1)}`;
-    const { pid } = start(['unshare', '--net', 'sleep', 'infinity'], { PATH });
-    const namespaceOf = (process) => readlinkSync(`/proc/${process}/ns/net`);
-    await waitFor(`the host ${address}`, () => Promise.resolve(namespaceOf(pid) !== namespaceOf('self')));
-    const enter = ['nsenter', `--target=${pid}`, '--net'];
+    const { pid } = start(['unshare', '--net', '--mount', 'sh', PRIVATE_HOST, 'sleep', 'infinity'], { PATH });
+    await waitFor(`the host ${address}`, () =>
+      Promise.resolve(readFileSync(`/proc/${pid}/comm`, 'utf8') === 'sleep\n'),
+    );
+    const enter = ['nsenter', `--target=${pid}`, '--net', '--mount'];
     await ip(`link add ${port} type veth peer name eth0 netns ${pid}`);
     await ip(`link set ${port} master ${BRIDGE} up`);
     for (const words of ['link set lo up', 'link set eth0 up', `address add ${address}/24 dev eth0`])
@@ -71,32 +77,30 @@ export class ReleaseCluster {
   }
 
   /** Starts an agent and adds it to the cluster. */
-  async addNode(name, role, address, enter = []) {
-    const dir = join(this.work, name);
+  async addNode(name, roles, address, enter = [], { program = 'dist/bundle/agent.mjs', settings = {} } = {}) {
     const env = {
       PATH,
-      DIRECTORATE_AGENT_DIR: dir,
+      DIRECTORATE_AGENT_DIR: join(this.work, name),
       DIRECTORATE_AGENT_PAGE_PORT: '0',
       DIRECTORATE_AGENT_ADDRESSES: address,
-      DIRECTORATE_AGENT_ROLES: role,
+      DIRECTORATE_AGENT_ROLES: roles.join(','),
       DIRECTORATE_LOG_LEVEL: 'warn',
+      ...settings,
     };
-    const agent = [...enter, process.execPath, join(this.tree, 'dist/bundle/agent.mjs')];
+    const agent = [...enter, process.execPath, join(this.tree, program)];
     const { stop } = start([...agent, 'run'], env);
-    const { key } = JSON.parse(await waitFor(`the key of ${name}`, () => run([...agent, 'setup', '--json'], { env })));
-    const { operation } = await this.api('POST', '/nodes', { joinKey: key, roles: [role], name, acceptWarnings: true });
+    await waitFor(`the agent of ${name}`, () => run([...enter, 'ss', '-Htln', `sport = :${AGENT_PORT}`], { env }));
+    const { key } = JSON.parse(await run([...agent, 'setup', '--json'], { env }));
+    const { operation } = await this.api('POST', '/nodes', { joinKey: key, roles, name, acceptWarnings: true });
     const ended = await waitFor(`${name} to join`, async () => {
       const now = await this.api('GET', `/operations/${operation.id}`);
       return ['succeeded', 'failed'].includes(now.state) && now;
     });
     if (ended.state === 'failed') throw new Error(`${name} could not join: ${JSON.stringify(ended)}`);
-    return { dir, stop };
+    return { dir: env.DIRECTORATE_AGENT_DIR, stop, runAgent: (...args) => run([...agent, ...args], { env }) };
   }
 
-  /**
-   * Inserts a node without an agent. This is for roles whose agent would change the kernel, the users or the mounts of
-   * this computer.
-   */
+  /** Inserts a node without an agent. This is for nodes whose work the fixture does not need. */
   async insertNode(id, name, role, address) {
     await this.sql(`INSERT INTO machine (id, revision, name, roles, state, hostname, addresses, agent_port, joined_at, facts)
       SELECT '${id}', 1, '${name}', '{${role}}', 'member', '${name}', '[{"address": "${address}", "prefixLength": 24}]', 7480, now(), facts
@@ -108,13 +112,18 @@ export class ReleaseCluster {
       method,
       headers: {
         authorization: `Bearer ${bearer}`,
-        'content-type': 'application/json',
+        ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+        'if-match': '*',
         'idempotency-key': randomUUID(),
       },
       body: JSON.stringify(body),
     });
     if (!answer.ok) throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
     return answer.json();
+  }
+
+  async findNamed(list, name) {
+    return (await this.api('GET', list)).items.find((item) => item.name === name);
   }
 
   runCli(...args) {

@@ -53,9 +53,29 @@ spec: { url: 'https://hooks.example/directorate', severities: [error], enabled: 
 kind: address
 spec: { address: 198.51.100.81, prefixLength: 24 }
 ---
+kind: address
+spec: { address: 198.51.100.53, prefixLength: 24 }
+---
+kind: certificate-authority
+name: spare
+spec:
+  directoryUrl: https://acme.example/directory
+  email: admin@hosting.example
+  eabKeyId: kid-1
+  eabHmacKey: YSBzZWNyZXQgdGhhdCB0aGUgdHdvIHNpZGVzIHNoYXJl
+  enabled: false
+---
+kind: service-domain
+name: panel
+spec: { domain: panel.hosting.example, service: panel }
+---
 kind: store
 name: main
-spec: { nodeId: filer-1, sizeBytes: 10737418240 }
+spec: { nodeId: web-1, sizeBytes: 10737418240 }
+---
+kind: database-service
+name: main
+spec: { nodeId: web-1, memoryMegabytes: 128 }
 ---
 kind: site
 name: blog
@@ -66,11 +86,77 @@ spec:
     quotaBytes: 1073741824,
     virtualIp: 198.51.100.81,
     php: true,
+    phpSettings: { memoryLimitMegabytes: 192 },
+    limits: { phpWorkers: 2 },
   }
 ---
 kind: site
 name: closed
 spec: { domains: [closed.example], store: main, virtualIp: 198.51.100.81, state: suspended }
+---
+kind: upload-account
+site: blog
+name: deploy
+spec: { password: a password of a release, ftps: true }
+---
+kind: database
+site: blog
+name: blog_wp
+spec: { quotaMegabytes: 100 }
+---
+kind: database-user
+site: blog
+name: blog_wp
+spec: { password: a password of a release, databases: [blog_wp] }
+---
+kind: cron-job
+site: blog
+name: new-year
+spec: { schedule: '0 12 1 1 *', command: php html/index.php, timeZone: Europe/Paris }
+---
+kind: dns-service
+name: main
+spec:
+  addresses: [198.51.100.53]
+  nameServers: [ns1.hosting.example, ns2.hosting.example]
+  contact: hostmaster@hosting.example
+  secondaries: [198.51.100.54]
+  keyName: transfer
+  keySecret: YSBzZWNyZXQgdGhhdCB0aGUgdHdvIHNpZGVzIHNoYXJl
+---
+kind: dns-zone
+site: blog
+name: blog.example
+spec:
+  dnssec: true
+  records: [{ name: shop, type: A, value: 198.51.100.80 }]
+---
+kind: backup-schedule
+name: nightly
+spec: { time: '03:00', keptDays: 14 }
+---
+kind: mail-relay
+name: provider
+spec: { host: smtp.example, port: 465, encryption: tls, login: hosting, password: a password of a release }
+---
+kind: mail-service
+name: main
+spec: { hostName: mail.hosting.example, address: 198.51.100.26, store: main }
+---
+kind: mail-domain
+site: blog
+name: blog.example
+spec: { acceptsMail: true }
+---
+kind: mailbox
+site: blog
+name: info@blog.example
+spec: { password: a password of a release, quotaMegabytes: 100 }
+---
+kind: mail-forwarder
+site: blog
+name: sales@blog.example
+spec: { destinations: [info@blog.example] }
 ---
 kind: sms-settings
 spec: { country: GB, keepDays: 3650, validityMinutes: 10080 }
@@ -83,6 +169,7 @@ kind: sms-link
 name: provider
 spec:
   transport: { kind: smpp, host: 198.51.100.1, port: 2775, systemId: us, password: pw }
+  bindsAlone: true
 ---
 kind: sms-link
 name: spare
@@ -107,6 +194,14 @@ spec: { word: STOP, action: { kind: opt-out, text: '' } }
 kind: sms-block-list
 name: complaints
 spec: { entries: ['447700900666', '4477009007*'] }
+---
+kind: sms-group
+name: admins
+spec: { members: [{ number: '447700900200', name: Anna }] }
+---
+kind: sms-monitor
+name: router
+spec: { enabled: false, host: 198.51.100.254, group: admins, checks: [{ kind: tcp, port: 22 }] }
 ---
 kind: redundancy
 spec: { outageToleranceSeconds: 30 }

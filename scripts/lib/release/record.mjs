@@ -3,23 +3,20 @@ import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { EtcdLeaseStore, VoterPaths } from '#libs/etcd';
-import { PASSWORD, PORTS, ReleaseCluster } from './cluster.mjs';
+import { PASSWORD, PORTABLE_AGENT, PORTS, ReleaseCluster } from './cluster.mjs';
+import { addHostingNode, recordHosting } from './hosting.mjs';
 import { waitFor } from './processes.mjs';
-import { recordSms, startProvider } from './sms.mjs';
+import { recordSms, recordSpool, startProvider } from './sms.mjs';
 
 const DOCUMENTS = fileURLToPath(new URL('cluster.yaml', import.meta.url));
 const GATEWAY_ADDRESS = '198.51.100.41';
+/** These nodes are also the witnesses, so that the manager chooses no other voters. */
 const WITH_AGENT = [
   ['mail-1', 'standby', '198.51.100.51'],
   ['spare-1', 'standby', '198.51.100.52'],
   ['sms-1', 'sms', GATEWAY_ADDRESS],
 ];
-const WITHOUT_AGENT = [
-  ['01JXYZ0000000000000000000D', 'director-1', 'director', '198.51.100.11'],
-  ['01JXYZ0000000000000000000F', 'filer-1', 'storage', '198.51.100.30'],
-  ['01JXYZ0000000000000000000W', 'web-1', 'app-server', '198.51.100.31'],
-  ['01JXYZ0000000000000000000S', 'sms-2', 'sms', '198.51.100.42'],
-];
+const DIRECTOR_ADDRESS = '198.51.100.11';
 
 const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 export const writeJson = (file, value) => writeFileSync(file, `${JSON.stringify(value, null, 2)}\n`);
@@ -36,9 +33,12 @@ export async function recordCluster(tree, work, target) {
   await cluster.moveToSegment();
   const dirs = {};
   for (const [name, role, address] of WITH_AGENT) {
-    dirs[name] = (await cluster.addNode(name, role, address, await cluster.addHost(address))).dir;
+    dirs[name] = (await cluster.addNode(name, [role, 'witness'], address, await cluster.addHost(address))).dir;
   }
-  for (const row of WITHOUT_AGENT) await cluster.insertNode(...row);
+  const hostingNode = await addHostingNode(cluster);
+  const directorHost = await cluster.addHost(DIRECTOR_ADDRESS);
+  await cluster.addNode('director-1', ['director'], DIRECTOR_ADDRESS, directorHost, { program: PORTABLE_AGENT });
+  await cluster.insertNode('01JXYZ0000000000000000000S', 'sms-2', 'sms', '198.51.100.42');
   writeFileSync(join(work, 'passphrase'), `${PASSWORD}\n`);
   await cluster.runManager('backup', join(target, 'nodes-only.backup'), '--passphrase-file', join(work, 'passphrase'));
 
@@ -47,11 +47,15 @@ export async function recordCluster(tree, work, target) {
   await cluster.runCli('apply', '-f', 'cluster.yaml', '--yes');
   writeFileSync(join(target, 'export.yaml'), await cluster.runCli('export'));
   writeJson(join(target, 'etcd.json'), await recordArbiter(cluster, dirs['mail-1']));
-  writeJson(join(target, 'sms.json'), await recordSms(cluster, provider, `http://${GATEWAY_ADDRESS}:9180`));
+  writeJson(join(target, 'hosting.json'), await recordHosting(cluster, hostingNode, join(target, 'web-1.tar.gz')));
+  const origin = `http://${GATEWAY_ADDRESS}:9180`;
+  writeJson(join(target, 'sms.json'), await recordSms(cluster, provider, origin));
   cpSync(join(dirs['sms-1'], 'sms/home/gateway.json'), join(target, 'gateway.json'));
 
   await cluster.runManager('backup', join(target, 'manager.backup'));
   await cluster.stopManager();
+  writeJson(join(target, 'spool.json'), await recordSpool(provider, origin));
+  cpSync(join(dirs['sms-1'], 'sms/home/spool'), join(target, 'spool'), { recursive: true });
   writeFileSync(join(target, 'database.sql'), await cluster.dump());
   cpSync(cluster.stateDir, join(target, 'manager'), { recursive: true });
   return { token: cluster.token, user: 'admin', password: PASSWORD, apiPort: PORTS.api, redisPort: PORTS.redis };
@@ -62,7 +66,7 @@ export async function recordCluster(tree, work, target) {
  * a loopback address, and has a role that changes nothing on the host.
  */
 async function recordAgent(cluster, target) {
-  const { dir, stop } = await cluster.addNode('node-1', 'standby', '127.0.0.1');
+  const { dir, stop } = await cluster.addNode('node-1', ['standby'], '127.0.0.1');
   await waitFor('a report of node-1', async () => (await cluster.api('GET', '/nodes')).items[0].status.state === 'up');
   await stop();
   cpSync(dir, join(target, 'agent'), { recursive: true, filter: (from) => !statSync(from).isSocket() });
@@ -71,8 +75,8 @@ async function recordAgent(cluster, target) {
 /** Records the keys in etcd while the group's role has a holder, and what the release's API says about that role. */
 async function recordArbiter(cluster, voterDir) {
   const role = await waitFor('a holder of the writer role', async () => {
-    const [first] = (await cluster.api('GET', '/writer-roles')).items;
-    return first.holder !== null && first.isProtected && first;
+    const mail = await cluster.findNamed('/writer-roles', 'mail');
+    return mail.holder !== null && mail.isProtected && mail;
   });
   const paths = new VoterPaths(readJson(join(voterDir, 'machine-state.json')).sections.arbiter);
   const entries = await new EtcdLeaseStore(() => paths).read('');
