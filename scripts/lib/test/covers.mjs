@@ -53,7 +53,7 @@ export const E2E_COVERS = {
     ...agent('redundancy'),
     'libs/redundancy',
   ],
-  'test/e2e/releases': ['test/releases', ...manager('backup'), ...cli('apply')],
+  'test/e2e/releases': ['test/releases', 'scripts/lib/release', ...manager('backup'), ...cli('apply')],
   'test/e2e/setup': [...manager('setup', 'backup', 'doctor', 'installation'), 'libs/installation'],
   'test/e2e/sms': [...SMS, 'test/e2e/sms-admin'],
   'test/e2e/sms-admin': [...SMS, ...cli('commands/sms'), 'test/e2e/sms'],

@@ -10,6 +10,7 @@ export const GATE_UNITS = [
   // The data and the clients of earlier releases
   'test/e2e/releases/backups.e2e-spec.ts',
   'test/e2e/releases/calls.e2e-spec.ts',
+  'test/e2e/releases/hosting.e2e-spec.ts',
   'test/e2e/releases/releases.e2e-spec.ts',
   'test/e2e/releases/sms.e2e-spec.ts',
   'test/e2e/releases/tokens.e2e-spec.ts',

@@ -131,7 +131,7 @@ export const UNIT_TIERS = [
   {
     name: 'e2e',
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
-    packages: [...E2E, ...DNS, ETCD],
+    packages: [...E2E, ...SITES, ...UPLOADS, ...DATABASES, ...DNS, ETCD],
     ...e2e,
     command: withoutLeftovers(inOwnNetwork(e2e.command)),
     setupSeconds: 40,

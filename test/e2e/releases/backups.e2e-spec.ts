@@ -1,5 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -7,9 +8,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { readManagerConfig } from '#libs/config';
 import { freePort } from '#libs/free-port';
+import { readHead } from '../../../apps/manager/src/backup/file/backup-head.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
+import { MIGRATIONS } from '../../../migrations/index.js';
 import { eventually } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { runCli } from './command-line.js';
@@ -46,10 +49,13 @@ describe.each(releasesWith('manager.backup'))('a backup of release %s, restored 
   it('brings back the cluster, its users and its keys; `init --with-backup` upgrades it', async () => {
     await restoreBackup('manager.backup', null);
     const backups = join(release.stores.dir, 'state', 'backups');
+    const { head } = readHead(await readFile(release.pathOf('manager.backup')), '') ?? {};
     await promisify(execFile)(process.execPath, [programPath('manager'), 'init', '--with-backup'], {
       env: environment(),
     });
-    expect(await readdir(backups)).toHaveLength(1);
+    // The schema of the newest release may still be today's, and then there is nothing to back up first.
+    const isCurrent = head?.migrations.length === MIGRATIONS.length;
+    expect(existsSync(backups) ? await readdir(backups) : []).toHaveLength(isCurrent ? 0 : 1);
     await expectExportedCluster();
     await manager?.logIn(release.facts.user, release.facts.password);
     for (const file of ['secrets.key', 'pki/ca.key']) {

@@ -1,12 +1,14 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
-import { cp, readFile, symlink, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliDecompressSync } from 'node:zlib';
+import type { CaFiles } from '#libs/pki';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
+import { type NodeCertificate, reissueCertificate } from './rejuvenation.js';
 
 export const RELEASES = fileURLToPath(new URL('../../releases', import.meta.url));
 const MODULES = fileURLToPath(new URL('../../../node_modules', import.meta.url));
@@ -33,7 +35,10 @@ interface Facts {
   readonly token: string;
   readonly user: string;
   readonly password: string;
-  readonly redisPort: number;
+}
+
+interface Identity {
+  readonly member: NodeCertificate & { readonly endpoints: object };
 }
 
 interface Parser {
@@ -84,13 +89,28 @@ export class Release {
     return this.unpack('agent.mjs');
   }
 
-  /** Copies the directory of an agent that had joined. Only the queue's port is changed. */
+  /** Copies the directory of an agent that had joined. */
   async agentFolder(name: string): Promise<void> {
     const folder = join(this.stores.dir, name);
     await cp(join(this.dir, 'agent'), folder, { recursive: true });
-    const file = join(folder, 'identity.json');
-    const [then, now] = [this.facts.redisPort, this.stores.redisTls?.port].map((port) => `"redisPort": ${port}`);
-    await writeFile(file, (await readFile(file, 'utf8')).replace(then ?? '', now ?? ''));
+    await this.adoptAgent(folder);
+  }
+
+  /** Gives the agent in `directory` a valid certificate and the address of this Redis, and lets it run on this host. */
+  async adoptAgent(directory: string): Promise<void> {
+    const file = join(directory, 'identity.json');
+    const identity = JSON.parse(await readFile(file, 'utf8')) as Identity;
+    const endpoints = { ...identity.member.endpoints, addresses: ['127.0.0.1'], redisPort: this.stores.redisTls?.port };
+    const member = { ...(await this.withValidCertificate(identity.member)), endpoints };
+    await writeFile(file, JSON.stringify({ ...identity, member }));
+    await rm(join(directory, 'hardware.json'), { force: true });
+  }
+
+  /** The manager renews its own certificates, and also the CA's. A node that was off for years cannot do so. */
+  async withValidCertificate<Node extends NodeCertificate>(node: Node): Promise<Node> {
+    const readPki = (name: string): Promise<string> => readFile(join(this.stores.dir, 'state/pki', name), 'utf8');
+    const ca: CaFiles = { caPem: await readPki('ca.pem'), caKeyPem: await readPki('ca.key') };
+    return { ...node, caPem: ca.caPem, certificatePem: await reissueCertificate(node.certificatePem, ca) };
   }
 
   /** Loads the schemas with which the release's programs parse the messages of their peers. */

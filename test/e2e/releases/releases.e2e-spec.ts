@@ -10,6 +10,7 @@ import { readHead } from '../../../apps/manager/src/backup/file/backup-head.js';
 import { CommandEnvelopes } from '../../../apps/manager/src/fleet/commands/command-envelopes.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
+import { MIGRATIONS } from '../../../migrations/index.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { JoinableCluster } from '../harness/cluster.js';
@@ -99,17 +100,19 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     );
     const counts = `SELECT ${tables.map(({ name: table }) => `(SELECT count(*) FROM ${table}) AS "${table}"`).join(', ')}`;
     const [before] = await database.rows(counts);
+    const listMigrations = async (): Promise<string[]> =>
+      (await database.rows<{ name: string }>('SELECT name FROM schema_migration ORDER BY id')).map((row) => row.name);
+    const own = await listMigrations();
+    expect(own.length).toBeGreaterThan(0);
     const config = readManagerConfig({ ...release.stores.environment(), ...ENVIRONMENT });
     const kept = await backUpBeforeUpgrade(installedSite(), config);
     await init(config, new Date());
     expect(await database.rows(counts)).toEqual([before]);
     expect(await backUpBeforeUpgrade(installedSite(), config), 'a backup though no table will change').toBeNull();
-    // A program that knows only these migrations can restore the backup.
-    const { head } = readHead(await readFile(kept?.file ?? ''), '') ?? {};
-    const changes = await database.rows<{ name: string }>('SELECT name FROM schema_migration ORDER BY id');
-    const own = head?.migrations ?? [];
-    expect(own).toEqual(changes.slice(0, own.length).map((change) => change.name));
-    expect([own.length > 0, own.length < changes.length]).toEqual([true, true]);
+    // A program that knows only these migrations can restore the backup. Until the schema changes, none is needed.
+    const backedUp = kept && readHead(await readFile(kept.file), '')?.head.migrations;
+    expect(backedUp).toEqual(own.length < MIGRATIONS.length ? own : null);
+    expect(await listMigrations()).toEqual([...own, ...MIGRATIONS.slice(own.length).map((one) => one.name)]);
     await serve();
   });
 
