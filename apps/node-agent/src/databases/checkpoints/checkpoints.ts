@@ -33,6 +33,18 @@ export interface Replacement extends CheckpointTerms {
 /** Thrown if the former contents could not be put back yet. The agent keeps trying. */
 export class RollbackPendingError extends Error {}
 
+/** Thrown if the former contents are back, except for definitions that the server no longer accepts. */
+export class DefinitionsLostError extends Error {
+  constructor(
+    readonly lost: readonly string[],
+    cause: unknown,
+  ) {
+    super(messageOf(cause), { cause });
+  }
+}
+
+type Outcome = Awaited<ReturnType<typeof removeCheckpoints>>;
+
 const STATEMENT_MS = 12 * 3_600_000;
 /** The connection is idle during a load. A statement fails rather than waiting for days for a lock on a table. */
 const SESSION = `SET foreign_key_checks = 0, check_constraint_checks = 0, lock_wait_timeout = 60,
@@ -73,10 +85,9 @@ export class Checkpoints {
     signal.removeEventListener('abort', interrupt);
     const outcome = await this.finish(runId);
     // The connection may have failed just after the server had accepted the new contents.
-    if (failure === null || outcome === 'accepted') return;
-    throw outcome === 'undone'
-      ? failure.error
-      : new RollbackPendingError(messageOf(failure.error), { cause: failure.error });
+    if (failure === null || outcome?.wasAccepted === true) return;
+    if (outcome === null) throw new RollbackPendingError(messageOf(failure.error), { cause: failure.error });
+    throw outcome.invalid.length === 0 ? failure.error : new DefinitionsLostError(outcome.invalid, failure.error);
   }
 
   /** Finishes, in the background, the runs that a crash or an error has left behind. */
@@ -93,7 +104,8 @@ export class Checkpoints {
     return this.failures.get(runId);
   }
 
-  private async finish(runId: string): Promise<'accepted' | 'undone' | 'pending'> {
+  /** Returns null if it has to be tried again. */
+  private async finish(runId: string): Promise<Outcome | null> {
     const { log, refresh } = this.options;
     try {
       const { wasAccepted, invalid } = await this.withRun(runId, (sql) =>
@@ -102,11 +114,11 @@ export class Checkpoints {
       if (invalid.length > 0) log.warn('invalid definitions were not put back', { programs: invalid.join(', ') });
       this.failures.delete(runId);
       await refresh();
-      return wasAccepted ? 'accepted' : 'undone';
+      return { wasAccepted, invalid };
     } catch (error) {
       log.error('an import or restore of a database could not be finished', { error: messageOf(error) });
       this.failures.set(runId, messageOf(error));
-      return 'pending';
+      return null;
     } finally {
       this.activeRunIds.delete(runId);
     }

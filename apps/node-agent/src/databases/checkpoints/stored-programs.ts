@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { quoteName, type Sql, type SqlRow } from '../server/sql.js';
+import { isFaultOfView } from '../server/view-errors.js';
 
 /** A view, trigger, routine or event, with all that is needed to create it again. */
 export const storedProgram = z.object({
@@ -32,6 +33,8 @@ const LISTINGS = [
   `SELECT 'TRIGGER' AS kind, trigger_name AS name FROM information_schema.triggers WHERE trigger_schema = ? ORDER BY action_order`,
   `SELECT 'EVENT' AS kind, event_name AS name FROM information_schema.events WHERE event_schema = ?`,
 ];
+
+const errnoOf = (error: unknown): number => Number((error as { errno?: unknown }).errno);
 
 export const keyOf = ({ kind, name }: ProgramName): string => `${kind} ${name}`;
 
@@ -115,7 +118,7 @@ export async function recreateProgram(sessions: Sessions, database: string, prog
     await sql(statement);
     return true;
   } catch (error) {
-    if (INVALID_DEFINITION.has(Number((error as { errno?: unknown }).errno))) return false;
+    if (program.kind === 'VIEW' ? isFaultOfView(errnoOf(error)) : INVALID_DEFINITION.has(errnoOf(error))) return false;
     throw error;
   } finally {
     await sql(PLAIN_SESSION);

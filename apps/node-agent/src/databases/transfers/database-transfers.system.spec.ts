@@ -7,6 +7,7 @@ import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { importUserOf } from '#libs/contracts';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';
+import { dumpAsAdmin } from './dump-database.js';
 import { SiteDumps } from './site-dumps.js';
 
 const run = promisify(execFile);
@@ -382,5 +383,38 @@ describe('a dump by the agent', { timeout: 300_000 }, () => {
     expect(dump).toContain('FUNCTION `spy`');
     expect(dump.match(/^-- Dump completed/gm)).toHaveLength(1);
     await inShop('DROP VIEW spying', 'DROP FUNCTION spy', 'DROP TABLE seen');
+  });
+
+  it('fails if it cannot be written', async () => {
+    const output = (): Promise<void> => Promise.reject(new Error('The disk is full'));
+    await expect(dumpAsAdmin({ access: node.service.access(), name: shop.name, output })).rejects.toThrow('is full');
+  });
+});
+
+describe('a view whose check option has become impossible', { timeout: 300_000 }, () => {
+  const createStaleView = () =>
+    inShop(
+      'CREATE OR REPLACE VIEW base AS SELECT item FROM invoices',
+      'CREATE OR REPLACE VIEW stale AS SELECT item FROM base WITH CHECK OPTION',
+      'CREATE OR REPLACE VIEW base AS SELECT DISTINCT item FROM invoices',
+    );
+
+  it('is left out of a restore, unlike a sound one that comes before the view that it uses', async () => {
+    await createStaleView();
+    await inShop(
+      'CREATE VIEW z_base AS SELECT item FROM invoices',
+      'CREATE VIEW checked AS SELECT item FROM z_base WITH CHECK OPTION',
+    );
+    const { file } = await node.agent.transfers.dump(orderFor(shop.name));
+    await inShop('DROP VIEW stale');
+    const results = await restore(new Map([[shop.name, file]]));
+    expect(results.get(shop.name)?.notes).toEqual([expect.stringMatching(/`stale` was left out: CHECK OPTION/)]);
+    await inShop('DROP VIEW checked, z_base');
+  });
+
+  it('does not keep a failed import from being undone', async () => {
+    await createStaleView();
+    await expect(importText(`${HARM}SELECT nothing;`)).rejects.toThrow(/at line 3.*unchanged.*VIEW shop.stale/);
+    await expectWorking();
   });
 });

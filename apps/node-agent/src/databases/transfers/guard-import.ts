@@ -3,6 +3,7 @@ import { DomainError } from '#libs/errors';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import { HOUR_MS } from '../../storage/backup/time-limit.js';
+import { DefinitionsLostError } from '../checkpoints/checkpoints.js';
 import type { HostedService } from '../hosted-service.js';
 import { assignDefiners } from './definers.js';
 import { GuardSignals } from './guard-signals.js';
@@ -48,7 +49,8 @@ export async function guardImport(
     const terms = { startsWithCopy: true, discardsDamaged: false };
     await replaceContents({ ...terms, service, databases: [database], clock, passwordHash, load }).catch(
       (error: unknown) => {
-        if (!(error instanceof ImportAbandonedError)) throw explainUndoneImport(file, error);
+        const reason = error instanceof DefinitionsLostError ? error.cause : error;
+        if (!(reason instanceof ImportAbandonedError)) throw explainUndoneImport(file, error);
       },
     );
   });

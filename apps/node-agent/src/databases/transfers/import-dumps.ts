@@ -10,6 +10,7 @@ import { type CheckpointTerms, emptyDatabase } from '../checkpoints/checkpoint-s
 import { keyOf, readCollation, type Sessions, type StoredProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';
 import type { Sql } from '../server/sql.js';
+import { isFaultOfView } from '../server/view-errors.js';
 import { assignDefiners } from './definers.js';
 import { openDump } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
@@ -31,12 +32,12 @@ export interface CheckedDump {
 }
 
 /** The errors for a table, column, function or sequence that does not exist, or that the site no longer has. */
-const MISSING_OBJECT = /^ERROR (?:1054|1142|1143|1146|1305|1356|1370) .*?: (.*)/;
+const MISSING_OBJECT = /^ERROR (?:1054|1142|1143|1146|1305|1356|1370) /;
+/** A failed login has no line number. */
+const STATEMENT_ERROR = /^ERROR (\d+) \S+ at line \d+: (.*)/;
 const NOTES_MAX = 40;
 const FOREIGN_DEFINERS =
   'DEFINER clauses that name no user of this database were removed. Those views, triggers and routines have access to this database only.';
-
-const findMissingObject = (error: unknown): string | undefined => MISSING_OBJECT.exec(findClientError(error))?.[1];
 
 /** Reads a whole dump, so that a damaged or incomplete one is refused before the database is touched. */
 export async function checkDump(
@@ -95,7 +96,7 @@ export async function importDumps(
       });
     };
     await loadTables(sessions.sql, dumps, run);
-    for (const dump of dumps) await loadViews(dump, run);
+    await loadViews(dumps, run);
     const targets = dumps.map(({ database, definers }) => ({
       database,
       chooseDefiner: (program: StoredProgram) => definers.get(keyOf(program)),
@@ -115,7 +116,7 @@ async function loadTables(sql: Sql, dumps: readonly CheckedDump[], run: RunSql):
   const repeated: CheckedDump[] = [];
   for (const dump of dumps) {
     await run(dump, dump.readSql()).catch((error: unknown) => {
-      if (dump === dumps.at(-1) || findMissingObject(error) === undefined) throw error;
+      if (dump === dumps.at(-1) || !MISSING_OBJECT.test(findClientError(error))) throw error;
       repeated.push(dump);
     });
   }
@@ -125,12 +126,21 @@ async function loadTables(sql: Sql, dumps: readonly CheckedDump[], run: RunSql):
   }
 }
 
-async function loadViews(dump: CheckedDump, run: RunSql): Promise<void> {
-  for (const view of dump.views) {
-    await run(dump, Readable.from([Buffer.from(view.sql, 'latin1')])).catch((error: unknown) => {
-      const reason = findMissingObject(error);
-      if (reason === undefined) throw error;
-      if (dump.notes.length < NOTES_MAX) dump.notes.push(`The view ${view.name} was left out: ${reason}.`);
-    });
+/** A view can be invalid until the view that it uses has replaced its placeholder, so this repeats while it makes progress. */
+async function loadViews(dumps: readonly CheckedDump[], run: RunSql): Promise<void> {
+  let waiting = dumps.flatMap((dump) => dump.views.map((view) => ({ dump, view, reason: '' })));
+  for (let count = Infinity; waiting.length < count;) {
+    count = waiting.length;
+    const failed: typeof waiting = [];
+    for (const { dump, view } of waiting) {
+      await run(dump, Readable.from([Buffer.from(view.sql, 'latin1')])).catch((error: unknown) => {
+        const [, errno, reason = ''] = STATEMENT_ERROR.exec(findClientError(error)) ?? [];
+        if (!isFaultOfView(Number(errno))) throw error;
+        failed.push({ dump, view, reason });
+      });
+    }
+    waiting = failed;
   }
+  for (const { dump, view, reason } of waiting)
+    if (dump.notes.length < NOTES_MAX) dump.notes.push(`The view ${view.name} was left out: ${reason}.`);
 }

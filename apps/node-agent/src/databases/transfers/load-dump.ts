@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { DomainError, messageOf } from '#libs/errors';
 import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
-import { RollbackPendingError } from '../checkpoints/checkpoints.js';
+import { DefinitionsLostError, RollbackPendingError } from '../checkpoints/checkpoints.js';
 import { type SqlAccess, withSql } from '../server/sql.js';
 import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
 
@@ -18,6 +18,7 @@ export interface DumpLoad {
 
 /** A dump is a site's text. Binary mode keeps the client from running the shell commands and reading the files in it. */
 const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
+const LOST_MAX = 20;
 
 /** Runs the statements of a dump in one database. */
 export function loadDump({ access, name, runsAs, sql, skipsChecks = false, ...io }: DumpLoad): Promise<void> {
@@ -34,10 +35,12 @@ export function loadDump({ access, name, runsAs, sql, skipsChecks = false, ...io
 
 /** For an import that had not begun, or that ran behind a checkpoint. */
 export function explainUndoneImport(file: string, cause: unknown): DomainError {
+  const lost = cause instanceof DefinitionsLostError ? cause.lost.slice(0, LOST_MAX).join(', ') : '';
+  const exception = lost === '' ? '' : `, but these invalid definitions could not be created again: ${lost}`;
   const outcome =
     cause instanceof RollbackPendingError
       ? 'The previous contents are kept, and the agent puts them back as soon as it can.'
-      : 'The previous contents are unchanged.';
+      : `The previous contents are unchanged${exception}.`;
   const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. ${outcome}`;
   return new DomainError('command-failed', message, { cause });
 }
