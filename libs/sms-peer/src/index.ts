@@ -1,1 +1,1 @@
-export { PeerConnection } from './peer-connection.js';
+export { type PeerAddress, PeerConnection } from './peer-connection.js';

@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { smsGatewayFile } from '#libs/contracts';
 import { freePort } from '#libs/free-port';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
+import { SmppListener } from '../../../apps/sms-gateway/src/smpp/smpp-listener.js';
 import { Spool } from '../../../apps/sms-gateway/src/spool/spool.js';
 import { ask } from './harness/sms-api.js';
 import { linkTo, SmsCluster } from './harness/sms-cluster.js';
@@ -130,9 +131,26 @@ describe('a repeat that reaches another gateway', () => {
     await expectOnly(id);
   });
 
+  it('is recognized by a gateway that has only just opened its first port', async () => {
+    const { cluster, start, post, sendFromSpool, expectOnly } = await createCluster();
+    await cluster.closeJournal();
+    await start('one');
+    const id = await sendFromSpool('one');
+    const answers: unknown[] = [];
+    const spy = vi.spyOn(SmppListener.prototype, 'listen');
+    spy.mockImplementationOnce(async function (this: SmppListener, ...args) {
+      spy.mockRestore();
+      answers.push(await post('two'));
+      return this.listen(...args);
+    });
+    await start('two');
+    expect(answers).toEqual([id]);
+    await cluster.openJournal();
+    await expectOnly(id);
+  });
+
   it('is recognized while only the gateway with the original lacks the journal', async () => {
-    const { cluster, files, start, post, waitForLookup, waitForPeers, sendFromSpool, expectOnly } =
-      await createCluster();
+    const { cluster, files, start, post, waitForLookup, sendFromSpool, expectOnly } = await createCluster();
     const { section, ...file } = smsGatewayFile.parse(JSON.parse(await readFile(files.one, 'utf8')));
     const journal = { ...section.journal, port: await freePort() };
     await writeFile(files.one, JSON.stringify({ ...file, section: { ...section, journal } }));
@@ -140,7 +158,6 @@ describe('a repeat that reaches another gateway', () => {
     const id = await sendFromSpool('one');
     await start('two');
     await waitForLookup('two', 404);
-    await waitForPeers(1);
     expect(await post('two')).toBe(id);
     await cluster.configure({});
     await expectOnly(id);

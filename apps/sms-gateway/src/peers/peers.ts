@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { PeerStatus, SmsGatewayFile, SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { PeerConnection } from '#libs/sms-peer';
+import { type PeerAddress, PeerConnection } from '#libs/sms-peer';
 import type { Outlet, SendOutcome } from '../links/transport.js';
 import type { BindPromises } from '../links/bind-promises.js';
 import type { KeyedMessage } from '../spool/recent-keys.js';
@@ -26,6 +26,9 @@ const mayHaveOriginal = (status: PeerStatus, hasJournal: boolean): boolean =>
 /** This gateway's connections to the other gateways. */
 export class Peers {
   private readonly connections = new Map<string, PeerConnection>();
+  private readonly attempts = new Map<string, Promise<PeerConnection>>();
+  /** The gateways to which at least one attempt to connect has ended. */
+  private readonly triedIds = new Set<string>();
   private readonly reports = new Map<string, Promise<void>>();
   /** The gateways that have reported their status to this process at least once. */
   private readonly heardIds = new Set<string>();
@@ -86,12 +89,16 @@ export class Peers {
   findOriginal({ id, accountId, key, to, text }: KeyedMessage, hasJournal: boolean): Promise<string | null> | null {
     const statuses = new Map(this.options.promises.listStatuses());
     const searches: Promise<string>[] = [];
-    for (const [peerId, connection] of this.connections) {
+    for (const { machineId: peerId, peer } of this.listOthers()) {
       const status = statuses.get(peerId);
       // A gateway whose reports have stopped is probably dead.
       const isAsked = status === undefined ? !this.heardIds.has(peerId) : mayHaveOriginal(status, hasJournal);
-      if (!isAsked || !connection.isOpen) continue;
-      const answer = connection.request({ verb: 'find-original', message: { id, accountId, key, to, text } });
+      // Just after the start, clients can be faster than the first connection. Only that attempt is waited for.
+      const isUnreachable = this.triedIds.has(peerId) && this.connections.get(peerId)?.isOpen !== true;
+      if (!isAsked || isUnreachable || peer === undefined) continue;
+      const answer = this.connect({ machineId: peerId, ...peer }).then((connection) =>
+        connection.request({ verb: 'find-original', message: { id, accountId, key, to, text } }),
+      );
       searches.push(answer.then((found) => (typeof found === 'string' ? found : Promise.reject(NOT_FOUND))));
     }
     if (searches.length === 0) return null;
@@ -113,13 +120,31 @@ export class Peers {
     return section.gateways.filter(({ machineId }) => machineId !== ownId);
   }
 
+  /** Returns the open connection, or joins the attempt that is in progress. */
+  private connect(address: PeerAddress): Promise<PeerConnection> {
+    const known = this.connections.get(address.machineId);
+    if (known?.isOpen === true) return Promise.resolve(known);
+    const attempt = this.attempts.get(address.machineId) ?? this.open(address);
+    this.attempts.set(address.machineId, attempt);
+    return attempt;
+  }
+
+  private async open(address: PeerAddress): Promise<PeerConnection> {
+    try {
+      const connection = await PeerConnection.open(this.options.file(), address);
+      this.connections.set(address.machineId, connection);
+      if (this.isStopped) connection.close();
+      return connection;
+    } finally {
+      this.attempts.delete(address.machineId);
+      this.triedIds.add(address.machineId);
+    }
+  }
+
   private async reportTo({ machineId, peer }: SmsSection['gateways'][number]): Promise<void> {
     if (peer === undefined) return;
     const known = this.connections.get(machineId);
-    const connection =
-      known?.isOpen === true ? known : await PeerConnection.open(this.options.file(), { machineId, ...peer });
-    this.connections.set(machineId, connection);
-    if (this.isStopped) connection.close();
+    const connection = known?.isOpen === true ? known : await this.connect({ machineId, ...peer });
     const status = this.options.status();
     await this.options.promises.ask(machineId, status.claimedIds, async () =>
       promisedIds.parse(await connection.request({ verb: 'status', status }, ANSWER_MS)),
