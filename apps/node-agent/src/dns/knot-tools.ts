@@ -21,7 +21,7 @@ export class KnotTools {
     return this.changeZones('zone-reload', domains);
   }
 
-  /** Replaces all signatures, and raises each serial to the present time. Returns the domains of the zones that failed. */
+  /** Replaces all signatures, and raises each serial to the present time. Returns the domains that Knot refused. */
   signZones(domains: readonly string[]): Promise<Set<string>> {
     return this.changeZones('zone-sign', domains);
   }

@@ -21,12 +21,18 @@ export class SerialRaises {
     if (!hasRisen || this.dueAtMs.has(domain)) this.dueAtMs.set(domain, this.clock.monotonicMs() + CATCH_UP_MS);
   }
 
-  /** Passes the zones that are due to `raise`, and forgets them unless it rejects. */
-  async raiseDue(zones: readonly ServedZone[], raise: (due: readonly ServedZone[]) => Promise<void>): Promise<void> {
+  /** Passes the zones that are due to `raise`, which returns the domains that must be tried again later. */
+  async raiseDue(
+    zones: readonly ServedZone[],
+    raise: (due: readonly ServedZone[]) => Promise<readonly string[]>,
+  ): Promise<void> {
     const nowMs = this.clock.monotonicMs();
     const domains = new Set([...this.dueAtMs].filter(([, atMs]) => atMs <= nowMs).map(([domain]) => domain));
     if (domains.size === 0) return;
-    await raise(zones.filter(({ domain, signingKeyPem }) => domains.has(domain) && signingKeyPem !== null));
+    const unraised = await raise(
+      zones.filter(({ domain, signingKeyPem }) => domains.has(domain) && signingKeyPem !== null),
+    );
     for (const domain of domains) this.dueAtMs.delete(domain);
+    for (const domain of unraised) this.dueAtMs.set(domain, this.clock.monotonicMs() + CATCH_UP_MS);
   }
 }

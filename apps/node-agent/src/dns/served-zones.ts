@@ -108,11 +108,18 @@ export class ServedZones {
     this.failed.clear();
   }
 
-  /** A zone that has failed keeps its serial, so that secondaries do not prefer its previous records. */
-  private async signAgain(zones: readonly ServedZone[]): Promise<void> {
+  /**
+   * Returns the domains whose serials have not risen, because knotc names no zone if it times out or cannot connect.
+   * A zone that has failed keeps its serial, so that secondaries do not prefer its previous records.
+   */
+  private async signAgain(zones: readonly ServedZone[]): Promise<string[]> {
     const loaded = zones.filter(({ domain }) => !this.failed.has(domain));
-    const refused = await this.tools.signZones(loaded.map(({ domain }) => domain));
+    const domains = loaded.map(({ domain }) => domain);
+    const formerSerials = await this.tools.readSerials(domains);
+    const refused = await this.tools.signZones(domains);
+    const serials = await this.tools.readSerials(domains);
     for (const zone of loaded) if (refused.has(zone.domain)) await this.noteFailure(zone);
+    return domains.filter((domain) => (serials.get(domain) ?? -1) <= (formerSerials.get(domain) ?? Infinity));
   }
 
   private async noteFailure(zone: ServedZone): Promise<void> {

@@ -4,12 +4,14 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { promisify } from 'node:util';
 import { ulid } from 'ulid';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DNS_TTL_MAX_SECONDS, type ServedZone } from '#libs/contracts';
 import { createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
 import { freePort } from '#libs/free-port';
+import { SpawnRunner } from '#libs/host';
 import { NameServerRig } from '../testing/name-server-rig.js';
 import { SecondaryRig } from '../testing/secondary-rig.js';
+import { KnotTools } from './knot-tools.js';
 
 const run = promisify(execFile);
 const SOON = { timeout: 60_000, interval: 200 };
@@ -124,6 +126,24 @@ describe.runIf(process.getuid?.() === 0)('the signatures of a zone', { timeout: 
       expect((await readSoa(node)).serial).toBeGreaterThan(serial);
     }
     await expect.poll(() => readSignatureEnd(secondary), SOON).toBeGreaterThan(formerEnd);
+  });
+
+  it('get their higher serial later if knotc cannot reach Knot to sign', async () => {
+    const { nodes, readSoa, passOneMinute, reboot } = await startCluster();
+    const [node] = nodes;
+    const { serial } = await readSoa(node);
+    await reboot(node);
+    const sign = vi.spyOn(KnotTools.prototype, 'signZones').mockImplementationOnce((domains) => {
+      sign.mockRestore();
+      return new KnotTools(new SpawnRunner(), `${node.root}/missing`).signZones(domains);
+    });
+    await passOneMinute(node);
+    expect((await readSoa(node)).serial).toBeLessThanOrEqual(serial);
+    await passOneMinute(node);
+    const raised = await readSoa(node);
+    expect(raised.serial).toBeGreaterThan(serial);
+    await passOneMinute(node);
+    expect(await readSoa(node)).toEqual(raised);
   });
 
   it('outlast the time for which a secondary and then a resolver keep the zone', async () => {
