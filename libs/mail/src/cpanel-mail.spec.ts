@@ -59,7 +59,7 @@ describe(readCpanelMail.name, () => {
 
   it.each([
     ['@ MX 0 shop.example.', true],
-    ['@ MX 20 backup.example.net.\n@ MX 5 mail', true],
+    ['@ MX 20 backup.example.net.\n@ MX 5 mail\nmail CNAME @', true],
     ['@ MX 1 aspmx.example.net.\n@ MX 10 shop.example.', false],
     ['@ A nowhere', true],
   ])('with the zone %j, accepts mail: %s', (zone, acceptsMail) => {
@@ -101,6 +101,11 @@ describe(readCpanelMail.name, () => {
     ['@ MX 10 @\n$INCLUDE mail.zone', 'line 2: "$INCLUDE"'],
     ['$ORIGIN a..b.\n@ MX 0 shop.example.', 'line 1: '],
     ['@ A 192.0.2.1\n@ MX 0 office\noffice A 198.51.100.9', 'office.shop.example has another address'],
+    ['@ A 192.0.2.1\n@ MX 0 mail', 'mail.shop.example has no address'],
+    ['@ A 192.0.2.1\n@ MX 0 mail\nmail NS ns.provider.example.', 'mail.shop.example has no address'],
+    ['@ A 192.0.2.1\n@ MX 0 mail\n* CNAME smtp.provider.example.', 'mail.shop.example has no address'],
+    ['@ A 192.0.2.1\n@ MX 0 mail\n* A 198.51.100.9', 'mail.shop.example has no address'],
+    ['@ A 192.0.2.1\n@ MX 0 mail.idle.example.', 'no zone file for mail.idle.example'],
     ['@ MX 0 a\na CNAME b\nb CNAME a', 'loop'],
     ['<html>Not found</html>', 'no records'],
     ['', 'no records'],

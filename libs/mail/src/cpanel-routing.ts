@@ -1,4 +1,4 @@
-import { DnsFault, isInZone, RoutingRecords, toRelative } from '#libs/dns';
+import { DnsFault, isInZone, RoutingRecords } from '#libs/dns';
 
 const ALIASES_MAX = 8;
 const EXCHANGERS_MAX = 20;
@@ -70,15 +70,19 @@ export class CpanelRouting {
     throw new DnsFault(`the CNAME records of ${name} form a loop`);
   }
 
-  /** A name below the site's domains can also be a server in the customer's office, or a name that has lost its dot. */
+  /**
+   * A name below the site's domains can also be a server in the customer's office. Without an address of its own, it can
+   * be delegated, match a wildcard, or have lost its final dot.
+   */
   private assertIsFormerServer(host: string): void {
+    if (this.ownDomains.includes(host)) return;
     const found = this.findZone(host);
-    if (this.ownDomains.includes(host) || found === null) return;
+    if (found === null) throw new DnsFault(`the backup has no zone file for ${host}`);
     const { zone, records } = found;
     const addresses = listAddresses(records, host);
-    if (addresses.length === 0 && toRelative(host, zone).includes('.')) throw new DnsFault(`${host} has no address`);
+    if (addresses.length === 0) throw new DnsFault(`${host} has no address record`);
     const known = new Set(SERVER_PREFIXES.flatMap((prefix) => listAddresses(records, prefix + zone)));
-    if (addresses.length > 0 && !addresses.some((address) => known.has(address)))
+    if (!addresses.some((address) => known.has(address)))
       throw new DnsFault(`${host} has another address than the former server`);
   }
 
