@@ -81,6 +81,8 @@ export const observedSite = z.object({
   state: z.enum(['serving', 'suspended', 'paused', 'failed']),
   detail: line(300),
   since: instant,
+  /** What the admin must fix, although it does not keep the node from serving the site. */
+  warning: line(300).optional(),
 });
 
 export type ServedSite = z.infer<typeof servedSite>;

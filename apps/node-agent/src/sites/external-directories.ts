@@ -14,6 +14,8 @@ export class ExternalDirectories {
   private readonly foreign = new Set<string>();
   /** The paths of the sites that are served from an external server and are not being moved. */
   private watched: ReadonlySet<string> = new Set();
+  /** Why a directory that is in use does not have its group and mode, by path. */
+  private readonly warnings = new Map<string, string>();
   private isChecking = false;
 
   constructor(
@@ -42,7 +44,7 @@ export class ExternalDirectories {
         continue;
       }
       try {
-        await this.port.makeExternalDirectory(uid, path);
+        await this.make({ uid, path });
         this.made.add(path);
         this.foreign.delete(path);
         steps.push(`mkdir ${path}`);
@@ -55,6 +57,16 @@ export class ExternalDirectories {
     }
     this.checkInBackground(served.filter((site) => site.isOutside === true && !isBeingMoved(site)));
     return faults;
+  }
+
+  findWarning({ store, user }: ServedSite): string | undefined {
+    return this.warnings.get(`${this.storesFolder}/${store}/${user}`);
+  }
+
+  private async make({ uid, path }: OwnedDirectory): Promise<void> {
+    const warning = await this.port.makeExternalDirectory(uid, path);
+    if (warning === null) this.warnings.delete(path);
+    else this.warnings.set(path, warning);
   }
 
   /** Runs in the background, because it asks the NFS server about every site. */
@@ -73,14 +85,18 @@ export class ExternalDirectories {
   }
 
   private async repair(directories: readonly OwnedDirectory[]): Promise<void> {
-    for (const { path, uid } of await this.port.findAlteredDirectories(directories)) {
+    const altered = await this.port.findAlteredDirectories(directories);
+    const alteredPaths = new Set(altered.map(({ path }) => path));
+    for (const { path } of directories) if (!alteredPaths.has(path)) this.warnings.delete(path);
+    for (const { path, uid } of altered) {
       // The site may have moved meanwhile, and its old copy must stay closed.
       if (!this.watched.has(path)) continue;
-      this.log.warn("resetting the group and mode of a site's directory", { path });
-      await this.port.makeExternalDirectory(uid, path).catch((error: unknown) => {
+      if (!this.warnings.has(path)) this.log.warn("resetting the group and mode of a site's directory", { path });
+      await this.make({ uid, path }).catch((error: unknown) => {
         if (!isConflict(error)) throw error;
         // The next pass reports the conflict, and stops serving the site.
         this.made.delete(path);
+        this.warnings.delete(path);
         this.foreign.add(path);
       });
     }

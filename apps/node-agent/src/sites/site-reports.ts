@@ -23,6 +23,7 @@ export class SiteReports {
     failing: (site: ServedSite) => string | null,
     now: Date,
     listHash?: string,
+    findWarning?: (site: ServedSite) => string | undefined,
   ): void {
     const next = new Map<string, ObservedSite>();
     for (const site of served) {
@@ -32,16 +33,20 @@ export class SiteReports {
       const detail = oneLine(fault ?? DETAILS[calm], 300);
       const former = this.known.get(site.id);
       const since = former?.state === state ? former.since : now.toISOString();
+      const found = findWarning?.(site);
+      const warning = found === undefined ? undefined : oneLine(found, 300);
+      const isSame = former?.state === state && former.detail === detail && former.warning === warning;
       next.set(
         site.id,
-        former?.state === state && former.detail === detail ? former : { id: site.id, state, detail, since },
+        isSame ? former : { id: site.id, state, detail, since, ...(warning === undefined ? {} : { warning }) },
       );
     }
     this.known = next;
     const all = [...next.values()];
     const limit = listHash === undefined ? ALL_ARE_LISTED_WITHOUT_HASH : ALL_ARE_LISTED;
     this.listHash = listHash;
-    this.listed = all.length <= limit ? all : all.filter(({ state }) => state !== 'serving');
+    this.listed =
+      all.length <= limit ? all : all.filter(({ state, warning }) => state !== 'serving' || warning !== undefined);
   }
 
   /** Returns the site fields of the node's report. */

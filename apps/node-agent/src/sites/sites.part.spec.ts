@@ -164,7 +164,7 @@ describe(SitesPart.name, () => {
     vi.spyOn(host.sites, 'makeExternalDirectory').mockImplementation((uid) =>
       uid === taken.uid
         ? Promise.reject(new DomainError('conflict', 'It belongs to another user.'))
-        : Promise.resolve(),
+        : Promise.resolve(null),
     );
     expect((await serve(taken, sound)).failures).toMatchObject([{ subject: 'site one' }]);
     await serve({ ...taken, state: 'paused' }, sound);
@@ -226,6 +226,28 @@ describe(SitesPart.name, () => {
     make.mockRejectedValue(new DomainError('conflict', 'It is a symbolic link.'));
     await passMinute();
     expect(await passMinute()).toMatchObject([{ subject: 'site one', message: 'It is a symbolic link.' }]);
+  });
+
+  it('serves a site whose external directory cannot be closed, and warns for as long as it is open', async () => {
+    const warning = 'It is open to other sites.';
+    const others = Array.from({ length: 20 }, (_, index) => site(`other${index}`, 30_100 + index));
+    const readAfterCheck = async (): Promise<unknown> => {
+      for (let pass = 0; pass < 2; pass += 1) {
+        clock.pass(60_000);
+        await part.reconcile(document);
+        await setImmediate();
+      }
+      return part.report().sites?.find(({ id }) => id === one.id)?.warning;
+    };
+    vi.spyOn(host.sites, 'makeExternalDirectory').mockResolvedValue(warning);
+    host.sites.alteredPaths.add('/srv/stores/s1/one');
+    expect((await serve({ ...one, isOutside: true }, ...others)).failures).toEqual([]);
+    expect(part.report().sites).toContainEqual(expect.objectContaining({ id: one.id, state: 'serving', warning }));
+    expect(await readAfterCheck()).toBe(warning);
+    host.sites.alteredPaths.clear();
+    expect(await readAfterCheck()).toBeUndefined();
+    host.sites.alteredPaths.add('/srv/stores/s1/one');
+    expect(await readAfterCheck()).toBe(warning);
   });
 
   describe('after a move', () => {

@@ -332,7 +332,7 @@ export class SitesPart implements MachinePart {
       refused.get(user) ??
       lacking.get(id) ??
       ((php || usesApache) && state === 'active' ? withoutPhp : null);
-    this.reports.observe(served, failing, clock.now(), this.listHash);
+    this.reports.observe(served, failing, clock.now(), this.listHash, (site) => this.outside.findWarning(site));
     const users = new Map(served.map(({ id, user }) => [id, user]));
     return [
       ...failures,

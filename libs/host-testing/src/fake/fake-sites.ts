@@ -89,10 +89,10 @@ export class FakeSites implements SitePort {
     return this.did(`mkdir ${path} as ${uid}`);
   }
 
-  makeExternalDirectory(uid: number, path: string): Promise<void> {
+  makeExternalDirectory(uid: number, path: string): Promise<string | null> {
     if (this.outsideRefusal !== null) return Promise.reject(new DomainError('command-failed', this.outsideRefusal));
     this.alteredPaths.delete(path);
-    return this.did(`mkdir outside ${path} as ${uid}`);
+    return this.did(`mkdir outside ${path} as ${uid}`).then(() => null);
   }
 
   findAlteredDirectories(directories: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]> {

@@ -2,7 +2,7 @@ import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, wri
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { FakeHost } from '#libs/host-testing';
 import { SpawnRunner } from '../command/spawn-runner.js';
 import { LinuxSites } from './linux-sites.js';
@@ -150,6 +150,28 @@ describe.runIf(process.getuid?.() === 0)('the directory of a site on an external
     await chmod(path, mode);
     await real.makeExternalDirectory(uid, path);
     expect(await shown(path)).toBe(`${uid}:33 710`);
+  });
+
+  it.each([
+    ['chgrp', 0o755, `${uid}:${uid} 755`, /open to other sites.*group 33 and the mode 0710/],
+    ['chmod', 0o755, `${uid}:33 755`, /open to other sites.*group 33 and the mode 0710/],
+    ['chgrp', 0o710, `${uid}:${uid} 710`, /closed to nginx.*group 33 and the mode 0710/],
+    ['chgrp', 0, `${uid}:${uid} 710`, /closed to nginx/],
+  ])('is used with a warning if the server refuses %s, from mode %i', async (refused, mode, access, warning) => {
+    const path = join(folder, 'shared', `no-${refused}-${mode}`);
+    await mkdir(path);
+    await chown(path, uid, uid);
+    await chmod(path, mode);
+    const runner = new SpawnRunner();
+    const run = runner.run.bind(runner);
+    vi.spyOn(runner, 'run').mockImplementation((command) =>
+      command.args.includes(`/usr/bin/${refused}`)
+        ? Promise.reject(new Error('Operation not permitted'))
+        : run(command),
+    );
+    expect(await new LinuxSites(runner).makeExternalDirectory(uid, path)).toMatch(warning);
+    expect([await shown(path), await readdir(path)]).toEqual([access, ['html']]);
+    expect(await real.makeExternalDirectory(uid, path)).toBeNull();
   });
 
   it('is found by the check once its site has opened it, or replaced it with a link', async () => {

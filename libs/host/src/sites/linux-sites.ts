@@ -111,7 +111,7 @@ export class LinuxSites implements SitePort {
     await this.commands.run({ program, args, timeoutMs: FOLDER_TIMEOUT_MS });
   }
 
-  makeExternalDirectory(uid: number, path: string): Promise<void> {
+  makeExternalDirectory(uid: number, path: string): Promise<string | null> {
     return makeExternalDirectory(this.commands, path, uid);
   }
 

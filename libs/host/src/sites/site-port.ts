@@ -37,16 +37,16 @@ export interface WebPrograms {
   readonly hasPostfix?: boolean;
 }
 
-/**
- * The system operations needed to serve sites. They never follow a symbolic link in the agent's own process, because
- * the link may lead to an unresponsive NFS server, which would block the whole agent.
- */
 /** The directory of a site on a store, with the site's user. */
 export interface OwnedDirectory {
   readonly path: string;
   readonly uid: number;
 }
 
+/**
+ * The system operations needed to serve sites. They never follow a symbolic link in the agent's own process, because
+ * the link may lead to an unresponsive NFS server, which would block the whole agent.
+ */
 export interface SitePort {
   accounts(): Promise<Accounts>;
   /** Creates a user who cannot log in, and a group with the same id. The home directory is not touched. */
@@ -73,9 +73,9 @@ export interface SitePort {
   makeFolderAs(uid: number, path: string): Promise<void>;
   /**
    * Creates a site's directory on an external NFS server, keeping existing files. An error says what to do on that
-   * server.
+   * server. Returns a warning if the server keeps a wrong group or mode, and otherwise null.
    */
-  makeExternalDirectory(uid: number, path: string): Promise<void>;
+  makeExternalDirectory(uid: number, path: string): Promise<string | null>;
   /** Returns the directories whose owner, group or mode is wrong, or that were replaced with something else. */
   findAlteredDirectories(directories: readonly OwnedDirectory[]): Promise<readonly OwnedDirectory[]>;
   /** Takes all permissions from a moved site's directory on an external NFS server, until it is created again. */

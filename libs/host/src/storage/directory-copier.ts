@@ -83,8 +83,8 @@ export class DirectoryCopier implements CopyPort {
     return found?.stdout.trim() === `${uid} directory`;
   }
 
-  makeOutside(folder: string, uid: number): Promise<void> {
-    return makeExternalDirectory(this.runner, folder, uid);
+  async makeOutside(folder: string, uid: number): Promise<void> {
+    await makeExternalDirectory(this.runner, folder, uid);
   }
 
   async receive(folder: string, connection: Duplex): Promise<void> {

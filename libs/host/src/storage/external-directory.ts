@@ -4,6 +4,9 @@ import { type CommandLine, wrapCommand } from '../processes/run-as.js';
 import { SITE_MODE, WEB_GROUP } from './site-directory.js';
 
 const TIMEOUT_MS = 5000;
+const GROUP_ENTERS = 0o010;
+const OTHERS_ENTER = 0o001;
+const OTHERS_ALL = 0o007;
 
 interface Found {
   readonly owner: number;
@@ -17,9 +20,10 @@ interface Found {
  * Creates a site's directory, with `html` in it, on an external NFS server. Most servers squash root, so the directory
  * is created as the site's user. If that fails, it is created as root. Every site can create entries in the export, so
  * an existing entry may belong to another site. Such an entry is refused with the error code `conflict`. The
- * site's own directory gets its group and mode back.
+ * site's own directory gets its group and mode back. If the server refuses that, the directory is still used, and the
+ * result is a warning for the admin instead of null.
  */
-export async function makeExternalDirectory(runner: CommandRunner, path: string, uid: number): Promise<void> {
+export async function makeExternalDirectory(runner: CommandRunner, path: string, uid: number): Promise<string | null> {
   const run = async (command: CommandLine): Promise<string> =>
     (await runner.run({ ...command, timeoutMs: TIMEOUT_MS })).stdout;
   const runAsSite = (gid: number, program: string, ...args: string[]): Promise<string> =>
@@ -53,15 +57,13 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
   }
   if (home.kind !== 'directory') throw conflict(`${path} is a ${home.kind}, not a directory`, uid);
   if (home.owner !== uid) throw conflict(`${path} belongs to the user ${home.owner}`, uid);
-  const resetAccess = async (): Promise<void> => {
-    // The group comes first, because nginx may so far have entered with the permissions for others.
-    if (home.group !== WEB_GROUP) await runAsSite(WEB_GROUP, '/usr/bin/chgrp', '-h', String(WEB_GROUP), path);
-    if ((home.mode & 0o777) !== SITE_MODE) await runAsSite(uid, '/usr/bin/chmod', '0710', path);
-  };
-  const accessFailure = await failureOf(resetAccess());
-  if (accessFailure !== null) {
-    const remedy = `On the NFS server, give it the group ${WEB_GROUP} and the mode 0710.`;
-    throw new DomainError('conflict', `${path} cannot be closed to other sites (${accessFailure}). ${remedy}`);
+  if (home.group !== WEB_GROUP || (home.mode & 0o777) !== SITE_MODE) {
+    // Without the group, nginx enters with the permissions for others, which must then stay.
+    const hasGroup =
+      home.group === WEB_GROUP ||
+      (await failureOf(runAsSite(WEB_GROUP, '/usr/bin/chgrp', '-h', String(WEB_GROUP), path))) === null;
+    if (hasGroup || (home.mode & OTHERS_ENTER) === 0) await failureOf(runAsSite(uid, '/usr/bin/chmod', '0710', path));
+    home = await inspect(path);
   }
 
   const html = `${path}/html`;
@@ -71,6 +73,16 @@ export async function makeExternalDirectory(runner: CommandRunner, path: string,
   if (htmlFailure !== null) throw conflict(`${html} cannot be created (${htmlFailure})`, uid);
   const { owner } = await inspect(html);
   if (owner !== uid && owner !== 0) throw conflict(`${html} belongs to the user ${owner}`, uid);
+  return describeWrongAccess(path, home);
+}
+
+function describeWrongAccess(path: string, { group, mode }: Found): string | null {
+  const isOpen = (mode & OTHERS_ALL) !== 0;
+  if (!isOpen && group === WEB_GROUP && (mode & GROUP_ENTERS) !== 0) return null;
+  return (
+    `${path} is ${isOpen ? 'open to other sites' : 'closed to nginx'}, and the NFS server does not let the site's user change that. ` +
+    `On that server, give the directory the group ${WEB_GROUP} and the mode 0710.`
+  );
 }
 
 /** Only the site's user can change the directory, because the server squashes root. So the site could undo this. */

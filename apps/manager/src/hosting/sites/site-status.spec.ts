@@ -28,6 +28,17 @@ describe(ServedSites.name, () => {
     expect(new ServedSites(machines).readCondition(SITE)).toMatchObject({ state, reason });
   });
 
+  it('is degraded, and still served, when a node has a warning about it', () => {
+    const sites = [{ id: 'S', state: 'serving', detail: 'is served', since: '', warning: 'It is open.' }];
+    const warning: ReportingNode = { ...node('b', 'serving'), report: { sites } as MachineReport };
+    expect(new ServedSites([node('a', 'serving'), warning]).readCondition(SITE)).toMatchObject({
+      state: 'degraded',
+      reason: 'It is open.',
+      nodes: [{ state: 'serving' }, { state: 'serving' }],
+    });
+    expect(new ServedSites([node('a', 'failed'), warning]).readCondition(SITE).reason).toContain('Not served by a');
+  });
+
   it('is degraded when its store reports trouble with its directory', () => {
     const stores = [{ id: 'main', folderFaults: [{ name: 'shop', detail: 'No quota.' }] }];
     const filer: ReportingNode = { ...node('filer', null), roles: ['storage'], report: { stores } as MachineReport };

@@ -53,7 +53,8 @@ export class ServedSites {
       return toView('waiting', `${machine.name} has not set up the site yet.`);
     });
     const served = summary(nodes);
-    const fault = this.findDirectoryFault({ storeId, name });
+    const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
+    const fault = this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? warning : undefined);
     if (fault === undefined) return { ...served, nodes };
     return { state: served.state === 'up' ? 'degraded' : served.state, reason: fault, nodes };
   }
