@@ -107,6 +107,7 @@ export const E2E = [
   { package: 'snmpd', anyOf: ['/usr/sbin/snmpd'] },
   { package: 'ipmitool', anyOf: ['/usr/bin/ipmitool'] },
   { package: 'openipmi', anyOf: ['/usr/bin/ipmi_sim'] },
+  { package: 'libfaketime', anyOf: ['/usr/share/doc/libfaketime'] },
 ];
 
 /** What the specs of sites need: the servers of a node. */
