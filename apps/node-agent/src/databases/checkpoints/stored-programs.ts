@@ -7,6 +7,7 @@ export const storedProgram = z.object({
   /** Its type in SQL, such as `VIEW` or `PACKAGE BODY`. */
   kind: z.string(),
   name: z.string(),
+  /** Empty for a view that is so broken that the server cannot show it. */
   statement: z.string(),
   sqlMode: z.string(),
   timeZone: z.string(),
@@ -44,11 +45,19 @@ async function listPrograms(sql: Sql, database: string): Promise<ProgramName[]> 
   return rows.flat().map((row) => ({ kind: row['kind'] ?? '', name: row['name'] ?? '' }));
 }
 
+const showView = (viewSql: Sql, name: string): ReturnType<Sql> =>
+  viewSql(`SHOW CREATE VIEW ${quoteName(name)}`).catch((error: unknown) => {
+    if (!isFaultOfView(errnoOf(error))) throw error;
+    return [{ 'Create View': '' }];
+  });
+
 export async function readPrograms({ sql, viewSql }: Sessions, database: string): Promise<StoredProgram[]> {
   for (const session of [sql, viewSql]) await session('USE ??', [database]);
   const programs: StoredProgram[] = [];
   for (const { kind, name } of await listPrograms(sql, database)) {
-    const [row = {}] = await (kind === 'VIEW' ? viewSql : sql)(`SHOW CREATE ${kind} ${quoteName(name)}`);
+    const [row = {}] = await (kind === 'VIEW'
+      ? showView(viewSql, name)
+      : sql(`SHOW CREATE ${kind} ${quoteName(name)}`));
     const [, statement] = Object.entries(row).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
     if (typeof statement !== 'string') throw new Error(`The definition of ${kind} ${name} cannot be read`);
     programs.push({
@@ -108,6 +117,7 @@ export async function readCollation(sql: Sql, database: string): Promise<string>
  */
 export async function recreateProgram(sessions: Sessions, database: string, program: StoredProgram): Promise<boolean> {
   const { statement, sqlMode, timeZone, connectionCollation, databaseCollation } = program;
+  if (statement === '') return false;
   const sql = program.kind === 'VIEW' ? sessions.viewSql : sessions.sql;
   await sql('USE ??', [database]);
   const collation = await readCollation(sql, database);

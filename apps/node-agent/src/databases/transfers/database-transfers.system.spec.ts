@@ -418,3 +418,26 @@ describe('a view whose check option has become impossible', { timeout: 300_000 }
     await expectWorking();
   });
 });
+
+describe('a view that the server cannot show', { timeout: 300_000 }, () => {
+  it('stops neither an import nor a restore, and is named', async () => {
+    await inShop(
+      'CREATE TABLE indexed (a int, KEY k (a), b text COLLATE utf8mb4_general_ci, c text COLLATE utf8mb4_general_ci)',
+      'CREATE VIEW forced AS SELECT a FROM indexed FORCE INDEX (k)',
+      'CREATE VIEW mixed AS SELECT b = c AS same FROM indexed',
+      'ALTER TABLE indexed DROP KEY k, MODIFY c text COLLATE utf8mb4_unicode_ci',
+      'CREATE VIEW first AS SELECT 1 AS a',
+      'CREATE VIEW circular AS SELECT a FROM first',
+      'DROP VIEW first',
+      'CREATE TABLE first (a int)',
+      'CREATE VIEW second AS SELECT a FROM circular',
+      'DROP TABLE first',
+      'RENAME TABLE second TO first',
+    );
+    const imported = await importText('SELECT 1;');
+    const restored = (await restore(dumps)).get(shop.name);
+    for (const name of ['forced', 'mixed', 'circular'])
+      for (const result of [imported, restored]) expect(result?.notes.join()).toContain(`The view ${name} is broken`);
+    await expectWorking();
+  });
+});

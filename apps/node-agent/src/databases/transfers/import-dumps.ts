@@ -7,7 +7,7 @@ import { findUser } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import { type CheckpointTerms, emptyDatabase } from '../checkpoints/checkpoint-steps.js';
-import { keyOf, readCollation, type Sessions, type StoredProgram } from '../checkpoints/stored-programs.js';
+import { keyOf, readCollation, type StoredProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';
 import type { Sql } from '../server/sql.js';
 import { isFaultOfView } from '../server/view-errors.js';
@@ -15,7 +15,7 @@ import { assignDefiners } from './definers.js';
 import { openDump } from './dump-file.js';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
 import { explainUndoneImport, findClientError, loadDump, readCollations } from './load-dump.js';
-import { replaceContents } from './replace-contents.js';
+import { type ContentsReplacement, replaceContents } from './replace-contents.js';
 import { type DeferredView, ViewDeferringRewriter } from './view-deferring-rewriter.js';
 
 /** A dump that has been read to its end. */
@@ -82,7 +82,10 @@ export async function importDumps(
   // The socket of the server's own directory is closed to other users than this one.
   const runsAs = await findUser('socketPath' in access ? 'mysql' : 'nobody');
   let currentFile = dumps.map(({ file }) => file).join(', ');
-  const load = async (signal: AbortSignal, sessions: Sessions): Promise<void> => {
+  const load: ContentsReplacement['load'] = async (signal, sessions, former) => {
+    for (const { name: database, programs } of former)
+      for (const { name } of programs.filter(({ statement }) => statement === ''))
+        addNote(dumps, database, `The view ${name} is broken, so the dump of the previous contents lacks it.`);
     const run: RunSql = ({ database, file }, statements) => {
       currentFile = file;
       const login = { ...access, user: importUserOf(database), password };
@@ -107,6 +110,11 @@ export async function importDumps(
   await replaceContents({ ...terms, service, databases, clock, passwordHash, load }).catch((error: unknown) => {
     throw explainUndoneImport(currentFile, error);
   });
+}
+
+function addNote(dumps: readonly CheckedDump[], databaseName: string, note: string): void {
+  const notes = dumps.find(({ database }) => database.name === databaseName)?.notes ?? [];
+  if (notes.length < NOTES_MAX) notes.push(note);
 }
 
 type RunSql = (dump: CheckedDump, statements: AsyncIterable<Buffer>) => Promise<void>;
@@ -142,5 +150,5 @@ async function loadViews(dumps: readonly CheckedDump[], run: RunSql): Promise<vo
     waiting = failed;
   }
   for (const { dump, view, reason } of waiting)
-    if (dump.notes.length < NOTES_MAX) dump.notes.push(`The view ${view.name} was left out: ${reason}.`);
+    addNote(dumps, dump.database.name, `The view ${view.name} was left out: ${reason}.`);
 }
