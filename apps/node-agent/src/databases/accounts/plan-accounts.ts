@@ -99,7 +99,7 @@ export function planAccounts(
   }
 
   for (const [name, { id, siteId }] of observed.ownedUsers) {
-    if (siteIds.get(name) === siteId) continue;
+    if (siteIds.get(name) === siteId || observed.checkpoints.some(({ keptIn }) => keptIn === name)) continue;
     const statements = [`DROP USER IF EXISTS ${accountOf(name)}`, disconnect(name), release('user', name)];
     steps.push({ id, description: `remove the database user ${name}`, statements });
   }

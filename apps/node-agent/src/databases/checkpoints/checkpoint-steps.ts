@@ -1,6 +1,7 @@
 import { ulid } from 'ulid';
 import { z } from 'zod';
 import { OWN_SQL_PREFIX } from '#libs/contracts';
+import { OWNERS_TABLE } from '../accounts/observe-accounts.js';
 import {
   type CheckpointPhase,
   type CheckpointRecord,
@@ -19,13 +20,21 @@ import {
   type Sessions,
   storedProgram,
 } from './stored-programs.js';
-import { copyTables, moveTables } from './tables.js';
+import { copyTables, listTableNames, moveTables } from './tables.js';
 
 export interface CheckpointTerms {
   /** Whether the new contents begin as a copy of the former ones, rather than empty. */
   readonly startsWithCopy: boolean;
   /** Whether a table that is too damaged to be moved may be lost. */
   readonly discardsDamaged: boolean;
+}
+
+export interface RunOutcome {
+  readonly wasAccepted: boolean;
+  /** The programs that could not be created again. */
+  readonly invalid: readonly string[];
+  /** The checkpoints whose former tables were neither put back nor deleted. */
+  readonly leftAside: readonly CheckpointRecord[];
 }
 
 export const readRun = async (sql: Sql, runId: string): Promise<CheckpointRecord[]> =>
@@ -38,13 +47,22 @@ const setPhase = (sql: Sql, runId: string, phase: CheckpointPhase): ReturnType<S
 export const emptyDatabase = (sql: Sql, name: string, collation: string): ReturnType<Sql> =>
   sql('CREATE OR REPLACE DATABASE ?? COLLATE ?', [name, collation]);
 
-/** While these records exist, the users of the databases are locked out. */
+/**
+ * While these records exist, the users of the databases are locked out. An agent of release 0.3 does not know that, and
+ * unlocks them. It also deletes unknown users from the owners table, so an entry there shows that no such agent has run.
+ */
 export async function recordCheckpoints(sql: Sql, runId: string, names: readonly string[]): Promise<void> {
   await sql(CREATE_CHECKPOINTS_TABLE);
   for (const name of names) {
-    const values = [name, runId, `${OWN_SQL_PREFIX}_former_${ulid().toLowerCase()}`, await readCollation(sql, name)];
+    const keptIn = `${OWN_SQL_PREFIX}_former_${ulid().toLowerCase()}`;
+    const values = [name, runId, keptIn, await readCollation(sql, name)];
     await sql(`INSERT INTO ${CHECKPOINTS_TABLE} VALUES (?, ?, ?, 'moving', ?, '[]')`, values);
+    await sql(`INSERT INTO ${OWNERS_TABLE} VALUES ('user', ?, ?, '')`, [keptIn, runId]);
   }
+}
+
+async function hasStayedLocked(sql: Sql, runId: string, databaseCount: number): Promise<boolean> {
+  return (await sql(`SELECT 1 FROM ${OWNERS_TABLE} WHERE kind = 'user' AND id = ?`, [runId])).length === databaseCount;
 }
 
 /** Moves the tables aside. Views, triggers, routines and events cannot be moved, so their definitions are recorded. */
@@ -65,7 +83,7 @@ export async function setContentsAside(
   for (const [index, { name, keptIn }] of records.entries()) {
     await sql('CREATE DATABASE ??', [keptIn]);
     await dropPrograms(sql, name, former[index]?.programs.filter(({ kind }) => kind === 'TRIGGER') ?? []);
-    await moveTables(sql, name, keptIn, { skipsDamaged: terms.discardsDamaged });
+    await moveTables(sql, name, keptIn, { skipsFailures: terms.discardsDamaged });
   }
   await setPhase(sql, runId, 'loading');
   for (const { name, keptIn, collation } of records)
@@ -74,38 +92,48 @@ export async function setContentsAside(
   return former;
 }
 
-/** One statement accepts the new contents of all databases, so that a crash never leaves only some of them. */
-export async function acceptNewContents(sql: Sql, runId: string): Promise<void> {
-  const records = await readRun(sql, runId);
+async function redirectToNewTables(sql: Sql, records: readonly CheckpointRecord[]): Promise<void> {
   const obsolete = records.map(({ keptIn }) => keptIn);
   for (const { name, keptIn } of records) await redirectForeignKeys(sql, keptIn, name, obsolete);
+}
+
+/** One statement accepts the new contents of all databases, so that a crash never leaves only some of them. */
+export async function acceptNewContents(sql: Sql, runId: string): Promise<void> {
+  await redirectToNewTables(sql, await readRun(sql, runId));
   await setPhase(sql, runId, 'done');
 }
 
 /**
  * Puts the former contents back unless the new ones were accepted, and removes the checkpoints. It can be interrupted
- * and repeated at any point. `invalid` names the programs that could not be created again.
+ * and repeated at any point. If the site could write meanwhile, neither its present nor its former tables are deleted.
  */
-export async function removeCheckpoints(
-  sessions: Sessions,
-  runId: string,
-): Promise<{ readonly wasAccepted: boolean; readonly invalid: readonly string[] }> {
+export async function removeCheckpoints(sessions: Sessions, runId: string): Promise<RunOutcome> {
   const { sql } = sessions;
   const records = await readRun(sql, runId);
   let invalid: string[] = [];
-  if (records.some(({ phase }) => phase !== 'done')) {
+  const isUndone = records.some(({ phase }) => phase !== 'done');
+  const wasUnlocked = isUndone && !(await hasStayedLocked(sql, runId, records.length));
+  if (wasUnlocked && records.some(({ phase }) => phase === 'loading')) {
+    await redirectToNewTables(sql, records);
+  } else if (isUndone) {
     for (const { name, phase, collation } of records)
       if (phase === 'loading') await emptyDatabase(sql, name, collation);
     await setPhase(sql, runId, 'moving');
     const former: DatabasePrograms[] = [];
     for (const { name, keptIn } of records) {
-      await moveTables(sql, keptIn, name);
+      // The site may have created a table of the same name.
+      await moveTables(sql, keptIn, name, { skipsFailures: wasUnlocked });
       const [row] = await sql(`SELECT programs FROM ${CHECKPOINTS_TABLE} WHERE name = ?`, [name]);
       former.push({ name, programs: z.array(storedProgram).parse(JSON.parse(row?.['programs'] ?? '')) });
     }
     invalid = await createMissingPrograms(sessions, former);
   }
-  for (const { keptIn } of records) await sql('DROP DATABASE IF EXISTS ??', [keptIn]);
+  const leftAside: CheckpointRecord[] = [];
+  for (const record of records) {
+    if (wasUnlocked && (await listTableNames(sql, record.keptIn)).length > 0) leftAside.push(record);
+    else await sql('DROP DATABASE IF EXISTS ??', [record.keptIn]);
+  }
   await sql(`DELETE FROM ${CHECKPOINTS_TABLE} WHERE run_id = ?`, [runId]);
-  return { wasAccepted: records.some(({ phase }) => phase === 'done'), invalid };
+  await sql(`DELETE FROM ${OWNERS_TABLE} WHERE kind = 'user' AND id = ?`, [runId]);
+  return { wasAccepted: records.some(({ phase }) => phase === 'done'), invalid, leftAside };
 }

@@ -10,6 +10,7 @@ import {
   readRun,
   recordCheckpoints,
   removeCheckpoints,
+  type RunOutcome,
   setContentsAside,
 } from './checkpoint-steps.js';
 import { type DatabasePrograms, PLAIN_SESSION, type Sessions } from './stored-programs.js';
@@ -42,8 +43,6 @@ export class DefinitionsLostError extends Error {
     super(messageOf(cause), { cause });
   }
 }
-
-type Outcome = Awaited<ReturnType<typeof removeCheckpoints>>;
 
 const STATEMENT_MS = 12 * 3_600_000;
 /** The connection is idle during a load. A statement fails rather than waiting for days for a lock on a table. */
@@ -105,16 +104,22 @@ export class Checkpoints {
   }
 
   /** Returns null if it has to be tried again. */
-  private async finish(runId: string): Promise<Outcome | null> {
+  private async finish(runId: string): Promise<RunOutcome | null> {
     const { log, refresh } = this.options;
     try {
-      const { wasAccepted, invalid } = await this.withRun(runId, (sql) =>
+      const outcome = await this.withRun(runId, (sql) =>
         this.withSessions(sql, runId, (sessions) => removeCheckpoints(sessions, runId)),
       );
+      const { invalid, leftAside } = outcome;
+      for (const { name, keptIn } of leftAside)
+        log.error('an interrupted import was not undone, because the site has used the database since', {
+          database: name,
+          formerTablesIn: keptIn,
+        });
       if (invalid.length > 0) log.warn('invalid definitions were not put back', { programs: invalid.join(', ') });
       this.failures.delete(runId);
       await refresh();
-      return { wasAccepted, invalid };
+      return outcome;
     } catch (error) {
       log.error('an import or restore of a database could not be finished', { error: messageOf(error) });
       this.failures.set(runId, messageOf(error));

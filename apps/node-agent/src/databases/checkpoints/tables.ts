@@ -28,17 +28,19 @@ async function listTables(sql: Sql, database: string): Promise<Table[]> {
   }));
 }
 
-/** Moves all tables to another database, which needs neither time nor disk space. They must have no triggers. */
-export async function moveTables(sql: Sql, from: string, to: string, { skipsDamaged = false } = {}): Promise<void> {
+export async function listTableNames(sql: Sql, database: string): Promise<string[]> {
   const query = `SELECT table_name AS name FROM information_schema.tables WHERE table_schema = ? AND table_type <> 'VIEW'`;
-  const moves = (await sql(query, [from])).map(
-    ({ name }) => `${pathOf(from, name ?? '')} TO ${pathOf(to, name ?? '')}`,
-  );
+  return (await sql(query, [database])).map(({ name }) => name ?? '');
+}
+
+/** Moves all tables to another database, which needs neither time nor disk space. They must have no triggers. */
+export async function moveTables(sql: Sql, from: string, to: string, { skipsFailures = false } = {}): Promise<void> {
+  const moves = (await listTableNames(sql, from)).map((name) => `${pathOf(from, name)} TO ${pathOf(to, name)}`);
   if (moves.length === 0) return;
   try {
     await sql(`RENAME TABLE ${moves.join()}`);
   } catch (error) {
-    if (!skipsDamaged) throw error;
+    if (!skipsFailures) throw error;
     for (const move of moves) await sql(`RENAME TABLE ${move}`).catch(() => undefined);
   }
 }

@@ -6,6 +6,9 @@ import { gunzipSync } from 'node:zlib';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { importUserOf } from '#libs/contracts';
+import { OWNERS_TABLE } from '../accounts/observe-accounts.js';
+import { CHECKPOINTS_TABLE } from '../server/checkpoint-records.js';
+import { withSql } from '../server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';
 import { dumpAsAdmin } from './dump-database.js';
 import { SiteDumps } from './site-dumps.js';
@@ -438,6 +441,31 @@ describe('a view that the server cannot show', { timeout: 300_000 }, () => {
     const restored = (await restore(dumps)).get(shop.name);
     for (const name of ['forced', 'mixed', 'circular'])
       for (const result of [imported, restored]) expect(result?.notes.join()).toContain(`The view ${name} is broken`);
+    await expectWorking();
+  });
+});
+
+describe('a checkpoint that an agent of release 0.3 has ignored', { timeout: 300_000 }, () => {
+  it('takes away neither what the site has written since nor the former tables', async () => {
+    const root = node.service.access();
+    const importing = importText('DO sleep(1000);').catch(() => undefined);
+    await expect.poll(findSleeper, PATIENT).toHaveLength(1);
+    await node.restartAgent();
+    const known = [anna.name, 'bert', ...server.databases.map(importUserOf)];
+    // That agent unlocks the users of its document, and removes all other users of the owners table.
+    await withSql(root, async (sql) => {
+      await sql(`ALTER USER anna@'%' ACCOUNT UNLOCK`);
+      await sql(`DELETE FROM ${OWNERS_TABLE} WHERE kind = 'user' AND NOT find_in_set(name, ?)`, [known.join()]);
+      await sql('CREATE TABLE shop.written_since SELECT 1 AS id');
+    });
+    await node.apply(server);
+    await importing;
+    await expect.poll(() => node.asRoot(`SELECT 1 FROM ${CHECKPOINTS_TABLE}`), PATIENT).toEqual([]);
+    await node.service.refresh();
+    expect(await inShop('SELECT id FROM written_since')).toEqual([{ id: '1' }]);
+    const [former] = await node.asRoot(`SELECT table_schema AS name FROM information_schema.tables
+      WHERE table_schema LIKE 'directorate_former%' AND table_name = 'invoices'`);
+    await node.asRoot(`DROP DATABASE ${former?.['name']}`);
     await expectWorking();
   });
 });
