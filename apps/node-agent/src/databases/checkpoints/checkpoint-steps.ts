@@ -14,7 +14,9 @@ import { redirectForeignKeys } from './foreign-keys.js';
 import {
   createMissingPrograms,
   type DatabasePrograms,
+  describePrograms,
   dropPrograms,
+  type PlacedProgram,
   readCollation,
   readPrograms,
   type Sessions,
@@ -65,12 +67,15 @@ async function hasStayedLocked(sql: Sql, runId: string, databaseCount: number): 
   return (await sql(`SELECT 1 FROM ${OWNERS_TABLE} WHERE kind = 'user' AND id = ?`, [runId])).length === databaseCount;
 }
 
-/** Moves the tables aside. Views, triggers, routines and events cannot be moved, so their definitions are recorded. */
+/**
+ * Moves the tables aside. Views, triggers, routines and events cannot be moved, so their definitions are recorded.
+ * `invalid` has the triggers that could not be created on the copies of their tables.
+ */
 export async function setContentsAside(
   sessions: Sessions,
   runId: string,
   terms: CheckpointTerms,
-): Promise<DatabasePrograms[]> {
+): Promise<{ readonly former: DatabasePrograms[]; readonly invalid: PlacedProgram[] }> {
   const { sql } = sessions;
   const records = await readRun(sql, runId);
   const former: DatabasePrograms[] = [];
@@ -88,8 +93,7 @@ export async function setContentsAside(
   await setPhase(sql, runId, 'loading');
   for (const { name, keptIn, collation } of records)
     await (terms.startsWithCopy ? copyTables(sql, keptIn, name) : emptyDatabase(sql, name, collation));
-  if (terms.startsWithCopy) await createMissingPrograms(sessions, former);
-  return former;
+  return { former, invalid: terms.startsWithCopy ? await createMissingPrograms(sessions, former) : [] };
 }
 
 async function redirectToNewTables(sql: Sql, records: readonly CheckpointRecord[]): Promise<void> {
@@ -126,7 +130,7 @@ export async function removeCheckpoints(sessions: Sessions, runId: string): Prom
       const [row] = await sql(`SELECT programs FROM ${CHECKPOINTS_TABLE} WHERE name = ?`, [name]);
       former.push({ name, programs: z.array(storedProgram).parse(JSON.parse(row?.['programs'] ?? '')) });
     }
-    invalid = await createMissingPrograms(sessions, former);
+    invalid = describePrograms(await createMissingPrograms(sessions, former));
   }
   const leftAside: CheckpointRecord[] = [];
   for (const record of records) {

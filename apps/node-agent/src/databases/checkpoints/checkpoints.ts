@@ -13,7 +13,14 @@ import {
   type RunOutcome,
   setContentsAside,
 } from './checkpoint-steps.js';
-import { type DatabasePrograms, PLAIN_SESSION, type Sessions } from './stored-programs.js';
+import {
+  createMissingPrograms,
+  type DatabasePrograms,
+  describePrograms,
+  type PlacedProgram,
+  PLAIN_SESSION,
+  type Sessions,
+} from './stored-programs.js';
 
 export interface CheckpointsOptions {
   readonly access: () => SqlAccess;
@@ -62,7 +69,9 @@ export class Checkpoints {
 
   constructor(private readonly options: CheckpointsOptions) {}
 
-  async replace({ names, signal, load, ...terms }: Replacement): Promise<void> {
+  /** Returns the former triggers that are lost, because they were invalid both before and after the load. */
+  async replace({ names, signal, load, ...terms }: Replacement): Promise<PlacedProgram[]> {
+    let lost: PlacedProgram[] = [];
     const runId = ulid();
     const interrupt = (): void => void this.withRun(runId, () => Promise.resolve()).catch(() => undefined);
     signal.addEventListener('abort', interrupt);
@@ -71,9 +80,12 @@ export class Checkpoints {
       await recordCheckpoints(sql, runId, names);
       await this.options.refresh();
       signal.throwIfAborted();
-      await this.withSessions(sql, runId, async (sessions) =>
-        load(sessions, await setContentsAside(sessions, runId, terms)),
-      );
+      await this.withSessions(sql, runId, async (sessions) => {
+        const { former, invalid } = await setContentsAside(sessions, runId, terms);
+        await load(sessions, former);
+        const retried = invalid.map(({ database, program }) => ({ name: database, programs: [program] }));
+        lost = await createMissingPrograms(sessions, retried);
+      });
       signal.throwIfAborted();
       signal.removeEventListener('abort', interrupt);
       await acceptNewContents(sql, runId);
@@ -84,7 +96,11 @@ export class Checkpoints {
     signal.removeEventListener('abort', interrupt);
     const outcome = await this.finish(runId);
     // The connection may have failed just after the server had accepted the new contents.
-    if (failure === null || outcome?.wasAccepted === true) return;
+    if (failure === null || outcome?.wasAccepted === true) {
+      if (lost.length > 0)
+        this.options.log.warn('invalid triggers were removed', { programs: describePrograms(lost).join(', ') });
+      return lost;
+    }
     if (outcome === null) throw new RollbackPendingError(messageOf(failure.error), { cause: failure.error });
     throw outcome.invalid.length === 0 ? failure.error : new DefinitionsLostError(outcome.invalid, failure.error);
   }

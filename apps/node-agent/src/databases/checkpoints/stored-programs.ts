@@ -26,7 +26,7 @@ export interface Sessions {
 /** The session's settings, under which rows are copied unchanged. */
 export const PLAIN_SESSION = `SET NAMES utf8mb4, sql_mode = 'NO_AUTO_VALUE_ON_ZERO', time_zone = '+00:00'`;
 /** The server's errors for a definition that it cannot parse, or that uses something missing or out of reach. */
-const INVALID_DEFINITION = new Set([1049, 1054, 1064, 1142, 1143, 1146, 1305, 1356, 1370, 1630]);
+const INVALID_DEFINITION = new Set([1049, 1054, 1064, 1142, 1143, 1146, 1305, 1347, 1356, 1370, 1630]);
 /** Triggers are in the order in which they fire, which is the order in which they must be created. */
 const LISTINGS = [
   'SELECT routine_type AS kind, routine_name AS name FROM information_schema.routines WHERE routine_schema = ? ORDER BY 1',
@@ -84,12 +84,20 @@ export interface DatabasePrograms {
   readonly programs: readonly StoredProgram[];
 }
 
+export interface PlacedProgram {
+  readonly database: string;
+  readonly program: StoredProgram;
+}
+
+export const describePrograms = (programs: readonly PlacedProgram[]): string[] =>
+  programs.map(({ database, program }) => `${program.kind} ${database}.${program.name}`);
+
 /** Creates the programs that the databases lack. Returns the invalid ones, such as a view whose table is missing. */
 export async function createMissingPrograms(
   sessions: Sessions,
   databases: readonly DatabasePrograms[],
-): Promise<string[]> {
-  let waiting: { readonly database: string; readonly program: StoredProgram }[] = [];
+): Promise<PlacedProgram[]> {
+  let waiting: PlacedProgram[] = [];
   for (const { name: database, programs } of databases) {
     const present = new Set((await listPrograms(sessions.sql, database)).map(keyOf));
     waiting = waiting.concat(programs.flatMap((program) => (present.has(keyOf(program)) ? [] : { database, program })));
@@ -101,7 +109,7 @@ export async function createMissingPrograms(
     for (const one of waiting) if (!(await recreateProgram(sessions, one.database, one.program))) failed.push(one);
     waiting = failed;
   }
-  return waiting.map(({ database, program }) => `${program.kind} ${database}.${program.name}`);
+  return waiting;
 }
 
 export async function readCollation(sql: Sql, database: string): Promise<string> {

@@ -469,3 +469,21 @@ describe('a checkpoint that an agent of release 0.3 has ignored', { timeout: 300
     await expectWorking();
   });
 });
+
+describe('an import into a database with invalid definitions', { timeout: 300_000 }, () => {
+  it('keeps those that it repairs, and names those that are lost', async () => {
+    await inShop(
+      'CREATE TABLE absent (id int)',
+      'CREATE VIEW waiting AS SELECT id FROM absent',
+      'CREATE TABLE narrowed (id int, a int, b int)',
+      'CREATE TRIGGER repaired BEFORE INSERT ON narrowed FOR EACH ROW SET NEW.a = 7',
+      'CREATE TRIGGER hopeless BEFORE INSERT ON narrowed FOR EACH ROW SET NEW.b = 7',
+      'DROP TABLE absent',
+      'ALTER TABLE narrowed DROP a, DROP b',
+    );
+    const { notes } = await importText('CREATE TABLE absent (id int); ALTER TABLE narrowed ADD a int;');
+    expect(await inShop('SELECT id FROM waiting')).toEqual([]);
+    expect(await inShop('INSERT INTO narrowed () VALUES ()', 'SELECT a FROM narrowed')).toEqual([{ a: '7' }]);
+    expect(notes).toEqual([expect.stringContaining('The trigger hopeless was removed')]);
+  });
+});

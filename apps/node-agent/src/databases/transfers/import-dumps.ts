@@ -107,9 +107,13 @@ export async function importDumps(
     await assignDefiners(sessions, targets);
   };
   const [databases, passwordHash] = [dumps.map(({ database }) => database), hashDatabasePassword(password)];
-  await replaceContents({ ...terms, service, databases, clock, passwordHash, load }).catch((error: unknown) => {
-    throw explainUndoneImport(currentFile, error);
-  });
+  const lost = await replaceContents({ ...terms, service, databases, clock, passwordHash, load }).catch(
+    (error: unknown) => {
+      throw explainUndoneImport(currentFile, error);
+    },
+  );
+  for (const { database, program } of lost)
+    addNote(dumps, database, `The trigger ${program.name} was removed, because it uses something that does not exist.`);
 }
 
 function addNote(dumps: readonly CheckedDump[], databaseName: string, note: string): void {

@@ -3,6 +3,7 @@ import { DomainError } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
 import type { Replacement } from '../checkpoints/checkpoints.js';
+import type { PlacedProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';
 
 export interface ContentsReplacement extends Pick<Replacement, 'startsWithCopy' | 'discardsDamaged'> {
@@ -25,8 +26,11 @@ const LOAD_MS = 12 * HOUR_MS;
 const sizeOf = (service: HostedService, { name }: HostedDatabase): number =>
   service.report().sizes.find((size) => size.name === name)?.bytes ?? 0;
 
-/** Lets `load` fill the databases, and puts their former contents back if it fails or needs too much space. */
-export async function replaceContents(replacement: ContentsReplacement): Promise<void> {
+/**
+ * Lets `load` fill the databases, and puts their former contents back if it fails or needs too much space. Returns the
+ * invalid triggers that were removed.
+ */
+export async function replaceContents(replacement: ContentsReplacement): Promise<PlacedProgram[]> {
   const { service, databases, clock, passwordHash, load, ...terms } = replacement;
   await service.refresh();
   // A database that is over its quota already may stay as large as it is.
@@ -68,7 +72,7 @@ export async function replaceContents(replacement: ContentsReplacement): Promise
     await assertWithinLimits();
   };
   const names = databases.map(({ name }) => name);
-  await service.checkpoints
+  return service.checkpoints
     .replace({ ...terms, names, signal: exceeded.signal, load: loadAsImportUsers })
     .finally(() => finished.abort());
 }
