@@ -35,8 +35,16 @@ describe(rewriteDump.name, () => {
     ["# it's\n/* a 'comment\n*/ DEFINER=a@b", "# it's\n/* a 'comment\n*/ "],
     ['LOCK TABLES `a b` WRITE;\nUNLOCK TABLES;', '\nUNLOCK TABLES;'],
     ["DELIMITER ;;\n/*!1 a /* b\nc */ d /* e */ '/* f */' */;;", "DELIMITER ;;\n/*!1 a  \n d   '/* f */' */;;"],
+    ["DELIMITER ;;\n/*!1 a */ f() /* it's */ 2*/* b */3;;", "DELIMITER ;;\n/*!1 a */ f() /* it's */ 2*/* b */3;;"],
+    ['DELIMITER ;;\n/*!1 a -- b */;;\nDELIMITER ;;\n/* c */', 'DELIMITER ;;\n/*!1 a -- b */;;\nDELIMITER ;;\n/* c */'],
   ])('turns %j into %j', async (dump, expected) => {
     expect(await rewrite(dump)).toBe(expected);
+  });
+
+  it('says so if it removes a comment', async () => {
+    const rewriter = new DumpRewriter(KNOWN);
+    await buffer(rewriteDump(Readable.from([Buffer.from('DELIMITER ;;\n/*!1 a /* b */ */;;')]), rewriter));
+    expect([...rewriter.notes]).toEqual([expect.stringContaining('triggers and events')]);
   });
 
   it('finds the definer of each object, whatever its name is', async () => {

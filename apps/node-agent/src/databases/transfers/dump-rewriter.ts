@@ -6,11 +6,12 @@ const NAME = String.raw`(?:\`(?:[^\`]|\`\`){0,255}\`|'[^']{0,255}'|"[^"]{0,255}"
 const OLD_ROW_FORMAT = String.raw`\bROW_FORMAT=(?:FIXED|PAGE|COMPACT|REDUNDANT)\b`;
 /** The byte order mark of UTF-8, read as Latin-1. */
 const BYTE_ORDER_MARK = /^\u00EF\u00BB\u00BF/;
-/** What has to be rewritten, and what begins a string, a quoted name or a comment. `/*!` begins code. */
+/** What has to be rewritten, what begins a string, a quoted name or a comment, and what encloses versioned code. */
 const TOKEN = new RegExp(
-  String.raw`(\bDEFINER\s*=\s*${NAME}@${NAME})|(\butf8(?:mb[34])?_\w{0,40}(?:0900|uca1400)_\w{1,40}\b)|(${OLD_ROW_FORMAT})|['"\`#]|--(?=\s|$)|/\*(?!M?!)`,
+  String.raw`(\bDEFINER\s*=\s*${NAME}@${NAME})|(\butf8(?:mb[34])?_\w{0,40}(?:0900|uca1400)_\w{1,40}\b)|(${OLD_ROW_FORMAT})|['"\`#]|--(?=\s|$)|/\*(?:M?!)?|\*(?=/)`,
   'gi',
 );
+const VERSIONED = /^\/\*M?!/i;
 const ENDINGS: Readonly<Record<string, RegExp>> = {
   "'": /\\[^]|(')/g,
   '"': /\\[^]|(")/g,
@@ -69,6 +70,8 @@ export class DumpRewriter {
   /** A dump changes the delimiter for the bodies of triggers and routines, whose statements must all stay. */
   private delimiter = ';';
   private isUnfinished = false;
+  /** Whether the text is inside `/*!`, which is a comment only for older servers. */
+  private isVersioned = false;
 
   constructor(private readonly knownCollations: ReadonlySet<string>) {}
 
@@ -78,6 +81,7 @@ export class DumpRewriter {
     const line = text.replace(BYTE_ORDER_MARK, '');
     if (LOCK.test(line)) return '';
     this.isUnfinished = FIRST_LINE.test(line) || (this.isUnfinished && !line.startsWith(LAST_LINE));
+    if (DELIMITER.test(line)) this.isVersioned = false;
     this.delimiter = DELIMITER.exec(line)?.[1] ?? this.delimiter;
     const [, sqlMode] = SQL_MODE.exec(line) ?? [];
     if (sqlMode !== undefined) this.hasBackslashEscapes = !sqlMode.includes('NO_BACKSLASH_ESCAPES');
@@ -126,8 +130,15 @@ export class DumpRewriter {
         else if (!this.hasBackslashEscapes) position -= 1;
         continue;
       }
+      if (match[0] === '*' || VERSIONED.test(match[0])) {
+        // Elsewhere the star is a multiplication, and the slash after it can begin a comment.
+        if (match[0] === '*' && this.isVersioned) position += 1;
+        this.isVersioned = match[0] !== '*';
+        continue;
+      }
       const replacement = this.replaceToken(match);
       if (replacement === null) this.open = match[0];
+      if (this.isDroppingComment()) this.notes.add('Comments between /* and */ were removed from triggers and events.');
       if (replacement !== null || this.isDroppingComment()) {
         result += line.slice(copiedTo, match.index) + (replacement ?? ' ');
         copiedTo = position;
@@ -137,7 +148,7 @@ export class DumpRewriter {
 
   /** A dump wraps each trigger and event in a comment. The client loses the code after a second comment inside it. */
   private isDroppingComment(): boolean {
-    return this.open === '/*' && this.delimiter !== ';';
+    return this.open === '/*' && this.isVersioned && this.delimiter !== ';';
   }
 
   /** Returns null for a token that begins a string, a name or a comment. */
