@@ -154,15 +154,18 @@ describe('a backup of unusual contents', { timeout: 300_000 }, () => {
       'CREATE TRIGGER remarked BEFORE UPDATE ON `a.b?` FOR EACH ROW BEGIN /* it is ;; */ SET @seen = 1; END',
       'CREATE TRIGGER last_words BEFORE DELETE ON `a.b?` FOR EACH ROW SET @seen = 1; -- the end',
       'INSERT INTO `a.b?` VALUES (-1)',
+      `CREATE EVENT noted ON SCHEDULE EVERY 1 DAY DO BEGIN -- it's */\n# /* too\nSET @seen = 1; END -- the end`,
+      `CREATE FUNCTION noted() RETURNS int BEGIN -- it's ;;\n/* one;;\nDELIMITER x */ RETURN 1; END -- the end`,
       `CREATE VIEW wide AS SELECT ${wide} FROM \`a.b?\``,
-      `CREATE PROCEDURE script() BEGIN SELECT ';;';\nCREATE DATABASE IF NOT EXISTS other;\nEND`,
+      `CREATE PROCEDURE script() BEGIN /* it's kept */ SELECT ';;';\nCREATE DATABASE IF NOT EXISTS other;\nEND`,
     );
     await node.asRoot('CREATE DEFINER=removed@localhost VIEW `foreign`.orphan AS SELECT 1');
     const { file } = await node.agent.transfers.dump(orderFor(foreign.name));
     await restore(new Map([[foreign.name, file]]));
     expect(await other('SELECT c1099 FROM wide')).toEqual([{ c1099: '-1' }]);
     expect(await other('SHOW TRIGGERS')).toHaveLength(3);
-    expect(JSON.stringify(await other('SHOW CREATE PROCEDURE script'))).toContain('CREATE DATABASE');
+    expect(await other('SELECT noted() AS one FROM information_schema.events')).toEqual([{ one: '1' }]);
+    expect(JSON.stringify(await other('SHOW CREATE PROCEDURE script'))).toMatch(/it's kept.*CREATE DATABASE/);
   });
 });
 

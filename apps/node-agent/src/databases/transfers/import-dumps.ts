@@ -94,7 +94,7 @@ export async function importDumps(
         name: database.name,
         runsAs,
         sql: statements,
-        skipsChecks: !terms.startsWithCopy,
+        isRestore: !terms.startsWithCopy,
         signal,
       });
     };

@@ -11,19 +11,23 @@ export interface DumpLoad {
   /** The Linux user of the client. */
   readonly runsAs: ProcessUser;
   readonly sql: AsyncIterable<Buffer>;
-  /** A backup can have rows that were inserted with these checks turned off. */
-  readonly skipsChecks?: boolean;
+  readonly isRestore?: boolean;
   readonly signal?: AbortSignal;
 }
 
 /** A dump is a site's text. Binary mode keeps the client from running the shell commands and reading the files in it. */
 const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
+/**
+ * A backup can have rows that were inserted with the checks turned off. Its routines keep their comments, which the client
+ * removes by default.
+ */
+const RESTORE_OPTIONS = ['--init-command=SET check_constraint_checks = 0', '--comments'];
 const LOST_MAX = 20;
 
 /** Runs the statements of a dump in one database. */
-export function loadDump({ access, name, runsAs, sql, skipsChecks = false, ...io }: DumpLoad): Promise<void> {
+export function loadDump({ access, name, runsAs, sql, isRestore = false, ...io }: DumpLoad): Promise<void> {
   const login = [...addressOptions(access), `--user=${access.user}`, `--database=${name}`];
-  const session = skipsChecks ? ['--init-command=SET check_constraint_checks = 0'] : [];
+  const session = isRestore ? RESTORE_OPTIONS : [];
   const client = { program: '/usr/bin/mariadb', args: [...CLIENT_OPTIONS, ...IMPORT_OPTIONS, ...session, ...login] };
   return pipeProgram({
     ...wrapCommand(client, { user: runsAs, deathSignal: 'KILL' }),
