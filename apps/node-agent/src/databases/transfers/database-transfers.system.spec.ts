@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
 import { chown, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { ulid } from 'ulid';
@@ -389,6 +391,11 @@ describe('a dump by the agent', { timeout: 300_000 }, () => {
     expect(dump).toContain('FUNCTION `spy`');
     expect(dump.match(/^-- Dump completed/gm)).toHaveLength(1);
     await inShop('DROP VIEW spying', 'DROP FUNCTION spy', 'DROP TABLE seen');
+  });
+
+  it("fails with the server's reason if it cannot be read", async () => {
+    const output = (sql: Readable): Promise<void> => finished(sql.resume());
+    await expect(dumpAsAdmin({ access: node.service.access(), name: 'unknown', output })).rejects.toThrow('denied');
   });
 
   it('fails if it cannot be written', async () => {

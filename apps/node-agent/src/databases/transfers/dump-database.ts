@@ -101,8 +101,11 @@ export async function dumpAsAdmin({ output, ...dump }: Omit<Dump, 'skipsRoutines
     failures.push(error);
     whole.destroy();
   };
-  await Promise.all([output(whole.on('error', fail)).catch(fail), write().catch(fail)]);
-  if (failures.length > 0) throw failures[0];
+  // A reader that fails destroys the stream before it reports why, and its reason is the one that counts.
+  whole.on('error', () => undefined);
+  const writing = write().catch((error: unknown) => (whole.destroyed ? error : fail(error)));
+  const [, laterError] = await Promise.all([output(whole).catch(fail), writing]);
+  if (failures.length > 0 || laterError !== undefined) throw failures[0] ?? laterError;
 }
 
 /** Only the end of the whole dump may have this line, or a dump that was cut there would count as complete. */
