@@ -56,9 +56,16 @@ const leaving: (() => Promise<void>)[] = [];
 const HTACCESS = {
   fileCount: 3,
   isComplete: true,
-  noteCount: 1,
+  noteCount: 2,
   notes: [
     { file: `wp-content/${'long-name-'.repeat(8)}/.htaccess`, line: 4, text: '<If "<b>a</b>">', effect: 'exposed' },
+    {
+      file: '.htaccess',
+      line: 1,
+      text: 'AddHandler application/x-httpd-php .html',
+      effect: 'closed',
+      explanation: 'Only *.php files run, so visitors get 403 for these files. Rename the scripts to .php.',
+    },
   ],
 };
 
@@ -612,6 +619,7 @@ describe('a site', () => {
     await page.getByText('its agent is older than release 0.3').first().waitFor({ state: 'hidden' });
     await button('Check .htaccess files').click();
     await card.getByText('<If "<b>a</b>">').waitFor();
+    await card.getByText('Rename the scripts to .php.').waitFor();
     await expectFit(page, 'site-htaccess');
     areAllUpgraded = false;
     await tell();
