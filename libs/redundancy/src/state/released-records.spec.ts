@@ -13,6 +13,8 @@ interface Recorded {
 
 const RELEASES = new URL('../../../../test/releases/', import.meta.url);
 const WITH_ETCD = readdirSync(RELEASES).filter((name) => readdirSync(new URL(name, RELEASES)).includes('etcd.json'));
+/** The addresses of a fixture's other writer roles: that of 0.3 also has a mail service. */
+const OTHER_OWNERS: Record<string, string[][]> = { '0.3': [['198.51.100.26', '01MB7G2CSDT0E9H2BE0BQMJRZY']] };
 
 it.each(WITH_ETCD)('reads the holder, epoch and address that release %s wrote to etcd', (name) => {
   const { roleId, holderId, epoch, entries } = JSON.parse(
@@ -20,5 +22,5 @@ it.each(WITH_ETCD)('reads the holder, epoch and address that release %s wrote to
   ) as Recorded;
   const state = new ClusterState(entries);
   expect(state.viewOf(roleId)).toMatchObject({ holderId, epoch });
-  expect([...state.addressOwners()]).toEqual([['198.51.100.25', roleId]]);
+  expect([...state.addressOwners()]).toEqual([...(OTHER_OWNERS[name] ?? []), ['198.51.100.25', roleId]]);
 });
