@@ -37,14 +37,6 @@ export async function runUnits(candidates, { findTier, ledger, commit, signal, s
   const [tried, reported] = [new Set(), new Set()];
   /** @type {Map<string, number>} */
   const batchCounts = new Map();
-  /** When the unit that is running began, as far as the results show it. */
-  let secondsLeftAtStart = Infinity;
-  /** @param {UnitResult} result */
-  const onResult = (result) => {
-    reported.add(result.id);
-    run.onResult(result);
-    secondsLeftAtStart = run.secondsLeft();
-  };
   while (!signal.aborted) {
     const units = await run.listUnits();
     const waiting = candidates
@@ -61,7 +53,14 @@ export async function runUnits(candidates, { findTier, ledger, commit, signal, s
     const tier = findTier(first);
     await run.prepareTier(tier);
     if (signal.aborted) break;
-    secondsLeftAtStart = run.secondsLeft() - tier.setupSeconds;
+    // Tracks when the running unit began: after the setup, or when the previous unit ended.
+    let secondsLeftAtStart = run.secondsLeft() - tier.setupSeconds;
+    /** @param {UnitResult} result */
+    const onResult = (result) => {
+      reported.add(result.id);
+      run.onResult(result);
+      secondsLeftAtStart = run.secondsLeft();
+    };
     const result = await runBatch(tier, batch, { name, commit, steps, signal, onResult });
     results.push(result);
     const running = result.wasStopped === true ? batch.find(({ id }) => !reported.has(id)) : undefined;
