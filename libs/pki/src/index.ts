@@ -6,3 +6,4 @@ export { certificateFacts, fingerprintOf, readIssuerAndSerial, type CertificateF
 export { certificatesIn, isDue, lifeStage, type Life, type LifeStage } from './life.js';
 export { isMachineName, managerServerName, nodeServerName } from './names.js';
 export { hashDatabasePassword } from './mariadb-password.js';
+export { loadX509, privateKeyFromPem, SIGNING_ALGORITHM, toPem } from './x509.js';

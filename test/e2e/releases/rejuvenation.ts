@@ -1,8 +1,7 @@
 // A fixture is never recorded again, so whatever expires in it is made young again when it is opened.
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { CaFiles } from '#libs/pki';
-import { loadX509, privateKeyFromPem, SIGNING_ALGORITHM, toPem } from '../../../libs/pki/src/x509.js';
+import { type CaFiles, loadX509, privateKeyFromPem, SIGNING_ALGORITHM, toPem } from '#libs/pki';
 import { TestDatabase } from '../harness/database.js';
 
 export interface NodeCertificate {
