@@ -10,7 +10,7 @@ import {
   newServer,
   newUser,
 } from '../../apps/node-agent/src/databases/testing/database-node.js';
-import { readSource } from '../../apps/node-agent/src/sites/import/import-source.js';
+import { readSource } from '../../apps/node-agent/src/site-imports/files/import-source.js';
 import { ACCOUNT, writeCpanelSettings } from '../scenarios/hosting/cpanel-backup.js';
 
 const server = newServer({});

@@ -3,7 +3,7 @@ import { ulid } from 'ulid';
 import { CheckEngine, probe } from '#libs/checks';
 import { poolPolicy, serviceHealth, type DirectorVirtualService } from '#libs/contracts';
 import { createLinuxHost, createProbeTools } from '#libs/host';
-import { HealthWatch } from '../../../apps/node-agent/src/director/health/health-watch.js';
+import { HealthWatch } from '../../../apps/node-agent/src/load-balancing/director/health/health-watch.js';
 import { addressOf, CHECK, GROUPS, portOf, SERVERS_PER_GROUP, type Progress } from './targets.js';
 
 const REPORT_MS = 100;

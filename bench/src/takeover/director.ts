@@ -3,7 +3,7 @@
  *
  * usage: node director.js <directory> <virtual IP> <own address> <address of the other>
  */
-import { composeFailover } from '../../../apps/node-agent/src/failover/compose-failover.js';
+import { composeFailover } from '../../../apps/node-agent/src/load-balancing/failover/compose-failover.js';
 import { ownAddresses } from '../../../apps/node-agent/src/machine/machine-facts.js';
 import { systemClock as clock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Log } from '../../../apps/node-agent/src/shared/log.js';

@@ -32,12 +32,12 @@ export const E2E_COVERS = {
     'libs/dns',
     'libs/mail',
     ...manager('mail'),
-    ...agent('uploads', 'dns', 'mail'),
+    ...agent('https', 'site-imports', 'dns', 'mail'),
   ],
   'test/e2e/load-balancing': [
     ...manager('load-balancing'),
     ...cli('commands/services'),
-    ...agent('director', 'failover'),
+    ...agent('load-balancing'),
     'libs/adopt',
     'libs/checks',
     'libs/ipvs',
@@ -46,7 +46,7 @@ export const E2E_COVERS = {
     'libs/pool',
   ],
   'test/e2e/monitoring': [...manager('monitoring'), ...cli('commands/monitoring'), 'libs/notify'],
-  'test/e2e/nodes': [...manager('membership'), ...cli('commands/nodes'), ...agent('join'), 'libs/join-key'],
+  'test/e2e/nodes': [...manager('membership'), ...cli('commands/nodes'), ...agent('nodes'), 'libs/join-key'],
   'test/e2e/redundancy': [
     ...manager('redundancy', 'high-availability', 'setup'),
     ...cli('commands/redundancy'),

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { ulid } from 'ulid';
 import { describe, expect, it, type TestContext, vi } from 'vitest';
 import { smsGatewayFile, type SmsLink } from '#libs/contracts';
-import { sendThroughGateway } from '../../../apps/node-agent/src/manager-watchdog/send-through-gateway.js';
+import { sendThroughGateway } from '../../../apps/node-agent/src/monitoring/manager-watchdog/send-through-gateway.js';
 import { GatewayProcess } from './harness/gateway-process.js';
 import { Provider } from './harness/provider.js';
 import { ask } from './harness/sms-api.js';

@@ -111,7 +111,7 @@ async function proveFrozen(pair: DirectorPair, measure: Measure): Promise<void> 
 export const directorPair: Suite<DirectorPair> = {
   name: 'directors',
   file: 'test/scenarios/directors/directors-suite.ts',
-  covers: [...DIRECTOR_FAILOVER, 'apps/node-agent/src/director', 'apps/node-agent/src/network'],
+  covers: [...DIRECTOR_FAILOVER, 'apps/node-agent/src/load-balancing/director', 'apps/node-agent/src/network'],
   scenarios: [
     {
       name: 'vip-failover',

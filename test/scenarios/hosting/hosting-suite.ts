@@ -17,7 +17,7 @@ export const hosting: Suite<HostingCluster> = {
     ...HOSTING,
     'apps/manager/src/databases',
     'apps/node-agent/src/databases',
-    'apps/node-agent/src/uploads',
+    'apps/node-agent/src/sites/uploads',
     'apps/manager/src/mail',
     'apps/node-agent/src/mail',
     'libs/acme',

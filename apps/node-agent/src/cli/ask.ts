@@ -2,7 +2,7 @@ import { parseJoinKey } from '#libs/join-key';
 import type { AgentConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { askAgent } from '../control/control-server.js';
-import { askManager, Unanswered } from '../join/ask-manager.js';
+import { askManager, Unanswered } from '../nodes/join/ask-manager.js';
 import type { Clock } from '../shared/clock.js';
 import { newJoinKey } from './setup.js';
 

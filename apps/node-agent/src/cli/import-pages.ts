@@ -7,7 +7,7 @@ import { DocumentStore } from '../machine-state/document.store.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import { importSite } from '../sites/import/import-site.js';
+import { importSite } from '../site-imports/files/import-site.js';
 import { withTrustedSource } from './trusted-source.js';
 
 interface Asked {

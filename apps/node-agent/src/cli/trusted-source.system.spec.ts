@@ -4,7 +4,7 @@ import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { importSite } from '../sites/import/import-site.js';
+import { importSite } from '../site-imports/files/import-site.js';
 import { withTrustedSource } from './trusted-source.js';
 
 const site = { user: 'own', uid: 30_077, domains: ['own.example'] };

@@ -1,12 +1,12 @@
 import { messageOf } from '#libs/errors';
 import type { Host } from '#libs/host';
-import type { IpvsTablePart } from '../director/table/ipvs-table.part.js';
+import type { IpvsTablePart } from '../load-balancing/director/table/ipvs-table.part.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { MachineFacts } from '../machine/machine-facts.js';
 import type { QueueStatus } from '../queue/queue-connection.js';
-import type { ServiceSupervisor } from '../services/service-supervisor.js';
+import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import { AGENT_VERSION } from '../version.js';
 

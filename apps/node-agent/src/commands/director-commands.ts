@@ -1,8 +1,8 @@
 import type { ConnectionsResult, MachineState, ProbeCommandResult } from '#libs/contracts';
 import type { ServicePackets, VirtualServiceKey } from '#libs/domain';
 import { formatKey } from '#libs/ipvs';
-import type { Director } from '../director/director.js';
-import { checkableServers } from '../director/health/path-probes.js';
+import type { Director } from '../load-balancing/director/director.js';
+import { checkableServers } from '../load-balancing/director/health/path-probes.js';
 import { oneLine } from '../shared/one-line.js';
 import { CommandRefused } from '../shared/command-errors.js';
 import { type CommandHandlers } from './command-handlers.js';

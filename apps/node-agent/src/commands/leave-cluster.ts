@@ -3,7 +3,7 @@ import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Failure } from '../machine-state/part.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { ReportOutbox } from '../reports/report-outbox.js';
-import type { ServiceSupervisor } from '../services/service-supervisor.js';
+import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { CommandJournal } from './command-journal.js';

@@ -1,5 +1,5 @@
 import type { MachineReport } from '#libs/contracts';
-import { ImportDirectory } from '../sites/import/import-directory.js';
+import { ImportDirectory } from '../site-imports/files/import-directory.js';
 import type { BackupOptions } from '../storage/backup/nightly-backups.js';
 import { DatabaseBackups, type ServedService, toServedService } from './backup/database-backups.js';
 import { removeLeftoverDumps } from './backup/dump-files.js';

@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path';
 import { DATABASE_RUN_DIRECTORY, type DatabaseSocket, databaseSocketPath } from '#libs/contracts';
 import { BackgroundProcesses, missingPackagesOf, writeWhole } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
-import type { ServiceDefinition } from '../services/service-catalogue.js';
-import { FrozenPrograms } from '../services/frozen-programs.js';
-import { ServiceRecords } from '../services/service-records.js';
-import { type ServiceSupervisorOptions, ServiceSupervisor } from '../services/service-supervisor.js';
+import type { ServiceDefinition } from '../daemons/service-catalogue.js';
+import { FrozenPrograms } from '../daemons/frozen-programs.js';
+import { ServiceRecords } from '../daemons/service-records.js';
+import { type ServiceSupervisorOptions, ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import { StateDirectory } from '../shared/state-directory.js';
 

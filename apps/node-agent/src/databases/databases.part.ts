@@ -3,7 +3,7 @@ import type { MachineState, WriterRole } from '#libs/contracts';
 import { ULID } from '#libs/domain';
 import type { RoleDriver } from '#libs/redundancy';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
-import type { RunningProgram } from '../programs/running-program.js';
+import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { DatabaseSockets, type SocketsContext } from './database-sockets.js';
 import { describeMissingPackages, HostedService, type ServiceContext } from './hosted-service.js';

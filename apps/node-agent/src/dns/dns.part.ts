@@ -4,7 +4,7 @@ import { type DnsSection, type MachineReport, type MachineState, SERVED_ZONES_PA
 import { messageOf } from '#libs/errors';
 import { type CommandRunner, missingPackagesOf } from '#libs/host';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
-import type { RunningProgram } from '../programs/running-program.js';
+import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { until } from '../sites/until.js';
 import { KnotServer, type KnotServerOptions } from './knot-server.js';

@@ -2,10 +2,10 @@ import { Resolver } from 'node:dns/promises';
 import { rm } from 'node:fs/promises';
 import { DNS_HEALTH } from '#libs/contracts';
 import type { SitePort } from '#libs/host';
-import { PortConflict } from '../services/port-conflict.js';
-import type { ServiceDefinition } from '../services/service-catalogue.js';
-import { ServiceRecords } from '../services/service-records.js';
-import { ServiceSupervisor, type ServiceSupervisorOptions } from '../services/service-supervisor.js';
+import { PortConflict } from '../daemons/port-conflict.js';
+import type { ServiceDefinition } from '../daemons/service-catalogue.js';
+import { ServiceRecords } from '../daemons/service-records.js';
+import { ServiceSupervisor, type ServiceSupervisorOptions } from '../daemons/service-supervisor.js';
 import { StateDirectory } from '../shared/state-directory.js';
 
 export interface KnotServerOptions extends Pick<

@@ -1,7 +1,7 @@
 import { MAIL_PORTS } from '#libs/contracts';
 import { BackgroundProcesses, type Host, SpawnRunner } from '#libs/host';
 import { mailDirectoryOf, WEB_RUN_DIRECTORY } from '#libs/sites';
-import { ImportDirectory } from '../sites/import/import-directory.js';
+import { ImportDirectory } from '../site-imports/files/import-directory.js';
 import { type MailCommands, mailCommands } from './mail-commands.js';
 import { watchMailPorts } from './mail-ports.js';
 import { MailPart, type MailPartOptions } from './mail.part.js';

@@ -1,9 +1,9 @@
 import type { CommandPayload, CommandType } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { mailPathsOf } from '#libs/mail';
-import type { ImportDirectory } from '../sites/import/import-directory.js';
-import { explaining } from '../sites/import/site-imports.js';
-import { examineCpanelMail, importCpanelMail } from './cpanel-mailboxes.js';
+import type { ImportDirectory } from '../site-imports/files/import-directory.js';
+import { explaining } from '../site-imports/files/site-imports.js';
+import { examineCpanelMail, importCpanelMail } from '../site-imports/mail/cpanel-mailboxes.js';
 import { traceMessages } from './mail-logs.js';
 import type { MailPart, MailPartOptions } from './mail.part.js';
 import { sendTestMessage } from './test-message.js';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { SitePort } from '#libs/host';
-import { PortConflict } from '../services/port-conflict.js';
+import { PortConflict } from '../daemons/port-conflict.js';
 import type { Clock } from '../shared/clock.js';
 
 /** A socket in /proc/net/tcp that listens on all addresses, with its port in hexadecimal. */

@@ -2,10 +2,10 @@ import type { MailSection } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
 import { type BackgroundProcesses, type MemberStatus, ProcessTree } from '#libs/host';
 import { type MailPlaces, mailPathsOf, type MailProgram, POSTFIX_MASTER } from '#libs/mail';
-import type { RunningProgram } from '../programs/running-program.js';
-import type { ServiceDefinition } from '../services/service-catalogue.js';
-import { ServiceRecords } from '../services/service-records.js';
-import { type ProcessPort, ServiceSupervisor, type ServiceSupervisorOptions } from '../services/service-supervisor.js';
+import type { RunningProgram } from '../daemons/running-program.js';
+import type { ServiceDefinition } from '../daemons/service-catalogue.js';
+import { ServiceRecords } from '../daemons/service-records.js';
+import { type ProcessPort, ServiceSupervisor, type ServiceSupervisorOptions } from '../daemons/service-supervisor.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { guardScriptOf, RSPAMD_USER } from './mail-directories.js';
 

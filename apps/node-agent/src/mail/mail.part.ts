@@ -12,7 +12,7 @@ import { messageOf } from '#libs/errors';
 import { type MailPlan, mailPathsOf } from '#libs/mail';
 import type { RoleDriver } from '#libs/redundancy';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
-import type { RunningProgram } from '../programs/running-program.js';
+import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { isBeingMoved } from '../shared/site-states.js';
 import type { StoreStates } from '../storage/store-states.js';

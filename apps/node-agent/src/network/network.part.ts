@@ -21,9 +21,9 @@ import {
   type NetworkStep,
   type DesiredNetwork,
 } from '#libs/net';
-import { isMasquerading } from '../director/table/masquerading.js';
-import { pathServers } from '../director/health/path-probes.js';
-import { sharedAddresses } from '../failover/shared-addresses.js';
+import { isMasquerading } from '../load-balancing/director/table/masquerading.js';
+import { pathServers } from '../load-balancing/director/health/path-probes.js';
+import { sharedAddresses } from '../load-balancing/failover/shared-addresses.js';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { StateDirectory } from '../shared/state-directory.js';

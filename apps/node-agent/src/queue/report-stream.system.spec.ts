@@ -11,7 +11,7 @@ import type { NewEvent } from '../shared/new-event.js';
 import { ReportOutbox } from '../reports/report-outbox.js';
 import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import { StatisticsCollector } from '../statistics/statistics-collector.js';
+import { StatisticsCollector } from '../load-balancing/statistics/statistics-collector.js';
 import { BusyDirector } from '../testing/busy-director.js';
 import { FakeClock } from '../testing/fake-clock.js';
 import { ReportStream } from './report-stream.js';

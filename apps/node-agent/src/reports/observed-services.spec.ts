@@ -9,7 +9,7 @@ import {
 import type { IpvsService } from '#libs/domain';
 import { formatKey } from '#libs/ipvs';
 import { decidePool, type ServerHealth } from '#libs/pool';
-import { KernelView } from '../director/table/kernel-view.js';
+import { KernelView } from '../load-balancing/director/table/kernel-view.js';
 import { documentOf, realServer, web } from '../testing/machine-rig.js';
 import { observedServices, type ReportSources } from './observed-services.js';
 

@@ -3,7 +3,7 @@ import type { IpvsRealServer, IpvsService, RealServerKey, VirtualServiceKey } fr
 import type { IpvsStatistics } from '#libs/host';
 import { formatEndpoint, formatKey, rowOf } from '#libs/ipvs';
 import { withKernel, type PoolDecision, type ServerDecision, type ServerHealth } from '#libs/pool';
-import type { DirectorView } from '../director/table/ipvs-table.part.js';
+import type { DirectorView } from '../load-balancing/director/table/ipvs-table.part.js';
 
 export interface ReportSources {
   readonly document: MachineState | null;

@@ -1,7 +1,7 @@
 import type { DnsPart } from '../dns/dns.part.js';
-import type { FailoverWatch } from '../failover/failover-watch.js';
+import type { FailoverWatch } from '../load-balancing/failover/failover-watch.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
-import type { ProgramUpdates } from '../programs/program-updates.js';
+import type { ProgramUpdates } from '../daemons/program-updates.js';
 import type { Redundancy } from '../redundancy/compose-redundancy.js';
 import type { SitesPart } from '../sites/sites.part.js';
 import type { SmsPart } from '../sms/sms.part.js';

@@ -2,7 +2,7 @@ import type { Host } from '#libs/host';
 import { BackgroundProcesses } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { poolsDirectoryOf, SITES_FOLDER, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
-import type { ServiceStatus } from '../services/service-supervisor.js';
+import type { ServiceStatus } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';

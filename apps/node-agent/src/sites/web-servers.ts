@@ -9,10 +9,10 @@ import {
   type WebPrograms,
 } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
-import type { ServiceDefinition } from '../services/service-catalogue.js';
-import { FrozenPrograms } from '../services/frozen-programs.js';
-import { ServiceRecords } from '../services/service-records.js';
-import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../services/service-supervisor.js';
+import type { ServiceDefinition } from '../daemons/service-catalogue.js';
+import { FrozenPrograms } from '../daemons/frozen-programs.js';
+import { ServiceRecords } from '../daemons/service-records.js';
+import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import { StateDirectory } from '../shared/state-directory.js';
 

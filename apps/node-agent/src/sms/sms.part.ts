@@ -3,11 +3,11 @@ import { type MachineState, SMS_PORTS, type SmsGatewayFile, type SmsSection } fr
 import { messageOf } from '#libs/errors';
 import type { Membership } from '../identity/identity.js';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
-import type { RunningProgram } from '../programs/running-program.js';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../services/frozen-programs.js';
-import type { ServiceDefinition } from '../services/service-catalogue.js';
-import { ServiceRecords } from '../services/service-records.js';
-import { type ProcessPort, type ServiceStatus, ServiceSupervisor } from '../services/service-supervisor.js';
+import type { RunningProgram } from '../daemons/running-program.js';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../daemons/frozen-programs.js';
+import type { ServiceDefinition } from '../daemons/service-catalogue.js';
+import { ServiceRecords } from '../daemons/service-records.js';
+import { type ProcessPort, type ServiceStatus, ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { GatewayHome } from './gateway-home.js';

@@ -25,7 +25,7 @@ import { type MailCommands, mailCommands } from '../mail/mail-commands.js';
 import { MailPart } from '../mail/mail.part.js';
 import { systemClock } from '../shared/clock.js';
 import { asSiteUser } from '../shared/site-user.js';
-import { ImportDirectory } from '../sites/import/import-directory.js';
+import { ImportDirectory } from '../site-imports/files/import-directory.js';
 import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
 import { MailWorld } from './mail-world.js';

@@ -1,7 +1,7 @@
 import type { JoinTestRequest } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { fault, type Finding, good, runGuardedCheck, warning } from '#libs/installation';
-import type { JoinCheck } from '../../join/checks/check.js';
+import type { JoinCheck } from '../../nodes/join/checks/check.js';
 
 const FREE_BYTES = 100 * 1024 * 1024;
 

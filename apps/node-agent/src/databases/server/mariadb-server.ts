@@ -2,7 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { open, readdir, rm } from 'node:fs/promises';
 import type { DatabaseServer } from '#libs/contracts';
 import { type BackgroundProcess, BackgroundProcesses, type CommandRunner, writeWhole } from '#libs/host';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../services/frozen-programs.js';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../daemons/frozen-programs.js';
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import { DataDirectory } from './data-directory.js';

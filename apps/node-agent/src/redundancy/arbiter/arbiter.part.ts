@@ -4,7 +4,7 @@ import { type LoneGround, type MachineState, type ObservedArbiter, type Voter, V
 import { messageOf } from '#libs/errors';
 import { EtcdLeaseStore, type VoterPath, type VoterPaths } from '#libs/etcd';
 import type { MachinePart, PartResult } from '../../machine-state/part.js';
-import type { RestartOutcome, RunningProgram } from '../../programs/running-program.js';
+import type { RestartOutcome, RunningProgram } from '../../daemons/running-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';

@@ -1,10 +1,10 @@
 import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import { type ProcessUser, writeWhole } from '#libs/host';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../services/frozen-programs.js';
-import type { ServiceDefinition } from '../../services/service-catalogue.js';
-import { ServiceRecords } from '../../services/service-records.js';
-import { ServiceSupervisor, type ServiceSupervisorOptions } from '../../services/service-supervisor.js';
+import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../daemons/frozen-programs.js';
+import type { ServiceDefinition } from '../../daemons/service-catalogue.js';
+import { ServiceRecords } from '../../daemons/service-records.js';
+import { ServiceSupervisor, type ServiceSupervisorOptions } from '../../daemons/service-supervisor.js';
 import { isMissing, type StateDirectory } from '../../shared/state-directory.js';
 import { asUser, etcdUser, handOver } from './etcd-user.js';
 import { ETCD_ENV, ETCD_PROGRAM, hasEtcd } from './installed-etcd.js';

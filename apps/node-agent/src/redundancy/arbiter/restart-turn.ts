@@ -1,6 +1,6 @@
 import { VOTERS_NEEDED } from '#libs/contracts';
 import type { LeaseStore } from '#libs/redundancy';
-import type { RestartOutcome } from '../../programs/running-program.js';
+import type { RestartOutcome } from '../../daemons/running-program.js';
 
 const KEY = 'restarting-voter';
 /** The turn is never returned early, which gives the restarted voter time to catch up before the next one stops. */

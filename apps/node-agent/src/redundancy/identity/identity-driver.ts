@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { WriterRole } from '#libs/contracts';
 import type { ArbiterView, RoleDriver, Term } from '#libs/redundancy';
-import type { ServiceSupervisor } from '../../services/service-supervisor.js';
+import type { ServiceSupervisor } from '../../daemons/service-supervisor.js';
 import type { Clock } from '../../shared/clock.js';
 import type { StoreStates } from '../../storage/store-states.js';
 import type { StandbyDataNode } from '../standby-data/standby-data-node.js';

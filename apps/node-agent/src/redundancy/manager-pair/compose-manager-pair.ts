@@ -11,7 +11,7 @@ import { nodeServerName } from '#libs/pki';
 import type { RoleDriver } from '#libs/redundancy';
 import type { Membership } from '../../identity/identity.js';
 import type { MachinePart } from '../../machine-state/part.js';
-import type { RunningProgram } from '../../programs/running-program.js';
+import type { RunningProgram } from '../../daemons/running-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { oneLine } from '../../shared/one-line.js';

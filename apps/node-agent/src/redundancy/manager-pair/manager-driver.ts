@@ -1,7 +1,7 @@
 import type { ManagerPairSection, WriterRole } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { RoleDriver, ArbiterView, Term } from '#libs/redundancy';
-import type { RestartOutcome } from '../../programs/running-program.js';
+import type { RestartOutcome } from '../../daemons/running-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';

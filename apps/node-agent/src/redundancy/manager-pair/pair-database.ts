@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
 import { readIfThere } from '#libs/installation';
 import type { Membership } from '../../identity/identity.js';
-import { FrozenPrograms } from '../../services/frozen-programs.js';
+import { FrozenPrograms } from '../../daemons/frozen-programs.js';
 import type { Clock } from '../../shared/clock.js';
 import { accessText, type DatabasePlace, type Duty, MANAGER, settingsText } from './database-settings.js';
 import type { ManagerFiles } from './manager-files.js';

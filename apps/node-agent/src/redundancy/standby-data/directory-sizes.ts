@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { CATALOGUE_DIRECTORIES_MAX, type ObservedStandbyData } from '#libs/contracts';
 import type { DirectoryMirror } from '#libs/host';
-import type { ServiceCatalogue } from '../../services/service-catalogue.js';
+import type { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import type { Clock } from '../../shared/clock.js';
 import { REPLACED } from './local-data.js';
 

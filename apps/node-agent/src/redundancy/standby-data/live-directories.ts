@@ -1,6 +1,6 @@
 import type { DirectoryMirror } from '#libs/host';
-import { isWithin } from '../../services/directory-definition.js';
-import type { ServiceCatalogue } from '../../services/service-catalogue.js';
+import { isWithin } from '../../daemons/directory-definition.js';
+import type { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import type { DataLedger } from './data-ledger.js';
 
 export interface LiveDirectoriesOptions {

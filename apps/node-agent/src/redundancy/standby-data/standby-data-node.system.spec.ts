@@ -10,7 +10,7 @@ import { SpawnRunner } from '#libs/host';
 import { createCa, issueServerCertificate, nodeServerName } from '#libs/pki';
 import type { Term } from '#libs/redundancy';
 import type { Membership } from '../../identity/identity.js';
-import { ServiceCatalogue } from '../../services/service-catalogue.js';
+import { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';

@@ -14,7 +14,7 @@ import { type CommandRunner, DirectoryMirror } from '#libs/host';
 import { nodeServerName } from '#libs/pki';
 import type { ArbiterView, Term } from '#libs/redundancy';
 import type { Membership } from '../../identity/identity.js';
-import type { ServiceCatalogue } from '../../services/service-catalogue.js';
+import type { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import type { Clock } from '../../shared/clock.js';
 import { CommandFailed, CommandRefused } from '../../shared/command-errors.js';
 import type { Log } from '../../shared/log.js';

@@ -10,7 +10,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { IdentityData } from '#libs/contracts';
 import { DirectoryMirror, SpawnRunner } from '#libs/host';
 import type { Term } from '#libs/redundancy';
-import { ServiceCatalogue } from '../../services/service-catalogue.js';
+import { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import { systemClock } from '../../shared/clock.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { DataLedger } from './data-ledger.js';

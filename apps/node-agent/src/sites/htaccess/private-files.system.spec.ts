@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
 import { canServe, WebRig } from '../../testing/web-rig.js';
-import { importSite } from '../import/import-site.js';
+import { importSite } from '../../site-imports/files/import-site.js';
 
 const SECRET = 'the secret';
 const secrets = (...names: string[]): Record<string, string> => Object.fromEntries(names.map((name) => [name, SECRET]));

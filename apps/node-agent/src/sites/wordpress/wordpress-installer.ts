@@ -3,9 +3,9 @@ import { databaseSocketPath, type ServedSite, type WordpressInstallation } from 
 import { DomainError, messageOf } from '#libs/errors';
 import { type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
-import type { ImportDirectory } from '../import/import-directory.js';
-import { importSite } from '../import/import-site.js';
-import { explaining } from '../import/site-imports.js';
+import type { ImportDirectory } from '../../site-imports/files/import-directory.js';
+import { importSite } from '../../site-imports/files/import-site.js';
+import { explaining } from '../../site-imports/files/site-imports.js';
 import { describeMissingProgram, findPhpProgram } from '../php/php-versions.js';
 import { INSTALL_SCRIPT } from './install-script.js';
 

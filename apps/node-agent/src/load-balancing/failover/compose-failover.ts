@@ -1,0 +1,134 @@
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import type { Dialer } from '#libs/checks';
+import { canonicalAddress } from '#libs/domain';
+import { AdvertListener, BackgroundProcesses, type Host, readConnections, sendSyncEntries } from '#libs/host';
+import type { DocumentStore } from '../../machine-state/document.store.js';
+import type { OwnAddress } from '../../machine/machine-facts.js';
+import type { ServiceStatus } from '../../daemons/service-supervisor.js';
+import { answersPing } from '../../shared/answers-ping.js';
+import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
+import type { EventSink } from '../../shared/new-event.js';
+import { StateDirectory } from '../../shared/state-directory.js';
+import { Adverts } from './adverts.js';
+import { CatchUp } from './connections/catch-up.js';
+import { ConnectionTable } from './connections/connection-table.js';
+import { PeerChannel } from './connections/peer-channel.js';
+import { FailoverPart } from './failover.part.js';
+import { FailoverWatch } from './failover-watch.js';
+import { PartitionCheck } from './partition-check.js';
+import { ReceiveCheck } from './receive-check.js';
+import { RouterCheck } from './router-check.js';
+import { LifeSigns } from './life-signs.js';
+import { addressesOf } from './shared-addresses.js';
+import { SwitchLog } from './switch-log.js';
+
+export interface FailoverContext {
+  readonly host: Host;
+  readonly dialer: Dialer;
+  readonly folder: StateDirectory;
+  readonly bootId: string;
+  readonly documents: Pick<DocumentStore, 'current'>;
+  /** The network device on the cluster's segment. */
+  readonly device: () => string;
+  readonly ownAddresses: () => readonly OwnAddress[];
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly random: () => number;
+  readonly outbox: EventSink;
+  readonly onService: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
+  readonly onChange: () => void;
+  /** Called when this director has gained or lost virtual IPs. */
+  readonly onMove: () => void;
+}
+
+/** The components that move shared virtual IPs between directors. */
+export interface Failover {
+  readonly part: FailoverPart;
+  readonly watch: FailoverWatch;
+}
+
+const PROGRAM = '/usr/sbin/keepalived';
+/**
+ * The directory for the files that the agent shares with keepalived. It is on tmpfs, because a heartbeat file is
+ * written every second.
+ */
+const SIGNS = '/run/directorate-failover';
+/**
+ * The UDP port for requests between directors. It is the connection sync port, which firewalls between directors
+ * already allow. The port is free for unicast, because the kernel binds it only on the multicast group.
+ */
+const PEER_PORT = 8848;
+
+export function composeFailover(context: FailoverContext): Failover {
+  const { host, folder, bootId, documents, device, ownAddresses, clock, log, random, outbox, onChange, onService } =
+    context;
+  // The hash keeps two agents on one host apart, since they have different state directories.
+  const signs = new LifeSigns(join(SIGNS, createHash('sha256').update(folder.path).digest('hex').slice(0, 16)));
+  const part = new FailoverPart({
+    folder: new StateDirectory(folder.pathOf('failover')),
+    signs,
+    program: PROGRAM,
+    commands: host.commands,
+    network: host.network,
+    processes: new BackgroundProcesses(),
+    ownAddresses,
+    device,
+    clock,
+    random,
+    bootId,
+    onChange: onService,
+  });
+  const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });
+  const ping = (address: string): Promise<boolean> => answersPing(context.dialer, address);
+  const { table, channel } = composeConnections(context, part);
+  const adverts = new Adverts((family) => new AdvertListener(family), clock, log);
+  const watch = new FailoverWatch({
+    part,
+    signs,
+    receiveCheck,
+    partitionCheck: new PartitionCheck({ part, network: host.network, ping, ownAddresses, clock, log }),
+    routerCheck: new RouterCheck({ part, network: host.network, commands: host.commands, clock }),
+    adverts,
+    table,
+    channel,
+    clock,
+    log,
+    outbox,
+    onChange,
+    onMove: context.onMove,
+    catchUp: new CatchUp({ table, channel, clock, log }),
+    switches: new SwitchLog({ signs, adverts, table, channel, clock, onChange }),
+    isElsewhere: async (held) => (await host.network.probeNeighbour(held.address, part.portOf(held))) !== null,
+    document: () => documents.current(),
+  });
+  return { part, watch };
+}
+
+function composeConnections(
+  { host, documents, clock, log }: FailoverContext,
+  part: FailoverPart,
+): { table: ConnectionTable; channel: PeerChannel } {
+  const table = new ConnectionTable({
+    read: readConnections,
+    send: sendSyncEntries,
+    daemons: () => host.ipvs.daemons(),
+    services: () => documents.current()?.director?.virtualServices ?? [],
+    carried: () => {
+      const section = documents.current()?.sections?.failover;
+      return new Set(section && part.carried(section).map(({ address }) => canonicalAddress(address)));
+    },
+  });
+  const channel = new PeerChannel({
+    port: PEER_PORT,
+    clock,
+    log,
+    answer: (question) => {
+      if (question.kind === 'tell') return table.syncToPeers();
+      const groups = documents.current()?.sections?.failover?.groups ?? [];
+      return table.open(addressesOf(groups.filter(({ routerId }) => routerId === question.routerId)));
+    },
+  });
+  return { table, channel };
+}

@@ -1,0 +1,386 @@
+import { canonicalAddress, isInNetwork } from '#libs/domain';
+import type { FailoverSection, MachineState } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
+import type { BackgroundProcess, CommandRunner, NetworkPort } from '#libs/host';
+import { findAheadOfOwn, isTunnelDevice, isVirtualMacDevice, NOTHING_MANAGED, placeOn } from '#libs/net';
+import { RESTART_SECONDS } from '#libs/redundancy';
+import type { OwnAddress } from '../../machine/machine-facts.js';
+import { RecreatedDevices } from '../../machine/recreated-devices.js';
+import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
+import type { RestartOutcome, RunningProgram } from '../../daemons/running-program.js';
+import type { ServiceDefinition } from '../../daemons/service-catalogue.js';
+import { ServiceRecords } from '../../daemons/service-records.js';
+import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../../daemons/service-supervisor.js';
+import type { Clock } from '../../shared/clock.js';
+import type { StateDirectory } from '../../shared/state-directory.js';
+import { keepalivedText, type DeviceOf } from './keepalived-text.js';
+import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
+import { needsRestart } from './needs-restart.js';
+import { addressesOf, hasPreferred, isDisabled, sharedAddresses } from './shared-addresses.js';
+import { type VirtualMacPlaces, VirtualMacs } from './virtual-macs.js';
+
+export interface FailoverProcesses extends ProcessPort {
+  signalLeader(target: BackgroundProcess, signal: 'SIGHUP'): Promise<void>;
+}
+
+export interface FailoverPartOptions {
+  /** A directory of its own for keepalived's configuration, process records and log. */
+  readonly folder: StateDirectory;
+  readonly signs: LifeSigns;
+  /** Absolute path of keepalived(8). */
+  readonly program: string;
+  readonly commands: CommandRunner;
+  readonly network: Pick<NetworkPort, 'observe' | 'probeNeighbour' | 'apply'>;
+  readonly processes: FailoverProcesses;
+  readonly ownAddresses: () => readonly OwnAddress[];
+  /** The network device on the cluster's segment. */
+  readonly device: () => string;
+  /** Defaults to the kernel's index. */
+  readonly deviceIndexOf?: (device: string) => number;
+  readonly clock: Clock;
+  readonly random: () => number;
+  readonly bootId: string;
+  readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
+}
+
+const NAME = 'keepalived';
+const FILE = 'keepalived.conf';
+const TRIAL = 'trial.conf';
+const [LIFE, TAKEN] = ['life.sh', 'taken.sh'];
+const [PID, VRRP_PID] = ['keepalived.pid', 'vrrp.pid'];
+/**
+ * The timeout for validating a configuration. A busy node can take many seconds to load keepalived's libraries for the
+ * first time.
+ */
+const TRIAL_MS = 30_000;
+const STOP_SECONDS = 5;
+/** How long keepalived may send no heartbeat. It sends one every two seconds. */
+const FROZEN_SECONDS = { afterFailover: 5, otherwise: 2 * SILENT_SECONDS };
+/** After a pause of the whole machine, a healthy keepalived needs this long to send its next heartbeat. */
+const WAKE_UP_MS = 3000;
+const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
+
+/**
+ * Runs a private keepalived instance, separate from the distribution's service. It holds the shared virtual IPs, and
+ * keeps doing so while the agent is not running.
+ */
+export class FailoverPart implements MachinePart {
+  readonly id = 'failover';
+  readonly name = 'failover between directors';
+  private readonly records: ServiceRecords;
+  private readonly supervisor: ServiceSupervisor;
+  private readonly recreated: RecreatedDevices;
+  private readonly virtualMacs: VirtualMacs;
+  /** The virtual MACs in the configuration; null if unknown after a start of the agent. */
+  private macPlaces: VirtualMacPlaces | null = null;
+  private text: string | null = null;
+  /** The configuration that the running keepalived last loaded; null if unknown after a start of the agent. */
+  private loadedText: string | null = null;
+  private section: FailoverSection | undefined;
+  private isRestartWanted = false;
+  /** When the agent first saw that keepalived's heartbeat is late. */
+  private lateSinceMs: number | null = null;
+
+  constructor(private readonly options: FailoverPartOptions) {
+    const { folder, bootId, processes, clock, random, onChange } = options;
+    this.records = new ServiceRecords(folder, bootId);
+    this.recreated = new RecreatedDevices(options.deviceIndexOf);
+    this.virtualMacs = new VirtualMacs(options.commands, options.network);
+    this.supervisor = new ServiceSupervisor({
+      records: this.records,
+      processes,
+      clock,
+      random,
+      stateDir: folder.path,
+      onChange,
+      catalogue: { read: () => Promise.resolve({ services: new Map([[NAME, this.definition()]]), faults: [] }) },
+    });
+  }
+
+  async load(): Promise<void> {
+    await this.records.load();
+    this.text = await this.options.folder.read(FILE);
+  }
+
+  async reconcile(document: MachineState | null): Promise<PartResult> {
+    const section = document?.sections?.failover;
+    this.section = section;
+    if (section === undefined) return NOTHING;
+    const steps: string[] = [];
+    // A planned restart changes the aim, so that it is not reported as drift.
+    const aim = `${JSON.stringify(section)}${this.isRestartWanted ? ' restart' : ''}`;
+    try {
+      return { aim, steps, failures: await this.carry(section, steps) };
+    } catch (error) {
+      return { aim, steps, failures: [{ subject: NAME, message: messageOf(error) }] };
+    }
+  }
+
+  /**
+   * Returns the part that stops keepalived. That part runs first, so that the other parts can assign the formerly
+   * shared addresses as soon as keepalived has released them.
+   */
+  ending(): MachinePart {
+    return {
+      id: this.id,
+      name: 'shutdown of failover between directors',
+      reconcile: (document) =>
+        document?.sections?.failover === undefined && this.text !== null ? this.leave() : Promise.resolve(NOTHING),
+    };
+  }
+
+  /** Keeps keepalived from lowering its priority while the agent restarts. If that fails, the virtual IPs may move. */
+  async awaitNextAgent(): Promise<void> {
+    if (this.text !== null) await this.options.signs.live(RESTART_SECONDS).catch(() => undefined);
+  }
+
+  async isRunning(): Promise<boolean> {
+    const process = this.records.process(NAME);
+    return process !== null && (await this.options.processes.isAlive(process));
+  }
+
+  async programs(): Promise<RunningProgram[]> {
+    const restartIfHarmless = (): Promise<RestartOutcome> => {
+      this.isRestartWanted = this.section !== undefined && this.carried(this.section).length === 0;
+      const remedy =
+        'This director holds virtual IPs. Move them with "directorate directors handover NODE"; keepalived is then restarted automatically.';
+      return Promise.resolve(this.isRestartWanted ? 'restarted' : { remedy });
+    };
+    return (await this.supervisor.running()).map((one) => ({ ...one, restartIfHarmless }));
+  }
+
+  private async carry(section: FailoverSection, steps: string[]): Promise<readonly Failure[]> {
+    const { folder, signs, processes, clock } = this.options;
+    await signs.prepare();
+    await signs.live();
+    const macFailures = await this.configure(section, steps);
+    await this.endFrozen(section, steps);
+    await this.stopOnRecreatedDevice(section, steps);
+    await this.stopIfRestartWanted(section);
+    const isRunning = await this.isRunning();
+    if (!isRunning) {
+      await this.dropTaken(section, steps);
+      // Remove the PID files of a killed keepalived; the new one would conclude that it is already running.
+      for (const name of [PID, VRRP_PID]) await folder.remove(name);
+      if (hasPreferred(section)) await signs.lowerBy(RETURNING);
+      for (const group of section.groups) await signs.disable(group.routerId, isDisabled(group, clock.now()));
+      this.loadedText = this.text;
+    }
+    const failures = await this.supervisor.reconcile([{ name: NAME, enabled: true }]);
+    const process = this.records.process(NAME);
+    if (isRunning && process !== null && this.loadedText !== this.text) {
+      steps.push('reload keepalived with the shared virtual IPs');
+      await processes.signalLeader(process, 'SIGHUP');
+      this.loadedText = this.text;
+    } else if (!isRunning && process !== null) steps.push('start keepalived for the shared virtual IPs');
+    else if (isRunning) {
+      await this.removeAheadOfOwn(section, steps);
+      if (this.macPlaces !== null && macFailures.length === 0)
+        await this.virtualMacs.removeLeftovers(this.macPlaces, steps);
+    }
+    return [...failures, ...macFailures];
+  }
+
+  /** Returns the failure of a virtual MAC. Its addresses then go on the port, which is better than not serving them. */
+  private async configure(section: FailoverSection, steps: string[]): Promise<Failure[]> {
+    const own = new Set(this.options.ownAddresses().map(({ address }) => canonicalAddress(address)));
+    const missing = section.groups.find(({ ownAddress }) => !own.has(canonicalAddress(ownAddress)));
+    if (missing !== undefined) {
+      // The addresses of a device without a link are not listed, so the address may only seem to be missing. Keep the
+      // existing configuration, which will be correct when the link returns.
+      if (this.text !== null) return [];
+      throw new Error(
+        `no interface has ${missing.ownAddress}, the address that this director uses to reach the other directors`,
+      );
+    }
+    const portOf = this.places(section);
+    const failures: Failure[] = [];
+    const macPlaces = await this.virtualMacs.provide(section, portOf, steps).catch((error: unknown) => {
+      failures.push({ subject: 'virtual MAC', message: messageOf(error) });
+      return new Map<string, string>();
+    });
+    await this.install(section, (address) => macPlaces.get(address) ?? portOf(address), steps);
+    this.macPlaces = macPlaces;
+    return failures;
+  }
+
+  /** Installs a new configuration, but only after keepalived has validated it. */
+  private async install(section: FailoverSection, deviceOf: DeviceOf, steps: string[]): Promise<void> {
+    const { folder, signs, commands, program } = this.options;
+    const files = {
+      hold: signs.pathOf('hold'),
+      lower: signs.pathOf('lower'),
+      lifeProgram: folder.pathOf(LIFE),
+      takenProgram: folder.pathOf(TAKEN),
+      signs: signs.path,
+    };
+    const text = keepalivedText(section, files, deviceOf);
+    if (text === this.text) return;
+    const formerText = (await folder.read(FILE)) ?? '';
+    await folder.prepare();
+    await folder.write(LIFE, LIFE_PROGRAM);
+    await folder.write(TAKEN, TAKEN_PROGRAM);
+    await folder.write(TRIAL, text);
+    await commands.run({ program, args: ['--config-test', '--use-file', folder.pathOf(TRIAL)], timeoutMs: TRIAL_MS });
+    await folder.replace(FILE, TRIAL);
+    this.text = text;
+    steps.push('write the configuration of keepalived');
+    if (needsRestart(formerText, text, this.options.ownAddresses()) && (await this.isRunning())) {
+      steps.push('restart keepalived to move virtual IPs to another interface');
+      await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    }
+  }
+
+  /** Returns the port of a held address. A probe from a virtual MAC would draw the address's traffic to this director. */
+  portOf({ device, address }: Pick<OwnAddress, 'device' | 'address'>): string {
+    return isVirtualMacDevice(device) && this.section !== undefined ? this.places(this.section)(address) : device;
+  }
+
+  private places(section: FailoverSection): DeviceOf {
+    const shared = sharedAddresses(section);
+    const all = this.options
+      .ownAddresses()
+      .filter(({ device }) => !isTunnelDevice(device) && !isVirtualMacDevice(device))
+      .map(({ device, address, prefixLength }) => ({
+        device,
+        prefixLength,
+        address: canonicalAddress(address),
+      }));
+    const own = all.filter(({ device, address }) => device !== 'lo' && !shared.has(address));
+    // A virtual IP must not keep its device after its network has moved to another, such as a new bridge.
+    const addresses = all.filter(({ device, address }) => {
+      const near = shared.has(address) ? own.filter((one) => isInNetwork(address, one.address, one.prefixLength)) : [];
+      return near.length === 0 || near.some((one) => one.device === device);
+    });
+    const nothing = { links: [], rules: [], routes: [], decapsulations: [], sysctls: {} };
+    const placement = placeOn({ device: this.options.device() }, { ...nothing, addresses }, NOTHING_MANAGED);
+    return (address) => placement(canonicalAddress(address));
+  }
+
+  /**
+   * Ends a frozen keepalived, because it would keep the addresses after another director has taken them over. Two
+   * directors that also serve would then pass packets back and forth.
+   */
+  private async endFrozen(section: FailoverSection, steps: string[]): Promise<void> {
+    const process = this.records.process(NAME);
+    const age = await this.options.signs.keepalivedAge();
+    const status = this.supervisor.status().find(({ name }) => name === NAME);
+    if (process === null || age === null || status === undefined) return;
+    const silentSeconds = Math.min(age, (this.options.clock.now().getTime() - Date.parse(status.since)) / 1000);
+    const nowMs = this.options.clock.monotonicMs();
+    this.lateSinceMs = silentSeconds < FROZEN_SECONDS.afterFailover ? null : (this.lateSinceMs ?? nowMs);
+    if (this.lateSinceMs === null || nowMs - this.lateSinceMs < WAKE_UP_MS) return;
+    if (silentSeconds < FROZEN_SECONDS.otherwise && (await this.findTaken(section)).length === 0) return;
+    steps.push('kill keepalived because it has stopped responding');
+    await this.options.processes.signal(process, 'SIGKILL');
+  }
+
+  /** Returns the addresses that both this director and another hold. */
+  private async findTaken(section: FailoverSection): Promise<OwnAddress[]> {
+    const carried = this.carried(section);
+    const answers = await Promise.all(
+      carried.map((one) => this.options.network.probeNeighbour(one.address, this.portOf(one))),
+    );
+    return carried.filter((_, index) => answers[index] !== null);
+  }
+
+  /** Removes addresses that were left here without a running keepalived and that another director also holds. */
+  private async dropTaken(section: FailoverSection, steps: string[]): Promise<void> {
+    const taken = await this.findTaken(section);
+    await Promise.all(
+      taken.map(async ({ device, address, prefixLength }) => {
+        const step = { kind: 'remove-address', address: { device, address, prefixLength } } as const;
+        steps.push(`ip addr del ${address}/${prefixLength} dev ${device}`);
+        await this.options.network.apply({ ...step, reason: 'another director holds the address' });
+      }),
+    );
+  }
+
+  /** Whether at least one device that connects this director to the others is up. */
+  isLinked({ groups }: FailoverSection): boolean {
+    const own = new Set(this.options.ownAddresses().map(({ address }) => canonicalAddress(address)));
+    return groups.some(({ ownAddress }) => own.has(canonicalAddress(ownAddress)));
+  }
+
+  /** Returns the shared virtual IPs that this node holds as a director, not those that it has as a real server. */
+  carried(section: FailoverSection): readonly OwnAddress[] {
+    const shared = sharedAddresses(section);
+    const placed = this.places(section);
+    return this.options
+      .ownAddresses()
+      .filter(
+        ({ address, device }) =>
+          shared.has(canonicalAddress(address)) && (isVirtualMacDevice(device) || placed(address) === device),
+      );
+  }
+
+  private async stopIfRestartWanted(section: FailoverSection): Promise<void> {
+    const isDue = this.isRestartWanted && this.carried(section).length === 0;
+    this.isRestartWanted = false;
+    if (isDue) await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+  }
+
+  /** keepalived 2.2.7 stays a backup for ever on a device that was created again, even if no other director is left. */
+  private async stopOnRecreatedDevice(section: FailoverSection, steps: string[]): Promise<void> {
+    const addresses = [...section.groups.map(({ ownAddress }) => ownAddress), ...sharedAddresses(section)];
+    const devices = [...addresses.map(this.places(section)), ...(this.macPlaces?.values() ?? [])];
+    const [device] = this.recreated.check(new Set(devices));
+    if (device === undefined || !(await this.isRunning())) return;
+    steps.push(`restart keepalived because ${device} was created again`);
+    await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+  }
+
+  /**
+   * During a restart of networking, keepalived can add a virtual IP before the node's own address is back. The virtual
+   * IP is then the source of the health checks, which real servers never answer. keepalived reacts to its removal with
+   * a new election.
+   */
+  private async removeAheadOfOwn(section: FailoverSection, steps: string[]): Promise<void> {
+    const { network, clock } = this.options;
+    // While failover is disabled, a director that has lost its addresses does not take them again.
+    const shared = addressesOf(section.groups.filter((group) => !isDisabled(group, clock.now())));
+    // `ownAddresses` is sorted by label, so it does not show the kernel's order.
+    const { addresses } = await network.observe([]);
+    // One is enough, because keepalived removes the rest of its group.
+    const [first] = findAheadOfOwn(
+      addresses,
+      ({ address }) => shared.has(address),
+      ({ address }) => section.groups.some(({ ownAddress }) => ownAddress === address),
+    );
+    if (first === undefined) return;
+    const reason = "the node's own address must be the first in its subnet";
+    const name = `net.ipv4.conf.${first.device}.promote_secondaries`;
+    await network.apply({ kind: 'set-sysctl', name, value: '1', previous: '0', reason });
+    steps.push(`ip addr del ${first.address}/${first.prefixLength} dev ${first.device}`);
+    await network.apply({ kind: 'remove-address', address: first, reason });
+  }
+
+  private async leave(): Promise<PartResult> {
+    const { folder } = this.options;
+    const failures = await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    const steps = ['stop keepalived because no virtual IPs are shared any more'];
+    if (failures.length > 0) return { aim: '', steps, failures };
+    await this.virtualMacs.removeLeftovers(new Map(), steps);
+    for (const name of [FILE, LIFE, TAKEN, PID, VRRP_PID]) await folder.remove(name);
+    [this.text, this.loadedText] = [null, null];
+    return { aim: '', steps, failures };
+  }
+
+  private definition(): ServiceDefinition {
+    const { folder, program } = this.options;
+    const argv: [string, ...string[]] = [
+      program,
+      '--dont-fork',
+      '--vrrp',
+      '--log-console',
+      '--no-syslog',
+      '--use-file',
+      folder.pathOf(FILE),
+      '--pid',
+      folder.pathOf(PID),
+      '--vrrp_pid',
+      folder.pathOf(VRRP_PID),
+    ];
+    return { name: NAME, argv, env: {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS };
+  }
+}
