@@ -124,7 +124,7 @@ module.exports = {
       comment: 'Fakes and embedded databases are only for specs, the lab and the benches.',
       severity: 'error',
       from: { path: '^apps/', pathNot: ['\\.spec\\.ts$', '/testing/'] },
-      to: { path: '^libs/(free-port|host-testing|stores)/' },
+      to: { path: '^libs/testing/' },
     },
     {
       name: 'product-knows-no-lab',

@@ -17,7 +17,7 @@ import {
   runContract,
   storageContract,
   tunnelContract,
-} from '#libs/host-testing';
+} from '#libs/testing';
 import {
   createLinuxHost,
   createProbeTools,

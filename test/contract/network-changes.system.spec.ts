@@ -12,7 +12,7 @@ import {
   LinuxLayout,
   SpawnRunner,
 } from '#libs/host';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { NetworkChanges } from '../../apps/node-agent/src/network/settings/network-changes.js';
 import { SettingsFiles } from '../../apps/node-agent/src/network/settings/settings-files.js';
 import { systemClock as clock } from '../../apps/node-agent/src/shared/clock.js';

@@ -2,7 +2,7 @@ import { access, chmod, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { findPostgres } from '#libs/stores';
+import { findPostgres } from '#libs/testing';
 import { makeDatabaseTemplate } from './harness/database-template.js';
 
 /**

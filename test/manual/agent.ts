@@ -6,7 +6,7 @@
 import { chown, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createLinuxHost } from '#libs/host';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { EXPORT_ROOT, type Mount, nfsSource } from '#libs/storage';
 
 const [real, fake] = [createLinuxHost(), new FakeHost()];

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createTransport, parseEndpoint } from '#libs/api-client';
 import { findUser } from '#libs/host';
-import { EmbeddedPostgres } from '#libs/stores';
+import { EmbeddedPostgres } from '#libs/testing';
 
 const PROJECT = fileURLToPath(new URL('../..', import.meta.url));
 const MB = 1e6;

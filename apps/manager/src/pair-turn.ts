@@ -10,7 +10,7 @@ import {
   readPairOrder,
   withPairDatabase,
 } from '#libs/config';
-import { createLogger } from '#libs/logging';
+import { createLogger } from '#libs/nest-kit';
 import { closeListeners, listen } from './listeners.js';
 import { standbyAnswers } from './platform/lease/standby-answers.js';
 

@@ -1,13 +1,12 @@
 import type { RequestListener } from 'node:http';
 import { Logger } from '@nestjs/common';
 import { type ManagerConfig, processEnvironment } from '#libs/config';
-import { createLogger } from '#libs/logging';
 import { RunningProcess } from './administration/process/running-process.js';
 import { isSupervised } from './administration/process/supervised.js';
 import { createApp } from './app.js';
 import { closeListeners, listen, type Listener } from './listeners.js';
 import { keepCompiledCode } from './platform/common/compiled-code.js';
-import { NestLogger } from '#libs/nest-kit';
+import { createLogger, NestLogger } from '#libs/nest-kit';
 import { untilReached } from './platform/database/first-connection.js';
 import { ManagerLease } from './platform/lease/manager-lease.js';
 import { standbyAnswers } from './platform/lease/standby-answers.js';

@@ -17,8 +17,7 @@ import {
   serviceHealth,
 } from '#libs/contracts';
 import type { AgentConfig } from '#libs/config';
-import { freePort } from '#libs/free-port';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost, freePort } from '#libs/testing';
 import { parseJoinKey, type JoinKey } from '#libs/join-key';
 import { fingerprintOf } from '#libs/pki';
 import type { Agent } from './agent.js';

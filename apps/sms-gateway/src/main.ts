@@ -2,8 +2,7 @@
 import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
 import { messageOf } from '#libs/errors';
-import { createLogger } from '#libs/logging';
-import { NestLogger } from '#libs/nest-kit';
+import { createLogger, NestLogger } from '#libs/nest-kit';
 import { Gateway } from './gateway.js';
 import { GATEWAY_VERSION } from './version.js';
 

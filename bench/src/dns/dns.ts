@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ulid } from 'ulid';
 import type { ServedZone } from '#libs/contracts';
 import { listAllRecords, renderZoneFile } from '#libs/dns';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { SpawnRunner } from '#libs/host';
 import { NameServerRig } from '../../../apps/node-agent/src/testing/name-server-rig.js';
 import { type Bench, type BenchPlace, type Comparison, inRounds, ROUNDS } from '../bench.js';

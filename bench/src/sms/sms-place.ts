@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import pg from 'pg';
 import { findUser } from '#libs/host';
-import { EmbeddedPostgres } from '#libs/stores';
+import { EmbeddedPostgres } from '#libs/testing';
 import { type Load, type Measured, sendLoad } from './sender.js';
 
 const READY = /by HTTP on port (\d+), by SMPP on (\d+)/;

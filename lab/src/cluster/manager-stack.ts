@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { type PairOrder, readPairOrder } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { changeSettings } from '#libs/installation';
-import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
+import { EmbeddedPostgres, EmbeddedRedis } from '#libs/testing';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
 import { until } from './poll.js';
 import { reachPrefix, runtimeFolders } from './reach.js';

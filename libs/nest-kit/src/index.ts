@@ -4,3 +4,4 @@ export { NestLogger } from './nest-logger.js';
 export { ERRORS_MAX, problemOf, type ProblemBody } from './problem.js';
 export { schemaFaults } from './schema-faults.js';
 export { wrongType } from './wrong-type.js';
+export { createLogger, type Logger, type LogLevel } from './logger.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createLogger } from '#libs/logging';
+import { createLogger } from './logger.js';
 import { NestLogger } from './nest-logger.js';
 
 describe(NestLogger.name, () => {

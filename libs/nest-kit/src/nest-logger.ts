@@ -1,5 +1,5 @@
 import type { LoggerService } from '@nestjs/common';
-import type { Logger } from '#libs/logging';
+import type { Logger } from './logger.js';
 import { RecentLines } from './recent-lines.js';
 
 const KEPT_LINES = 2000;

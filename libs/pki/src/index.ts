@@ -7,3 +7,5 @@ export { certificatesIn, isDue, lifeStage, type Life, type LifeStage } from './l
 export { isMachineName, managerServerName, nodeServerName } from './names.js';
 export { hashDatabasePassword } from './mariadb-password.js';
 export { loadX509, privateKeyFromPem, SIGNING_ALGORITHM, toPem } from './x509.js';
+export { connectPinned, OtherCertificate, type PinnedEndpoint } from './pinned-tls/connect.js';
+export { exchange, type HttpAnswer, type HttpQuestion } from './pinned-tls/exchange.js';

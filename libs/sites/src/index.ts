@@ -33,3 +33,6 @@ export {
 } from './site.js';
 export { PRIVATE_FILE } from './private-files.js';
 export { accountNameFor } from './service-users.js';
+export { visit, VISIT_STATES, type Visit } from './visit/visit.js';
+export { visitSftp } from './visit/visit-sftp.js';
+export { visitHttps } from './visit/visit-https.js';

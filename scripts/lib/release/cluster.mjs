@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { AGENT_PORT } from '#libs/contracts';
 import { findUser } from '#libs/host';
-import { EmbeddedPostgres, EmbeddedRedis } from '#libs/stores';
+import { EmbeddedPostgres, EmbeddedRedis } from '#libs/testing';
 import { PATH, run, start, waitFor } from './processes.mjs';
 
 export const PORTS = { http: 33080, api: 33443, redis: 33379 };

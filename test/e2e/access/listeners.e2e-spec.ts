@@ -3,7 +3,7 @@ import { request as httpRequest } from 'node:http';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { managerServerName } from '#libs/pki';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { token } from '../../../apps/manager/src/init/token.js';

@@ -3,7 +3,7 @@ import { access } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { waitForPort } from './open-port.js';
 
 const BUNDLE = fileURLToPath(new URL('../../../dist/bundle/agent.mjs', import.meta.url));

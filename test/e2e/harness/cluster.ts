@@ -1,4 +1,4 @@
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { closeListeners, listen } from '../../../apps/manager/src/listeners.js';
 import type { ApiClient } from './api-client.js';

@@ -3,7 +3,7 @@ import { userInfo } from 'node:os';
 import { DataSource } from 'typeorm';
 import { readManagerConfig } from '#libs/config';
 import { findUser, type ProcessUser } from '#libs/host';
-import { EmbeddedPostgres } from '#libs/stores';
+import { EmbeddedPostgres } from '#libs/testing';
 import { dataSourceOptions } from '../../../apps/manager/src/platform/database/data-source-options.js';
 
 declare module 'vitest' {

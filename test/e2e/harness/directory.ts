@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from 'ldapts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { createCa, issueServerCertificate } from '#libs/pki';
 
 export const BASE_DN = 'dc=example,dc=org';

@@ -1,8 +1,7 @@
 import { chown, cp, mkdir, readdir } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '#libs/free-port';
-import type { RedisTls } from '#libs/stores';
+import { freePort, type RedisTls } from '#libs/testing';
 import { findUser } from '#libs/host';
 import { ensureClusterPki } from '../../../apps/manager/src/fleet/certificates/cluster-pki.js';
 

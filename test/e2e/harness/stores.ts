@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
-import { EmbeddedPostgres, EmbeddedRedis, type RedisTls } from '#libs/stores';
+import { EmbeddedPostgres, EmbeddedRedis, type RedisTls } from '#libs/testing';
 import { userOf } from './database-template.js';
 
 export interface StoresOptions {

@@ -3,8 +3,7 @@ import { chmod, chown, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { freePort } from '#libs/free-port';
-import { findPostgres } from '#libs/stores';
+import { findPostgres, freePort } from '#libs/testing';
 import { findUser, type ProcessUser, SupervisedProcess, wrapCommand } from '#libs/host';
 import { type CaFiles, issueServerCertificate } from '#libs/pki';
 

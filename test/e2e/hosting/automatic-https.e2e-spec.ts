@@ -11,7 +11,7 @@ import supertest from 'supertest';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { findRenewalId } from '#libs/acme';
 import type { Schemas } from '#libs/api-client';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { run } from '../../../apps/cli/src/run.js';
 import { HttpsWatch } from '../../../apps/manager/src/hosting/https/https-watch.js';
 import { readListenerCertificates } from '../../../apps/manager/src/platform/listener/listener-certificates.js';

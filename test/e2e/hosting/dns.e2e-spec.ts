@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { run } from '../../../apps/cli/src/run.js';
 import { DnsWatch } from '../../../apps/manager/src/hosting/dns/dns-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';

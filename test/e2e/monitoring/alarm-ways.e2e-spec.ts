@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type MachineState, reportStream } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { DatabaseWatch } from '../../../apps/manager/src/monitoring/notification/database-watch.js';
 import { AlarmNotifier } from '../../../apps/manager/src/monitoring/notification/notifier.js';

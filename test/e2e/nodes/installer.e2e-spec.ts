@@ -3,7 +3,7 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeListeners, listen } from '../../../apps/manager/src/listeners.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { TestManager } from '../harness/manager.js';

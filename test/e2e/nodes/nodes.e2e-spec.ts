@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:https';
 import { createServer as createTcpServer, type Socket } from 'node:net';
 import type { Response } from 'supertest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { formatJoinKey, parseJoinKey, type JoinKey } from '#libs/join-key';
 import { createSelfSigned, fingerprintOf } from '#libs/pki';
 import { JoinRequestRepository } from '../../../apps/manager/src/membership/requests/join-request.repository.js';

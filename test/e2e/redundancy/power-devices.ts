@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 
 export const SECRET = 'pa$$;w0rd';
 

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { readManagerConfig } from '#libs/config';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { readHead } from '../../../apps/manager/src/backup/file/backup-head.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { init } from '../../../apps/manager/src/init/init.js';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import type { MachineState, SmsGatewayFile } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { CommandEnvelopes } from '../../../apps/manager/src/fleet/commands/command-envelopes.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { TestManager } from '../harness/manager.js';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { SpawnRunner, SupervisedProcess } from '#libs/host';
 import { copyBackup } from '../../../apps/manager/src/backup/copies/copy-backup.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';

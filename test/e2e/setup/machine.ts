@@ -4,10 +4,9 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DomainError } from '#libs/errors';
-import { freePort } from '#libs/free-port';
 import { findUser, type ProcessUser, runToEnd, SpawnRunner, SupervisedProcess } from '#libs/host';
 import { type CommandRunner, parseSettings } from '#libs/installation';
-import { findPostgres } from '#libs/stores';
+import { findPostgres, freePort } from '#libs/testing';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
 
 type Command = Parameters<CommandRunner['run']>[0];

@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { probe } from '#libs/checks';
 import { KNOWN_SECTIONS } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { createProbeTools, SpawnRunner } from '#libs/host';
 import { MonitorWatch } from '../../../apps/manager/src/sms/monitors/monitor-watch.js';
 import { HostMonitorsPart } from '../../../apps/node-agent/src/sms/host-monitors.part.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Kannel } from '../../scenarios/support/kannel.js';
 import { Capture } from './harness/capture.js';
 import { Provider } from './harness/provider.js';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { createServer as createListener } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SmsLink } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { COMMANDS } from '#libs/smpp';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { Capture, dissect } from './harness/capture.js';

@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { createTransport, type SendMailOptions } from 'nodemailer';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { SmsAccount, SmsGatewayFile } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { GatewayProcess } from './harness/gateway-process.js';
 import { ask } from './harness/sms-api.js';

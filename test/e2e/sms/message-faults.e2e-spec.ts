@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
 import { createTransport } from 'nodemailer';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { Provider } from './harness/provider.js';
 import { ask } from './harness/sms-api.js';

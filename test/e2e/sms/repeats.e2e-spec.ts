@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { ulid } from 'ulid';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { smsGatewayFile } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { SmppListener } from '../../../apps/sms-gateway/src/smpp/smpp-listener.js';
 import { Spool } from '../../../apps/sms-gateway/src/spool/spool.js';

@@ -7,7 +7,7 @@ import { createTransport } from 'nodemailer';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { probe } from '#libs/checks';
 import { healthCheckSpec, SMS_CHECK_SYSTEM_ID, type SmsAccount } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { createProbeTools, SpawnRunner } from '#libs/host';
 import { Session, STATUS } from '#libs/smpp';
 import { TEMPLATES } from '../../../apps/manager/src/load-balancing/services/templates/service-templates.js';

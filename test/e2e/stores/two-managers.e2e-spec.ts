@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { Stores } from '../harness/stores.js';
 
 const PROGRAM = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { chown, copyFile, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { findPostgres } from '#libs/stores';
+import { findPostgres } from '#libs/testing';
 import { findUser } from '#libs/host';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import type { LabProcess, ProgramRunner } from '../../../lab/src/index.js';

@@ -123,7 +123,7 @@ const nfs: Scenario<Demonstration> = {
 export const demonstrations: Suite<Demonstration> = {
   name: 'demo',
   file: 'test/scenarios/demonstration/demonstration-suite.ts',
-  covers: ['lab/src', 'libs/stores', 'scripts/lib', 'scripts/start.mjs'],
+  covers: ['lab/src', 'libs/testing/src/embedded', 'scripts/lib', 'scripts/start.mjs'],
   scenarios: [plain, pairs, sites, nfs],
   async up(place) {
     const demonstration = new Demonstration(place);

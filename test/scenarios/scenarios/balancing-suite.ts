@@ -50,7 +50,7 @@ export const balancing: Suite<ScenarioCluster> = {
     {
       ...hostContract,
       isConcurrent: true,
-      covers: ['libs/host', 'libs/host-testing', 'test/contract', 'lab/src/guest'],
+      covers: ['libs/host', 'libs/testing', 'test/contract', 'lab/src/guest'],
     },
     { ...rollback, isConcurrent: true, covers: [...BALANCING, 'apps/manager/src/changes'] },
     forwarding,
@@ -68,7 +68,7 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...upgrade, covers: [...CONTROL_PLANE, 'apps/node-agent/src/load-balancing/director', 'test/releases'] },
     udp,
     { ...checks, covers: HEALTH_CHECKS },
-    { ...pathProbe, covers: [...BALANCING, 'apps/manager/src/monitoring/probes', 'libs/visit'] },
+    { ...pathProbe, covers: [...BALANCING, 'apps/manager/src/monitoring/probes', 'libs/sites/src/visit'] },
     { ...sorry, covers: HEALTH_CHECKS },
     { ...slowStart, covers: HEALTH_CHECKS },
     { ...drain, covers: [...BALANCING, 'libs/pool'] },

@@ -29,7 +29,6 @@ export const CONTROL_PLANE = [
   'libs/contracts',
   'libs/domain',
   'libs/join-key',
-  'libs/pinned-tls',
   'libs/pki',
 ];
 export const DIRECTOR_FAILOVER = [...inManager('load-balancing/failover'), ...inAgent('failover'), 'libs/keepalived'];

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 
 const isOpen = (port: number): Promise<boolean> =>
   new Promise((resolve) => {

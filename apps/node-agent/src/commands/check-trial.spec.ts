@@ -10,7 +10,7 @@ import {
   type CheckTrial,
   type TrialProbe,
 } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { createProbeTools } from '#libs/host';
 import { FakeClock } from '../testing/fake-clock.js';
 import { systemClock } from '../shared/clock.js';

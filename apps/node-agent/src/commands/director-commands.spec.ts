@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { connectionsResult, directorSettings, probeCommandResult, serviceHealth } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import type { IpvsConnection } from '#libs/ipvs';
 import { documentOf, Rig, web } from '../testing/machine-rig.js';
 import type { CommandHandlers } from './command-handlers.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { FakeSystem } from '#libs/host-testing';
+import { FakeSystem } from '#libs/testing';
 import { installPackages } from './install-packages.js';
 
 function nodeLacking(...missing: string[]) {

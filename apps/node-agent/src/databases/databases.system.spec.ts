@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type DatabaseServer, observedDatabaseServer, withDatabaseSocket } from '#libs/contracts';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import { systemClock } from '../shared/clock.js';
 import { withSql } from './server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from './testing/database-node.js';

@@ -10,7 +10,7 @@ import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DNS_HEALTH, type DnsSection, dnsSection, observedNameServer, type ServedZone } from '#libs/contracts';
 import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import { NameServerRig } from '../testing/name-server-rig.js';
 import { SecondaryRig } from '../testing/secondary-rig.js';
 

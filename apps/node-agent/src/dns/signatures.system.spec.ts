@@ -7,7 +7,7 @@ import { ulid } from 'ulid';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DNS_TTL_MAX_SECONDS, type ServedZone } from '#libs/contracts';
 import { createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { SpawnRunner } from '#libs/host';
 import { NameServerRig } from '../testing/name-server-rig.js';
 import { SecondaryRig } from '../testing/secondary-rig.js';

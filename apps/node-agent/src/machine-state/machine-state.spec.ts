@@ -10,7 +10,7 @@ import {
   type DirectorVirtualService,
   type MachineState,
 } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { formatKey } from '#libs/ipvs';
 import { documentOf, Rig, stranger, web } from '../testing/machine-rig.js';
 import { sharedIps } from '../testing/shared-ips.js';

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { directorSettings } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from '../machine-state/pace.js';
 import { systemClock } from '../shared/clock.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { nextEntry, reportsTaken, reportStream, type Report } from '#libs/contracts';
-import { EmbeddedRedis } from '#libs/stores';
+import { EmbeddedRedis } from '#libs/testing';
 import { CommandJournal } from '../commands/command-journal.js';
 import { EventBuffer } from '../reports/event-buffer.js';
 import type { NewEvent } from '../shared/new-event.js';

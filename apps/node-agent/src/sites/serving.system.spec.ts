@@ -20,7 +20,7 @@ import { TLSSocket } from 'node:tls';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { MachineState, ServedSite } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { HEALTH_PATH, type WebPlaces } from '#libs/sites';

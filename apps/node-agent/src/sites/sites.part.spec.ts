@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import type { ServedSite } from '#libs/contracts';
 import type { BackgroundProcess, BackgroundStart } from '#libs/host';
 import { DomainError } from '#libs/errors';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { createSelfSigned } from '#libs/pki';
 import { StateDirectory } from '../shared/state-directory.js';
 import { SeenStores } from '../storage/store-states.js';

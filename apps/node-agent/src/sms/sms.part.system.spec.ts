@@ -5,7 +5,7 @@ import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SmsSection } from '#libs/contracts';
 import { BackgroundProcesses } from '#libs/host';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import type { Membership } from '../identity/identity.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { documentOf } from '../testing/machine-rig.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeptStore, MachineState, MountedStore } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { usedAt } from '#libs/storage';
 import type { PartResult } from '../machine-state/part.js';
 import { Log } from '../shared/log.js';

@@ -11,7 +11,7 @@ import {
   type MachineState,
 } from '#libs/contracts';
 import type { IpvsService } from '#libs/domain';
-import type { FakeHost } from '#libs/host-testing';
+import type { FakeHost } from '#libs/testing';
 import { formatKey } from '#libs/ipvs';
 import { CommandJournal } from '../commands/command-journal.js';
 import { composeDirector } from '../load-balancing/director/compose-director.js';

@@ -19,8 +19,7 @@ import {
   type ManagerEndpoints,
   type Report,
 } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
-import { EmbeddedRedis } from '#libs/stores';
+import { EmbeddedRedis, freePort } from '#libs/testing';
 import { createCa, issueServerCertificate, managerServerName, nodeServerName, signCsr, type CaFiles } from '#libs/pki';
 
 const RULES = (

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { MachineState } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner } from '#libs/host';
 import { DnsPart } from '../dns/dns.part.js';
 import { systemClock } from '../shared/clock.js';

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DnsSection } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { type BackgroundProcess, BackgroundProcesses } from '#libs/host';
 import { systemClock } from '../shared/clock.js';
 import { until } from '../sites/until.js';

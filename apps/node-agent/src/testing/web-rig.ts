@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ulid } from 'ulid';
 import type { ServedMailRelay, ServedSite } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner, type BackgroundProcess, type BackgroundStart } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { poolsDirectoryOf, type WebPlaces } from '#libs/sites';

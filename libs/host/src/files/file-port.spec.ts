@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { FakeFiles } from '#libs/host-testing';
+import { FakeFiles } from '#libs/testing';
 import { type FilePort, LinuxFiles } from './file-port.js';
 
 let folder: string;

@@ -1,7 +1,7 @@
 import type { Scheduler, VirtualServiceKey } from '#libs/domain';
 import type { IpvsStep } from '#libs/ipvs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FakeIpvs } from '#libs/host-testing';
+import { FakeIpvs } from '#libs/testing';
 import type { CommandResult, CommandRunner, HostCommand } from '../command/command-runner.js';
 import type { IpvsApplyResult } from './ipvs-port.js';
 import { SchedulerChanges } from './scheduler-changes.js';

@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import { LinuxDialer } from './linux-dialer.js';
 
 const isRoot = process.getuid?.() === 0;

@@ -22,7 +22,7 @@ import { createServer, connect, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { swapWhenOpened } from '#libs/host-testing';
+import { swapWhenOpened } from '#libs/testing';
 import { SpawnRunner } from '../command/spawn-runner.js';
 import { DirectoryCopier } from './directory-copier.js';
 import type { CopyRound } from './storage-ports.js';

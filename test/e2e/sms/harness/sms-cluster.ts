@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type pg from 'pg';
 import { ulid } from 'ulid';
 import type { SmsAccount, SmsGatewayFile, SmsLink, SmsSection } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import {
   type CaFiles,
   createCa,

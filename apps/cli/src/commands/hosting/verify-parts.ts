@@ -1,6 +1,6 @@
 import { ApiProblem, objectClient, type Schemas, unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
-import { visitHttps, visitSftp } from '#libs/visit';
+import { visitHttps, visitSftp } from '#libs/sites';
 import { OperationFailed } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { safeText } from '../../output/table.js';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { visit } from '#libs/visit';
+import { visit } from '#libs/sites';
 import { idempotent } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import type { Session } from '../../session.js';

@@ -1,6 +1,6 @@
 import { totalmem } from 'node:os';
 import { dirname } from 'node:path';
-import { fault, type Finding, good, warning } from '#libs/findings';
+import { fault, type Finding, good, warning } from '#libs/errors';
 import { storageSpace } from '../../fleet/cluster/storage-space.js';
 
 const NODE = [20, 19] as const;

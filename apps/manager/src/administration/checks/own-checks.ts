@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { processEnvironment } from '#libs/config';
-import { type Finding, runGuardedCheck } from '#libs/findings';
+import { type Finding, runGuardedCheck } from '#libs/errors';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { checkDatabase } from './database-checks.js';

@@ -1,5 +1,5 @@
 import { MANAGER_SETTINGS } from '#libs/config';
-import { type Finding, good, warning } from '#libs/findings';
+import { type Finding, good, warning } from '#libs/errors';
 
 /**
  * Warns about misspelled setting names, which the manager silently ignores. `place` says where the names were found.

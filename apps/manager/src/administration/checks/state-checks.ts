@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ManagerConfig } from '#libs/config';
 import { certificateFacts, lifeStage } from '#libs/pki';
-import { fault, type Finding, good, warning } from '#libs/findings';
+import { fault, type Finding, good, warning } from '#libs/errors';
 import { readListenerSettings } from '../../platform/listener/listener-settings.js';
 import { backupsIn } from '../../fleet/backups/backup-directory.js';
 

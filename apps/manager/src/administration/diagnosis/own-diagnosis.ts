@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { MANAGER_SETTINGS, processEnvironment } from '#libs/config';
-import { findingText } from '#libs/findings';
+import { findingText } from '#libs/errors';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { VERSION } from '../../platform/documentation/version.js';

@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { VISIT_STATES } from '#libs/visit';
+import { VISIT_STATES } from '#libs/sites';
 import { CheckTrialView } from '../../load-balancing/services/trials/check-trial.dto.js';
 
 export class SiteVisitView {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
-import { visit, type Visit } from '#libs/visit';
+import { visit, type Visit } from '#libs/sites';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { CheckTrials } from '../../load-balancing/services/trials/check-trials.service.js';
 import type { Actor } from '../../platform/actor/actor.js';

@@ -1,6 +1,6 @@
 import type { TLSSocket } from 'node:tls';
 import { DomainError, messageOf } from '#libs/errors';
-import { connectPinned, OtherCertificate, type PinnedEndpoint } from '#libs/pinned-tls';
+import { connectPinned, OtherCertificate, type PinnedEndpoint } from '#libs/pki';
 
 const CONNECT_MS = 4000;
 

@@ -13,7 +13,7 @@ import {
   nodeFacts,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { exchange, type HttpAnswer, type PinnedEndpoint } from '#libs/pinned-tls';
+import { exchange, type HttpAnswer, type PinnedEndpoint } from '#libs/pki';
 import { connectToNode } from './connect-to-node.js';
 
 const LONGEST_ANSWER = 1024 * 1024;

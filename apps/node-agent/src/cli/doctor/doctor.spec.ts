@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readAgentConfig } from '#libs/config';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import type { CommandRunner } from '#libs/installation';
 import { Log } from '../../shared/log.js';
 import { examineNode } from './doctor.js';

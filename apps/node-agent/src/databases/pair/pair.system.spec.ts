@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, statfsSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DatabaseServer, WriterRole } from '#libs/contracts';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import type { Term } from '#libs/redundancy';
 import { withSql } from '../server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';

@@ -11,7 +11,7 @@ import {
   type MachineState,
 } from '#libs/contracts';
 import type { IpvsService, VirtualServiceKey } from '#libs/domain';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { formatKey } from '#libs/ipvs';
 import { documentOf, realServer, Rig, web } from '../../testing/machine-rig.js';
 import { sharedIps } from '../../testing/shared-ips.js';

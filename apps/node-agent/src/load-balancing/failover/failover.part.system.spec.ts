@@ -3,7 +3,7 @@ import { tmpdir, uptime } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { PartResult } from '../../machine-state/part.js';
 import { systemClock } from '../../shared/clock.js';

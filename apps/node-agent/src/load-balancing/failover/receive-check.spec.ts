@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ArbiterSection } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { documentOf } from '../../testing/machine-rig.js';
 import { sharedIps } from '../../testing/shared-ips.js';
 import { ReceiveCheck } from './receive-check.js';

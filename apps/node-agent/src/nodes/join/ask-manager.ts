@@ -1,7 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import { JOIN_REQUEST_PATH } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { connectPinned, exchange, OtherCertificate } from '#libs/pinned-tls';
+import { connectPinned, exchange, OtherCertificate } from '#libs/pki';
 import { oneLine } from '../../shared/one-line.js';
 
 const CONNECT_MS = 5000;

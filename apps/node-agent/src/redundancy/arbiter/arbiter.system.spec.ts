@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from '#libs/contracts';
 import { VoterPaths } from '#libs/etcd';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
 import { readOffset } from '#libs/redundancy';
 import { systemClock } from '../../shared/clock.js';

@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { probe } from '#libs/checks';
 import { identityHealth, type WriterRole } from '#libs/contracts';
 import { BackgroundProcesses, createProbeTools, ProcessTree, SpawnRunner } from '#libs/host';
-import { suspend } from '#libs/host-testing';
+import { suspend } from '#libs/testing';
 import { ServiceCatalogue } from '../../daemons/service-catalogue.js';
 import { ServiceRecords } from '../../daemons/service-records.js';
 import { ServiceSupervisor } from '../../daemons/service-supervisor.js';

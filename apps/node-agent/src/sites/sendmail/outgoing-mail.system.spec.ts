@@ -7,7 +7,7 @@ import { SMTPServer } from 'smtp-server';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type ServedMailRelay, type ServedSite, withDatabaseSocket } from '#libs/contracts';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { CronRunners } from '#libs/host';
 import { mailDirectoryOf } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';

@@ -1,6 +1,6 @@
 import { chmod, readlink, symlink } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { swapWhenOpened } from '#libs/host-testing';
+import { swapWhenOpened } from '#libs/testing';
 import { systemClock } from '../../shared/clock.js';
 import { BackupRig } from '../../testing/backup-rig.js';
 import { Restic } from './restic.js';

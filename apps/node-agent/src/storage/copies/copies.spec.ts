@@ -5,7 +5,7 @@ import { ulid } from 'ulid';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { KeptStore, ObservedCopy, OutsideCopy, SiteCopy } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { FakeCopier } from '#libs/host-testing';
+import { FakeCopier } from '#libs/testing';
 import { createCa, createKeyAndCsr, nodeServerName, signCsr, type CaFiles } from '#libs/pki';
 import type { Membership } from '../../identity/identity.js';
 import { Log } from '../../shared/log.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { KeptStore } from '#libs/contracts';
 import type { StoreServerPort } from '#libs/host';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { documentOf } from '../../testing/machine-rig.js';

@@ -1,6 +1,6 @@
 import { decode, encode, streamEncode, type Packet } from 'dns-packet';
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, datagramServer, probePort, streamServer } from '../../testing/little-servers.js';
 import { recordText } from './dns.js';
 

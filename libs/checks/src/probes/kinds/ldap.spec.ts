@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, makeCertificates, probePort, streamServer, tlsServer } from '../../testing/little-servers.js';
 
 /** One BER element, X.690: short lengths are enough here. */

@@ -1,7 +1,7 @@
 import { createServer, type Connection } from 'mysql2';
 import type { Socket } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, probePort, streamServer } from '../../testing/little-servers.js';
 
 interface Handshake {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { TLSSocket, type TlsOptions } from 'node:tls';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, makeCertificates, probePort, streamServer } from '../../testing/little-servers.js';
 
 /** One message of the server, protocol 3.0. */

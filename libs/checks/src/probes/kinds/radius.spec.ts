@@ -1,6 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, datagramServer, probePort } from '../../testing/little-servers.js';
 import { accessRequest, hidePassword, readAnswer } from '../wire/radius-packet.js';
 

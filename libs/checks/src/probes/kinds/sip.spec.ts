@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, datagramServer, probePort, streamServer } from '../../testing/little-servers.js';
 
 function reply(request: string, status: string, callId?: string): string {

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, probePort, streamServer } from '../../testing/little-servers.js';
 import { COMMANDS, decodeHeader, decodePdu, encodePdu } from '#libs/smpp';
 

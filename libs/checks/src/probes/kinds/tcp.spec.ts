@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import { closeServers, probePort, silentPort, streamServer } from '../../testing/little-servers.js';
 
 const check = (changes: object = {}) => ({ kind: 'tcp', ...changes });

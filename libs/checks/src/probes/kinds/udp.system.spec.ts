@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '#libs/testing';
 import type { MachinePort } from '../wire/dialer.js';
 import { closeServers, datagramServer, probePort, PATIENCE_MS } from '../../testing/little-servers.js';
 import { payloadBytes } from './udp.js';

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { systemClock } from '../../../shared/clock.js';
 import { StateDirectory } from '../../../shared/state-directory.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { directorSettings, serviceHealth, type DirectorVirtualService } from '#libs/contracts';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { systemClock } from '../../../shared/clock.js';
 import { documentOf, realServer, Rig, web } from '../../../testing/machine-rig.js';
 import { MarkingPart } from './marking.part.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { IpvsTable } from '#libs/domain';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import { documentOf, Rig, stranger } from '../../../testing/machine-rig.js';
 
 describe('a table that another program changes while it is read', () => {

@@ -3,7 +3,7 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { JoinTestRequest } from '#libs/contracts';
-import { FakeHost, FakeModules } from '#libs/host-testing';
+import { FakeHost, FakeModules } from '#libs/testing';
 import { createCa, createSelfSigned, fingerprintOf, issueServerCertificate, managerServerName } from '#libs/pki';
 import type { Membership } from '../../../identity/identity.js';
 import { runChecks, type JoinCheck } from './check.js';

@@ -11,3 +11,7 @@ export { FakeIpvs } from './fake/fake-ipvs.js';
 export { FakeSystem } from './fake/fake-system.js';
 export { suspend } from './suspend.js';
 export { swapWhenOpened } from './link-swap.js';
+export { EmbeddedPostgres, findPostgres, type EmbeddedPostgresOptions } from './embedded/embedded-postgres.js';
+export { EmbeddedRedis, type EmbeddedRedisOptions } from './embedded/embedded-redis.js';
+export type { RedisTls } from '#libs/installation';
+export { freePort } from './free-port.js';

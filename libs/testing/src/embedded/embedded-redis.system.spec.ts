@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Redis, type RedisOptions } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePort } from '#libs/free-port';
+import { freePort } from '../free-port.js';
 import { EmbeddedRedis } from './embedded-redis.js';
 import { renderRedisConfig } from '#libs/installation';
 

@@ -1,4 +1,4 @@
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf } from './domain-error.js';
 
 /** The result of checking one part of the installation. */
 export interface Finding {

@@ -1,8 +1,14 @@
 import { createServer, type Server } from 'node:https';
 import { createServer as createTcpServer, type AddressInfo, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { createSelfSigned, fingerprintOf } from '#libs/pki';
-import { connectPinned, exchange, OtherCertificate, type PinnedEndpoint } from './index.js';
+import {
+  connectPinned,
+  createSelfSigned,
+  exchange,
+  fingerprintOf,
+  OtherCertificate,
+  type PinnedEndpoint,
+} from '../index.js';
 
 const QUESTION = { method: 'POST', path: '/', host: 'localhost', headers: {}, body: '{"a":1}', longestAnswer: 100 };
 const seen: string[] = [];

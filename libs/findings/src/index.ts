@@ -1,1 +1,0 @@
-export { fault, type Finding, findingText, good, runGuardedCheck, warning } from './finding.js';
