@@ -110,6 +110,7 @@ for (const name of names) {
     console.error(`bundle: ${entry ?? name} is not there; run "npm run build" first`);
     process.exit(1);
   }
+  const { inlineEmbeddedFiles } = await import(join(root, 'dist/libs/host/src/files/embed-file.js'));
   const outfile = join(root, `dist/bundle/${name}.mjs`);
   const { warnings, metafile } = await build({
     metafile: true,
@@ -135,7 +136,7 @@ for (const name of names) {
     banner: {
       js: "import { createRequire as __createRequire } from 'node:module';\nconst require = __createRequire(import.meta.url);\nconst __filename = import.meta.filename ?? '';\nconst __dirname = import.meta.dirname ?? '';",
     },
-    plugins: [builtParsers, foundInside, pureModules],
+    plugins: [builtParsers, inlineEmbeddedFiles, foundInside, pureModules],
   });
   for (const { text, location } of warnings) console.error(`bundle: ${location?.file ?? name}: ${text}`);
   const { inputs } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === entry);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { bin, logFile, PROJECT, Refusal } from './project.mjs';
 import { run, tail } from './process.mjs';
@@ -12,7 +12,7 @@ const STAMP = join(PROJECT, 'dist', '.built-from');
 /** A hash of everything that the build reads. */
 function sourceHash() {
   const hash = createHash('sha256').update(process.versions.node);
-  const sources = sourceFiles(/(?<!\.spec|\.e2e-spec)\.(ts|tsx|mjs|json|css|html)$/)
+  const sources = sourceFiles(/(?<!\.spec|\.e2e-spec)\.(ts|tsx|m?js|json|css|html|pl|php|sh)$/)
     .map(({ file }) => file)
     .filter((file) => file !== LEDGER);
   for (const file of [...FILES, ...sources].sort()) {
@@ -40,7 +40,15 @@ export async function build() {
 
 async function buildPrograms() {
   await must(bin('nest'), ['build', 'manager'], 'build');
+  copyEmbeddedFiles();
   await must(process.execPath, ['scripts/bundle.mjs'], 'bundle');
+}
+
+/** The compiler leaves out the files that modules read with `embedFile`. */
+function copyEmbeddedFiles() {
+  for (const { file, path } of sourceFiles(/\.(js|css|html|pl|php|sh)$/)) {
+    if (!/^(apps\/panel|packaging|scripts)\//.test(file)) cpSync(path, join(PROJECT, 'dist', file));
+  }
 }
 
 async function must(program, args, name) {

@@ -36,10 +36,10 @@ const SQL = /\b(SELECT|INSERT INTO|UPDATE|RETURNING)\b|\b\w+_id, /;
 const blankOut = (text) => text.replaceAll(/[^\n]/g, ' ');
 const withoutCode = (text) => text.replaceAll(/```[^]*?```|`[^`]*`|\]\([^)]*\)/g, blankOut);
 
-/** Finds retired words in the prose of a Markdown or source file: in source, its comments and its sentences. */
+/** Finds retired words in a file. In TypeScript and JavaScript, only comments and sentences are searched. */
 export function findRetiredWords(file, text) {
   if (!RETIRED.some(({ pattern }) => text.search(pattern) >= 0)) return [];
-  const passages = file.endsWith('.md') ? [{ start: 0, text }] : listPassages(file, text);
+  const passages = /\.(tsx?|m?js)$/.test(file) ? listPassages(file, text) : [{ start: 0, text }];
   return passages
     .flatMap((passage) =>
       RETIRED.flatMap(({ pattern, instead }) =>

@@ -15,7 +15,7 @@ function resolveImport(file, specifier) {
   const [, library, module = 'index'] = /^#libs\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? [];
   if (library !== undefined) return [`libs/${library}/src/${module}.ts`];
   const path = join(dirname(file), specifier);
-  return path.endsWith('.js') ? ['.ts', '.tsx'].map((extension) => path.replace(/\.js$/, extension)) : [path];
+  return path.endsWith('.js') ? ['.ts', '.tsx', '.js'].map((extension) => path.replace(/\.js$/, extension)) : [path];
 }
 
 /** The imports between the project's source files. All paths are relative to the checkout. */
@@ -44,14 +44,16 @@ export class ImportGraph {
   /** @param {string} file */
   #readImports(file) {
     const text = readFileSync(join(PROJECT, file), 'utf8');
-    const imported = [...text.matchAll(/(?:from |import\()'((?:\.\.?|#libs)\/[^']*)'/g)].flatMap(([, path = '']) =>
-      resolveImport(file, path),
-    );
+    const imported = [
+      ...text.matchAll(/(?:from |import\(|embedFile\(import\.meta\.url, )'((?:\.\.?|#libs)\/[^']*)'/g),
+    ].flatMap(([, path = '']) => resolveImport(file, path));
     const started = this.#programs
       .filter(
         (name) => file.startsWith('test/scenarios/') && (text.includes(`'${name}'`) || text.includes(`/${name}.js`)),
       )
       .map((name) => `${PROGRAMS}/${name}.ts`);
-    return [...imported, ...started].filter((path) => /\.(tsx?|mjs)$/.test(path) && existsSync(join(PROJECT, path)));
+    return [...imported, ...started].filter(
+      (path) => /\.(tsx?|m?js|css|html|pl|php|sh)$/.test(path) && existsSync(join(PROJECT, path)),
+    );
   }
 }

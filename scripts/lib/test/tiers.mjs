@@ -80,13 +80,14 @@ export const PURE_SPECS = {
 };
 
 /**
- * The tiers that need only Node.js, and always run whole.
+ * The tiers that need only Node.js and Debian's base system, and always run whole.
  *
  * @type {readonly Tier[]}
  */
 export const QUICK_TIERS = [
   check('lint', 'lint rules (oxlint)', [bin('oxlint'), '--type-check']),
   check('format', 'formatting (oxfmt)', [bin('oxfmt'), '--check']),
+  check('perl', 'Perl programs compile without warnings, with only perl-base', node('scripts/check-perl.mjs')),
   check('words', 'no retired word in docs, messages or comments', node('scripts/check-words.mjs')),
   check('api-breaks', 'clients of earlier releases keep working', node('scripts/api-breaks.mjs')),
   check(

@@ -1,6 +1,7 @@
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { inlineEmbeddedFiles } from '#libs/host';
 import type { DocumentSections, KeptStore } from '#libs/contracts';
 import { Lab, type LabProcess, mustRun } from '../../../lab/src/index.js';
 import type { Orders, Round } from '../programs/store-holder.js';
@@ -67,7 +68,16 @@ export class FilerPair {
     const outfile = join(projectDir, 'dist/test/store-holder.mjs');
     const entryPoints = [join(projectDir, 'dist/test/scenarios/programs/store-holder.js')];
     const banner = { js: "const require = (await import('node:module')).createRequire(import.meta.url);" };
-    await build({ entryPoints, outfile, banner, bundle: true, platform: 'node', format: 'esm', external: ['koffi'] });
+    await build({
+      entryPoints,
+      outfile,
+      banner,
+      bundle: true,
+      platform: 'node',
+      format: 'esm',
+      external: ['koffi'],
+      plugins: [inlineEmbeddedFiles],
+    });
     const lab = await Lab.up({
       name: 'dfence',
       stateDir: join(stateDir, 'dfence'),

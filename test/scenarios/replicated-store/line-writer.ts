@@ -1,14 +1,8 @@
+import { embedFile } from '#libs/host';
 import type { LabMachine, LabProcess } from '../../../lab/src/index.js';
 import { eventually, expect, expectEqual } from '../support/scenario.js';
 
-/**
- * Prints each line's number once it is on the server's disk. It uses Perl, because Node.js starts slowly in an emulated
- * guest.
- */
-const PROGRAM = `use Fcntl qw(:DEFAULT :flock); $| = 1;
-sysopen(F, $ARGV[0], O_WRONLY | O_CREAT | O_SYNC) or die "open: $!";
-if ($ARGV[1] eq 'locked') { flock(F, LOCK_EX) or die "lock: $!" }
-for ($n = 1; ; $n++) { syswrite(F, "$n\\n") or die "write: $!"; print "$n\\n"; select(undef, undef, undef, 0.25) }`;
+const PROGRAM = embedFile(import.meta.url, './line-writer.pl');
 
 /**
  * Writes numbered lines to a file that it opens only once. If the lock on the file is lost, the kernel fails further

@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { messageOf } from '#libs/errors';
-import { pipeProgram, REMOVE_MAILDIR_TWINS_SCRIPT, wrapCommand, type PipedProgram } from '#libs/host';
+import { embedFile, pipeProgram, REMOVE_MAILDIR_TWINS_SCRIPT, wrapCommand, type PipedProgram } from '#libs/host';
 
 export type RunAsSite = (program: string, args: readonly string[], rest?: Partial<PipedProgram>) => Promise<void>;
 
@@ -27,13 +27,7 @@ export async function statAsSite(
   return printed === '' ? null : { isDirectory: printed.endsWith(' directory\n'), mode: Number.parseInt(printed, 8) };
 }
 
-/** One process makes both renames, because the site has no pages if the agent is killed between them. */
-const REPLACE_SCRIPT = String.raw`my ($pages, $fresh, $former) = @ARGV;
-rename($pages, $former) or ($!{ENOENT} and mkdir($former, 0755)) or die "cannot move $pages: $!\n";
-rename $fresh, $pages and exit;
-my $reason = "$!";
-rename $former, $pages;
-die "cannot move $fresh: $reason\n";`;
+const REPLACE_SCRIPT = embedFile(import.meta.url, './replace-pages.pl');
 
 /**
  * Replaces the site's `html` directory with `fresh`. The old directory is kept as `former`. If the site had no `html`

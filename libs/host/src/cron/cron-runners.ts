@@ -1,10 +1,10 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import { arch } from 'node:os';
 import { join } from 'node:path';
+import { embedFile } from '../files/embed-file.js';
 import { type BackgroundProcess, BackgroundProcesses } from '../processes/background-processes.js';
 import { inCgroups } from '../sites/site-cgroups.js';
 import { nameRun, parseRunName, readRunnerLog, type RunId, type RunnerLog } from './runner-log.js';
-import { RUNNER_SCRIPT } from './runner-script.js';
 
 export interface JobRun extends RunId {
   readonly siteId: string;
@@ -34,6 +34,7 @@ export interface Runner {
   readonly process: BackgroundProcess | null;
 }
 
+const RUNNER_SCRIPT = embedFile(import.meta.url, './cron-runner.pl');
 const LOG_BYTES = 32_768;
 /** The number of prctl(2), which `perl-base` has no header file for. */
 const PRCTL = String({ x64: 157, arm64: 167 }[arch()] ?? 0);

@@ -1,25 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { type Layout, parseLayout } from '#libs/net';
+import { embedFile } from '../files/embed-file.js';
 import type { CommandRunner } from '../command/command-runner.js';
 import { modprobeCommand } from '../command/modprobe.js';
 import { deviceIndexOf } from './own-devices.js';
 
-/**
- * Rolls a network change back if the agent has died or hangs. Its arguments are the seconds to wait, the file of the
- * pending change, that file's name during a rollback, and the commands for ip(8). A confirmation renames the same file,
- * so only one of the two can succeed.
- */
-export const ROLLBACK_SCRIPT = `# Written by directorate-agent; what is changed here is overwritten.
-left=$1
-while [ "$left" -gt 0 ]; do
-  [ -e "$2" ] || exit 0
-  sleep 1
-  left=$((left - 1))
-done
-mv "$2" "$3" || exit 0
-ip -force -batch "$4"
-rm -f "$3"
-`;
+export const ROLLBACK_SCRIPT = embedFile(import.meta.url, './rollback.sh');
 
 /** Where network managers record, by device index, that they configure a device. */
 const MANAGERS = [

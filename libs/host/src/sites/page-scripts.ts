@@ -1,41 +1,5 @@
-/**
- * Arguments: a directory, and a pattern for private files. Prints `KIND PATH` and a zero byte for the first files of
- * each kind: `private`, `short` for PHP with a short open tag, and `xml` for PHP that short tags would break.
- */
-export const SCAN_PAGES_SCRIPT = String.raw`
-use strict;
-my ($root, $private) = @ARGV;
-my %count;
-sub report { print "$_[0] $_[1]\0" if ++$count{$_[0]} <= 10 }
-$/ = "\0";
-open my $found, '-|', 'find', $root, qw(-type f -printf %P\0) or die "Cannot start find: $!\n";
-while (my $name = <$found>) {
-  chomp $name;
-  report('private', $name) if "/$name" =~ /$private/s;
-  $name =~ /\.(php|phtml|inc)\z/i && open my $file, '<', "$root/$name" or next;
-  read $file, my $text, 1024 * 1024;
-  # Elsewhere, an XML declaration is usually part of a string.
-  report('xml', $name) if $text =~ /(?:\A(?:\xef\xbb\xbf)?|\?>)\s*+<\?xml\s/;
-  while ($text =~ /<\?(php|=|xml|xpacket|mso|[\s\w\$\/}])/gi) {
-    if (length $1 == 1 && $1 ne '=') { report('short', $name); last }
-    $text =~ /\?>/g or last;
-  }
-}
-`;
+import { embedFile } from '../files/embed-file.js';
 
-/** Argument: a file, which need not exist. Puts standard input before its contents. A link is replaced by a copy. */
-export const PREPEND_SCRIPT = String.raw`
-use strict;
-my ($path) = @ARGV;
-my $new = "$path.new-$$";
-sub fail { die "Cannot write $path: $!\n" }
-open my $to, '>', $new or fail;
-print $to <STDIN>;
-if (open my $from, '<', $path) {
-  # A byte order mark is only valid at the start of a file.
-  read $from, my $text, 3;
-  print $to $text if $text ne "\xef\xbb\xbf";
-  print $to $text while read $from, $text, 65536;
-}
-close $to and chmod 0644, $new and rename $new, $path or fail;
-`;
+export const SCAN_PAGES_SCRIPT = embedFile(import.meta.url, './scan-pages.pl');
+
+export const PREPEND_SCRIPT = embedFile(import.meta.url, './prepend.pl');

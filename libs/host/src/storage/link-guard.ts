@@ -1,30 +1,11 @@
 import { DomainError, messageOf } from '#libs/errors';
+import { embedFile } from '../files/embed-file.js';
 import { pipeProgram } from '../processes/pipe-program.js';
 
 const PROBE_MS = 60_000;
 const NO_STORE = 66;
 
-/**
- * Sets `nosymfollow` on the stores before `--` and on all mounts below them, and executes the command after it. It calls
- * mount_setattr(2) itself, because mount(8) succeeds on a kernel that ignores the option. The command stays in the
- * store's directory, so that a failover finds it among the store's users and ends it.
- */
-const GUARD_SCRIPT = String.raw`use strict;
-my ($MOUNT_SETATTR, $AT_FDCWD, $AT_RECURSIVE, $NOSYMFOLLOW) = (442, -100, 0x8000, 0x200000);
-sub fail { print STDERR "$_[1]: $!\n"; exit $_[0] }
-sub guard {
-  my ($path, $attributes) = ("$_[0]", pack 'Q4', $NOSYMFOLLOW, 0, 0, 0);
-  return syscall($MOUNT_SETATTR, $AT_FDCWD, $path, $AT_RECURSIVE, $attributes, length $attributes) == 0;
-}
-while ((my $store = shift @ARGV) ne '--') {
-  -d $store or fail(${NO_STORE}, $store);
-  # Only a mount point can have the option.
-  guard($store) or $!{EINVAL} and system('mount', '-n', '--rbind', $store, $store) == 0 and guard($store)
-    or fail(1, "mount_setattr $store");
-  chdir $store or fail(${NO_STORE}, $store);
-}
-exec { $ARGV[0] } @ARGV or fail(127, $ARGV[0]);
-`;
+const GUARD_SCRIPT = embedFile(import.meta.url, './link-guard.pl');
 
 /**
  * Returns a command prefix under which the kernel follows no symbolic link on these stores. Links can still be read,

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
+import { inlineEmbeddedFiles } from '../files/embed-file.js';
 
 export const run = promisify(execFile);
 const libs = resolve(import.meta.dirname, '../../..');
@@ -30,7 +31,10 @@ async function bundle(program: string, outfile: string): Promise<void> {
     banner: {
       js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",
     },
-    plugins: [{ name: 'libs', setup: (esbuild) => esbuild.onResolve({ filter: /^#libs\// }, toSource) }],
+    plugins: [
+      inlineEmbeddedFiles,
+      { name: 'libs', setup: (esbuild) => esbuild.onResolve({ filter: /^#libs\// }, toSource) },
+    ],
   });
 }
 

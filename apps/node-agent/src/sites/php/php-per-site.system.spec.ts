@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServedSite, SiteLimitName } from '#libs/contracts';
-import { BackgroundProcesses, CronRunners } from '#libs/host';
+import { BackgroundProcesses, CronRunners, PHP_LAUNCHER_SCRIPT } from '#libs/host';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
 const SOON = { timeout: 30_000, interval: 100 };
@@ -53,6 +53,13 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     await expect.poll(() => existsSync(began), SOON).toBe(true);
     return () => writeFile(end, '').then(() => answer);
   };
+  /** Fails if a request is lost in the meantime. */
+  const waitForNewMaster = (site: ServedSite, former: string): Promise<boolean> =>
+    vi.waitUntil(async () => {
+      const page = await rig.get(site);
+      expect(page.status).toBe(200);
+      return page.body !== former;
+    }, SOON);
   const expectHit = (site: ServedSite, limit: SiteLimitName): Promise<void> =>
     vi.waitFor(async () => {
       await rig.reconcile();
@@ -179,15 +186,27 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     const [pid, former] = [await launcherPid(), await body(shop)];
     const finish = await startLongRequest(shop);
     process.kill(pid, 'SIGUSR2');
-    await vi.waitUntil(async () => {
-      const page = await rig.get(shop);
-      expect(page.status).toBe(200);
-      return page.body !== former;
-    }, SOON);
+    await waitForNewMaster(shop, former);
     expect([await finish(), await launcherPid()]).toEqual(['finished', pid]);
     process.kill(Number(await body(blog)), 'SIGKILL');
     await expect.poll(() => processesOf(blog), SOON).toBe(0);
     expect((await rig.get(blog)).status).toBe(200);
+  });
+
+  it("replaces an earlier release's launcher in place when the agent is upgraded", async () => {
+    const [pid, mark] = [await launcherPid(), join(rig.places.state, 'earlier-release')];
+    const script = join(rig.places.state, 'php-launcher.pl');
+    await writeFile(script, `mkdir '${mark}';\n${PHP_LAUNCHER_SCRIPT}`);
+    await editTable((text) => text.replace(/\t[\da-f]{16}\b/, '\tearlier'));
+    await rm(join(rig.places.state, 'loaded.json'));
+    await expect.poll(() => existsSync(mark), SOON).toBe(true);
+    const finish = await startLongRequest(shop);
+    const former = await body(shop);
+    await rig.restartAgent();
+    expect((await rig.serve(shop, blog)).failures).toEqual([]);
+    await waitForNewMaster(shop, former);
+    expect([await finish(), await launcherPid()]).toEqual(['finished', pid]);
+    expect(await readFile(script, 'utf8')).toBe(PHP_LAUNCHER_SCRIPT);
   });
 
   it('ends when it is idle, and starts again', async () => {

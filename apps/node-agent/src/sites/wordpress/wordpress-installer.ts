@@ -1,13 +1,12 @@
 import { readlink } from 'node:fs/promises';
 import { databaseSocketPath, type ServedSite, type WordpressInstallation } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
+import { embedFile, type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../site-imports/files/import-directory.js';
 import { importSite } from '../../site-imports/files/import-site.js';
 import { explaining } from '../../site-imports/files/site-imports.js';
 import { describeMissingProgram, findPhpProgram } from '../php/php-versions.js';
-import { INSTALL_SCRIPT } from './install-script.js';
 
 export interface WordpressInstallerOptions {
   readonly imports: ImportDirectory;
@@ -20,6 +19,8 @@ export interface WordpressInstallerOptions {
 }
 
 /** How long to wait for a site that was created a moment ago, and then for its database. */
+/** `php -r` accepts no opening tag. */
+const INSTALL_SCRIPT = embedFile(import.meta.url, './install-wordpress.php').replace('<?php', '');
 const PATIENCE_SECONDS = 60;
 const POLL_MS = 250;
 const INSTALL_MS = 600_000;

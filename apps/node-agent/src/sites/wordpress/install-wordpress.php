@@ -1,8 +1,6 @@
-/**
- * The PHP program that configures and installs an unpacked WordPress. It reads a `WordpressInstallation` and `directory`
- * as JSON from its input, so that no password appears in the process list. It prints `installed`, or why it has not.
- */
-export const INSTALL_SCRIPT = String.raw`
+<?php
+// The PHP program that configures and installs an unpacked WordPress. It reads a `WordpressInstallation` and `directory`
+// as JSON from its input, so that no password appears in the process list. It prints `installed`, or why it has not.
 $order = json_decode(stream_get_contents(STDIN));
 chdir($order->directory);
 if (!is_file('wp-settings.php')) exit("$order->source does not contain WordPress.");
@@ -63,4 +61,3 @@ delete_option('rewrite_rules');
 insert_with_markers('.htaccess', 'WordPress', $wp_rewrite->mod_rewrite_rules());
 wp_cache_flush();
 echo is_blog_installed() && username_exists($order->adminName) ? 'installed' : 'WordPress could not create its tables.';
-`;

@@ -1,19 +1,16 @@
-/**
- * The program that claims and runs one cron run, as the site's user. It is a separate process, so that an unresponsive
- * NFS server cannot block the agent and a run survives a restart of the agent. It is Perl because it needs fcntl(2)
- * locks, which neither Node.js nor flock(1) on Debian 12 offers: a flock(2) lock on the storage node does not conflict
- * with the locks of NFS clients. Every Debian system has `perl-base`.
- *
- * The files in `HOME/.cron/JOB` are the only thing that the nodes share:
- *
- * - `RUN.NODE.PID` is created and locked by a node that wants the run, and deleted when the run has ended.
- * - `RUN` is a hard link to the winner's file. link(2) is atomic on NFS, so a run has exactly one winner.
- * - `lock` is locked while the job runs, so that runs do not overlap.
- *
- * A winner's file that still exists but is not locked therefore belongs to a lost run. `readRunnerLog` parses the output.
- * SIGTERM makes the runner stop the command.
- */
-export const RUNNER_SCRIPT = String.raw`
+# The program that claims and runs one cron run, as the site's user. It is a separate process, so that an unresponsive
+# NFS server cannot block the agent and a run survives a restart of the agent. It is Perl because it needs fcntl(2)
+# locks, which neither Node.js nor flock(1) on Debian 12 offers: a flock(2) lock on the storage node does not conflict
+# with the locks of NFS clients. Every Debian system has `perl-base`.
+#
+# The files in `HOME/.cron/JOB` are the only thing that the nodes share:
+#
+# - `RUN.NODE.PID` is created and locked by a node that wants the run, and deleted when the run has ended.
+# - `RUN` is a hard link to the winner's file. link(2) is atomic on NFS, so a run has exactly one winner.
+# - `lock` is locked while the job runs, so that runs do not overlap.
+#
+# A winner's file that still exists but is not locked therefore belongs to a lost run. `readRunnerLog` parses the output.
+# SIGTERM makes the runner stop the command.
 use strict;
 use warnings;
 use Fcntl;
@@ -174,4 +171,3 @@ delete_old_claims();
 sysopen my $lock, 'lock', O_RDWR | O_CREAT, 0600 or die "Cannot write to $home/.cron: $!\n";
 my $release = sub { unlink $name; close $lock; close $claim };
 if (try_lock($lock)) { run_command($release) } else { print "skipped\n"; $release->() }
-`;
