@@ -66,7 +66,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     pattern: /^replicated-stores\.md: |^deployment\.md: directorate stores (replicate|list)/,
     count: 14,
     needs: 'DRBD',
-    runBy: 'scenarios/replicated-store/serving-suite.ts',
+    runBy: 'scenarios/storage/replica/serving-suite.ts',
   },
   {
     pattern: /^storage\.md: directorate stores examine /,

@@ -27,13 +27,15 @@ const INSTALL_GROUPS: Readonly<Record<string, string>> = {
   checkout: 'guides',
 };
 
+const definesUnit = (file: string, name: string): boolean =>
+  readFileSync(join(PROJECT, file), 'utf8').includes(`name: '${name}'`);
+
 /** Finds the file in a directory that defines the unit with this name. */
 function findDefinition(directory: string, name: string): string | undefined {
   const files = readdirSync(join(PROJECT, directory))
     .filter((file) => file.endsWith('.ts'))
     .map((file) => `${directory}/${file}`);
-  const definesUnit = (file: string): boolean => readFileSync(join(PROJECT, file), 'utf8').includes(`name: '${name}'`);
-  return files.find((file) => file === `${directory}/${name}.ts`) ?? files.find(definesUnit);
+  return files.find((file) => file === `${directory}/${name}.ts`) ?? files.find((file) => definesUnit(file, name));
 }
 
 function describeUnit(tier: string, name: string, entry: string, more: Partial<Unit> & { directory?: string }): Unit {
@@ -42,10 +44,22 @@ function describeUnit(tier: string, name: string, entry: string, more: Partial<U
   return { id: `${tier}:${name}`, tier, name, group: tier, file, entry, covers: [], needs: [], ...rest };
 }
 
+/** A suite shares its cluster with scenarios of other features, so a scenario may be in any directory that it imports. */
+function findScenarioDirectory(suiteFile: string, name: string): string {
+  const own = dirname(suiteFile);
+  const imports = readFileSync(join(PROJECT, suiteFile), 'utf8').matchAll(/from '(\.[^']*)\.js'/g);
+  const files = [...imports].map(([, path = '']) => join(own, `${path}.ts`));
+  return dirname(files.find((file) => definesUnit(file, name)) ?? suiteFile);
+}
+
 const listScenarios = (): Unit[] =>
   SUITES.flatMap((suite) =>
     suite.scenarios.map(({ name, covers = suite.covers }) =>
-      describeUnit('lab', name, suite.file, { group: `lab-${suite.name}`, covers }),
+      describeUnit('lab', name, suite.file, {
+        directory: findScenarioDirectory(suite.file, name),
+        group: `lab-${suite.name}`,
+        covers,
+      }),
     ),
   );
 

@@ -1,4 +1,4 @@
-import { LIMIT_MS, PairCluster, type Side } from '../../../test/scenarios/manager-pair/pair-cluster.js';
+import { LIMIT_MS, PairCluster, type Side } from '../../../test/scenarios/redundancy/manager-pair/pair-cluster.js';
 import { RESPONDER } from '../../../test/scenarios/support/agent.js';
 import type { ApiAnswer } from '../../../test/scenarios/support/api.js';
 import { eventually, expect, sleep } from '../../../test/scenarios/support/scenario.js';

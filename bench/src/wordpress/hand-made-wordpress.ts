@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { renderWordpressConfig } from '../../../test/scenarios/hosting/blog.js';
-import type { HostingCluster } from '../../../test/scenarios/hosting/hosting-cluster.js';
+import { renderWordpressConfig } from '../../../test/scenarios/sites/wordpress/blog.js';
+import type { HostingCluster } from '../../../test/scenarios/sites/hosting-cluster.js';
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
 import { eventually, PATIENCE_MS } from '../../../test/scenarios/support/scenario.js';
 

@@ -1,4 +1,4 @@
-import type { HostingCluster } from '../../../test/scenarios/hosting/hosting-cluster.js';
+import type { HostingCluster } from '../../../test/scenarios/sites/hosting-cluster.js';
 import { CLIENT, type ScenarioMember } from '../../../test/scenarios/support/machines.js';
 
 /** Fetches pages from one node, past the director, whose emulated kernel would dominate the time. */

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Schemas } from '#libs/api-client';
-import { cutWriters } from '../../../test/scenarios/hosting/database-failover.js';
-import { APP_SERVERS, HostingCluster } from '../../../test/scenarios/hosting/hosting-cluster.js';
-import { SiteClient } from '../../../test/scenarios/hosting/site-client.js';
+import { cutWriters } from '../../../test/scenarios/databases/database-failover.js';
+import { APP_SERVERS, HostingCluster } from '../../../test/scenarios/sites/hosting-cluster.js';
+import { SiteClient } from '../../../test/scenarios/sites/site-client.js';
 import { CLIENT } from '../../../test/scenarios/support/machines.js';
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
 import { eventually, PATIENCE_MS } from '../../../test/scenarios/support/scenario.js';

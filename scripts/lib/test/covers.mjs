@@ -18,7 +18,7 @@ export const E2E_COVERS = {
   'test/e2e/administration': manager('administration'),
   'test/e2e/api': cli('output', 'completion', 'help'),
   'test/e2e/changes': cli('apply', 'commands/changes'),
-  'test/e2e/hosting': [
+  'test/e2e/sites': [
     ...manager('hosting'),
     ...manager('databases', 'site-backups'),
     ...agent('databases'),
@@ -55,9 +55,9 @@ export const E2E_COVERS = {
   ],
   'test/e2e/releases': ['test/releases', 'scripts/lib/release', ...manager('backup'), ...cli('apply')],
   'test/e2e/setup': [...manager('setup', 'backup', 'doctor', 'installation'), 'libs/installation'],
-  'test/e2e/sms': [...SMS, 'test/e2e/sms-admin'],
-  'test/e2e/sms-admin': [...SMS, ...cli('commands/sms'), 'test/e2e/sms'],
-  'test/e2e/stores': [],
+  'test/e2e/sms': [...SMS, 'test/e2e/sms/admin'],
+  'test/e2e/sms/admin': [...SMS, ...cli('commands/sms'), 'test/e2e/sms'],
+  'test/e2e/platform': [],
 };
 /** Any e2e spec may depend on these, also through a program that it starts and does not import. */
 export const E2E_SOURCES = ['apps', 'libs', 'migrations', 'package-lock.json', 'vitest.config.ts'];

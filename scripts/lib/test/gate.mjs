@@ -20,7 +20,7 @@ export const GATE_UNITS = [
   // A join of real agents
   'test/e2e/nodes/cluster.e2e-spec.ts',
   // One pass through the panel
-  'test/browser/panel.browser-spec.ts',
+  'test/browser/panel/panel.browser-spec.ts',
   // Real packets through IPVS, and an SMS through a virtual IP
   'lab:forwarding',
   'lab:sms',

@@ -33,18 +33,15 @@ describe(rankByChange.name, () => {
 
   it.each([
     ['apps/panel/src/main.tsx', ['test/browser']],
-    ['libs/smpp/src/index.ts', ['test/e2e/sms', 'test/e2e/sms-admin']],
-    [
-      'apps/manager/src/hosting/php/any.dto.ts',
-      ['test/browser', 'test/e2e/access', 'test/e2e/api', 'test/e2e/hosting'],
-    ],
+    ['libs/smpp/src/index.ts', ['test/e2e/sms', 'test/e2e/sms/admin']],
+    ['apps/manager/src/hosting/php/any.dto.ts', ['test/browser', 'test/e2e/access', 'test/e2e/api', 'test/e2e/sites']],
   ])('chooses the e2e specs for %s', (file, directories) => {
     expect(directoriesOf(outsideGate(rank(file)))).toEqual(directories);
   });
 
   it('ranks the tests that are named after a feature above the others of their directory', () => {
-    const hosting = rank('apps/manager/src/mail/any.ts').filter((id) => id.startsWith('test/e2e/hosting/'));
-    expect(hosting[0]).toBe('test/e2e/hosting/mail.e2e-spec.ts');
+    const hosting = rank('apps/manager/src/mail/any.ts').filter((id) => id.startsWith('test/e2e/sites/'));
+    expect(hosting[0]).toBe('test/e2e/mail/mail.e2e-spec.ts');
   });
 
   it.each(['apps/manager/src/main.ts', 'libs/unheard-of/src/index.ts', 'migrations/index.ts', 'package-lock.json'])(
@@ -69,8 +66,8 @@ describe(rankByChange.name, () => {
   });
 
   it.each([
-    ['test/scenarios/scenarios/drain.ts', ['drain']],
-    ['test/scenarios/directors/connections-survive.ts', ['connections-survive']],
+    ['test/scenarios/load-balancing/drain.ts', ['drain']],
+    ['test/scenarios/load-balancing/failover/connections-survive.ts', ['connections-survive']],
     ['test/scenarios/support/former-director.ts', ['adopt']],
     ['test/scenarios/programs/board.ts', ['two-machines']],
     ['libs/adopt/src/deleted.ts', ['adopt']],
@@ -97,8 +94,8 @@ describe(indexImporters.name, () => {
   });
 
   it('leaves no file of the balancing scenarios out', () => {
-    const files = readdirSync(join(PROJECT, 'test/scenarios/scenarios'));
-    expect(files.filter((file) => listImporters(`test/scenarios/scenarios/${file}`).length === 0)).toEqual([]);
+    const files = readdirSync(join(PROJECT, 'test/scenarios/load-balancing'));
+    expect(files.filter((file) => listImporters(`test/scenarios/load-balancing/${file}`).length === 0)).toEqual([]);
   });
 });
 

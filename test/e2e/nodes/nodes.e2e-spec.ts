@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort } from '#libs/testing';
 import { formatJoinKey, parseJoinKey, type JoinKey } from '#libs/join-key';
 import { createSelfSigned, fingerprintOf } from '#libs/pki';
-import { JoinRequestRepository } from '../../../apps/manager/src/membership/requests/join-request.repository.js';
+import { JoinRequestRepository } from '../../../apps/manager/src/nodes/requests/join-request.repository.js';
 import { problemOf } from '../harness/api-client.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';

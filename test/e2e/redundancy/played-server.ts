@@ -19,8 +19,8 @@ import {
 } from '#libs/contracts';
 import { formatJoinKey } from '#libs/join-key';
 import { createKeyAndCsr, createSelfSigned } from '#libs/pki';
-import { TrafficCollector } from '../../../apps/manager/src/hosting/logs/traffic-collector.js';
-import { EndpointCalls } from '../../../apps/manager/src/membership/following/endpoint-calls.js';
+import { TrafficCollector } from '../../../apps/manager/src/sites/logs/traffic-collector.js';
+import { EndpointCalls } from '../../../apps/manager/src/nodes/following/endpoint-calls.js';
 import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';

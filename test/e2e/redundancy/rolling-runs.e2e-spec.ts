@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { settle } from '../../../apps/manager/src/backup/restore/former-database.js';
 import { VERSION } from '../../../apps/manager/src/platform/documentation/version.js';
-import { PlayedDirector } from '../../browser/played-director.js';
+import { PlayedDirector } from '../../browser/harness/played-director.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { eventually } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';

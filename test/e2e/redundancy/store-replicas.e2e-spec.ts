@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import type { ObservedReplica } from '#libs/contracts';
-import { StorageWatch } from '../../../apps/manager/src/hosting/watch/storage-watch.js';
+import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';

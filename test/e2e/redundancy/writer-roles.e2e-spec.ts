@@ -10,7 +10,7 @@ import { faultsIn } from '../../../apps/manager/src/monitoring/metrics/testing/r
 import { newId } from '../../../apps/manager/src/platform/common/new-id.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { CopyWatch } from '../../../apps/manager/src/redundancy/groups/copy-watch.js';
-import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redundancy/roles/record/switches.js';
+import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redundancy/model/switches.js';
 import { RoleSwitchView } from '../../../apps/manager/src/redundancy/roles/api/writer-role.dto.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';

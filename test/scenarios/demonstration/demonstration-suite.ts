@@ -1,5 +1,5 @@
 import { VISITS } from '../../../lab/src/demo/client.js';
-import { PATIENCE_MS } from '../../browser/browser.js';
+import { PATIENCE_MS } from '../../browser/harness/browser.js';
 import { eventually, expect, waitUnless, type Scenario, type Suite } from '../support/scenario.js';
 import { Demonstration } from './demonstration.js';
 import { Tour } from './tour.js';

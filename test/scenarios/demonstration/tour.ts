@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { logInAs, openBrowser, overflow, PATIENCE_MS, axeFaults, takePicture } from '../../browser/browser.js';
+import { logInAs, openBrowser, overflow, PATIENCE_MS, axeFaults, takePicture } from '../../browser/harness/browser.js';
 import { ExplainedFailure } from '../support/failures.js';
 import { eventually, expectEqual } from '../support/scenario.js';
 import { type Demonstration, ORIGIN } from './demonstration.js';

@@ -1,21 +1,21 @@
-import { cronJobs } from '../cron/cron-suite.js';
+import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
-import { directorPair } from '../directors/directors-suite.js';
-import { hosting } from '../hosting/hosting-suite.js';
-import { managerPair } from '../manager-pair/pair-suite.js';
-import { tieBreakerPower } from '../manager-pair/tie-breaker-power.js';
-import { twoMachines } from '../manager-pair/two-machines.js';
-import { twoNetworks } from '../network/network-suite.js';
+import { directorPair } from '../load-balancing/failover/directors-suite.js';
+import { hosting } from '../sites/hosting-suite.js';
+import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
+import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
+import { twoMachines } from '../redundancy/manager-pair/two-machines.js';
+import { twoNetworks } from '../nodes/network/network-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
-import { smsPairs } from '../redundancy/sms-suite.js';
-import { smsLocations } from '../redundancy/sms-two-locations.js';
+import { smsPairs } from '../sms/sms-suite.js';
+import { smsLocations } from '../sms/sms-two-locations.js';
 import { tieBreakerCables } from '../redundancy/tie-breaker-cables.js';
-import { replicatedStore } from '../replicated-store/drbd-suite.js';
-import { storeFencing } from '../replicated-store/fencing-suite.js';
-import { mailStore } from '../replicated-store/mail-suite.js';
-import { servingStore } from '../replicated-store/serving-suite.js';
-import { balancing } from '../scenarios/balancing-suite.js';
+import { replicatedStore } from '../storage/replica/drbd-suite.js';
+import { storeFencing } from '../storage/replica/fencing-suite.js';
+import { mailStore } from '../mail/mail-suite.js';
+import { servingStore } from '../storage/replica/serving-suite.js';
+import { balancing } from '../load-balancing/balancing-suite.js';
 import type { Suite } from '../support/scenario.js';
 
 export const SUITES: readonly Suite<unknown>[] = [

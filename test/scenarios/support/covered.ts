@@ -5,25 +5,25 @@ const inAgent = (...names: string[]): string[] => names.map((name) => `apps/node
 
 export const BALANCING = [
   ...inManager('load-balancing'),
-  ...inAgent('director', 'network', 'statistics'),
+  ...inAgent('load-balancing/director', 'network', 'statistics'),
   'libs/host/src/ipvs',
   'libs/ipvs',
   'libs/net',
 ];
-export const HEALTH_CHECKS = [...inAgent('director', 'load'), 'libs/checks', 'libs/pool'];
+export const HEALTH_CHECKS = [...inAgent('load-balancing/director', 'load'), 'libs/checks', 'libs/pool'];
 /** The code with which manager and agents find each other, and exchange documents, commands and reports. */
 export const CONTROL_PLANE = [
-  ...inManager('fleet', 'membership', 'platform', 'records'),
+  ...inManager('fleet', 'nodes', 'platform', 'records'),
   ...inAgent(
     'commands',
     'control',
     'identity',
-    'join',
+    'nodes',
     'machine',
     'machine-state',
     'queue',
     'reports',
-    'services',
+    'daemons',
     'shared',
   ),
   'libs/contracts',
@@ -31,7 +31,11 @@ export const CONTROL_PLANE = [
   'libs/join-key',
   'libs/pki',
 ];
-export const DIRECTOR_FAILOVER = [...inManager('load-balancing/failover'), ...inAgent('failover'), 'libs/keepalived'];
+export const DIRECTOR_FAILOVER = [
+  ...inManager('load-balancing/failover'),
+  ...inAgent('load-balancing/failover'),
+  'libs/keepalived',
+];
 export const WRITER_ROLES = [...inManager('redundancy'), ...inAgent('redundancy'), 'libs/etcd', 'libs/redundancy'];
 export const SMS = [
   ...inManager('sms'),
@@ -42,4 +46,4 @@ export const SMS = [
   'libs/sms-peer',
 ];
 export const STORAGE = [...inAgent('storage'), 'libs/host/src/storage', 'libs/node-nfs', 'libs/storage'];
-export const HOSTING = [...STORAGE, ...inManager('hosting'), ...inAgent('sites'), 'libs/sites'];
+export const HOSTING = [...STORAGE, ...inManager('sites', 'storage'), ...inAgent('sites'), 'libs/sites'];

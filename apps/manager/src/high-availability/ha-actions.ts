@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { ChangesService } from '../changes/changes.service.js';
 import { DatabaseServices } from '../databases/services/database-services.service.js';
-import { StoresService } from '../hosting/stores/stores.service.js';
+import { StoresService } from '../storage/stores/stores.service.js';
 import { DirectorSettingsService } from '../load-balancing/director-settings/director-settings.service.js';
 import { RealServersService } from '../load-balancing/services/real-servers/real-servers.service.js';
-import { NodeJoiningService } from '../membership/nodes/node-joining.service.js';
-import { NodesService } from '../membership/nodes/nodes.service.js';
-import { PackageInstallations } from '../membership/nodes/package-installations.service.js';
+import { NodeJoiningService } from '../nodes/core/node-joining.service.js';
+import { NodesService } from '../nodes/core/nodes.service.js';
+import { PackageInstallations } from '../nodes/core/package-installations.service.js';
 import type { Actor } from '../platform/actor/actor.js';
 import type { Scope } from '../platform/actor/scopes.js';
 import { SYSTEM_ACTOR } from '../platform/actor/system-actor.js';

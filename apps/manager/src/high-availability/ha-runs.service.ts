@@ -6,7 +6,7 @@ import { newId } from '../platform/common/new-id.js';
 import { Clock } from '../platform/config/clock.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
 import { AlarmsService } from '../records/alarms/alarms.service.js';
-import { REDUNDANCY } from '../redundancy/roles/record/settings.entity.js';
+import { REDUNDANCY } from '../redundancy/model/settings.entity.js';
 import type { ResumeHaRun, StartHaRun } from './api/ha-request.dto.js';
 import { type HaRunView, toHaRunView } from './api/ha-run.dto.js';
 import { RUN_SCOPES } from './ha-actions.js';

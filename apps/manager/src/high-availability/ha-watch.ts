@@ -7,7 +7,7 @@ import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { AlarmsService } from '../records/alarms/alarms.service.js';
 import { OperationsService } from '../records/operations/operations.service.js';
-import { REDUNDANCY } from '../redundancy/roles/record/settings.entity.js';
+import { REDUNDANCY } from '../redundancy/model/settings.entity.js';
 import { FactsReader } from './facts.reader.js';
 import { HaActions } from './ha-actions.js';
 import { HaRunRepository } from './ha-run.repository.js';

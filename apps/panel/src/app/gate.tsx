@@ -5,9 +5,11 @@ import { SessionProvider, sessionQuery, useSessionWatch } from '../api/session.j
 import { texts } from '../texts/index.js';
 import { ProblemCard } from '../ui/problem-card.js';
 
-const LoginPage = lazy(async () => ({ default: (await import('../pages/login.js')).LoginPage }));
+const LoginPage = lazy(async () => ({ default: (await import('../pages/access/login/login.js')).LoginPage }));
 const LogInAgain = lazy(async () => ({ default: (await import('./log-in-again.js')).LogInAgain }));
-const NewPasswordPage = lazy(async () => ({ default: (await import('../pages/new-password.js')).NewPasswordPage }));
+const NewPasswordPage = lazy(async () => ({
+  default: (await import('../pages/access/login/new-password.js')).NewPasswordPage,
+}));
 
 const waiting = (
   <Bullseye>

@@ -1,6 +1,6 @@
 import { Modal, ModalBody, ModalHeader } from '@patternfly/react-core';
 import type { ReactElement } from 'react';
-import { LoginForm } from '../pages/login/login-form.js';
+import { LoginForm } from '../pages/access/login/login-form.js';
 import { texts } from '../texts/index.js';
 
 /**

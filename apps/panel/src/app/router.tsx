@@ -1,7 +1,7 @@
 import { createRootRoute, createRoute, createRouter, type RouteComponent } from '@tanstack/react-router';
 import { BrokenPage, NoSuchPage } from '../ui/broken.js';
-import { DashboardPage } from '../pages/dashboard.js';
-import { SETTINGS_TABS, type SettingsTab } from '../pages/settings-tabs.js';
+import { DashboardPage } from '../pages/monitoring/dashboard/dashboard.js';
+import { SETTINGS_TABS, type SettingsTab } from '../pages/administration/settings-tabs.js';
 import { lazyPage } from './lazy-page.js';
 import { Shell } from './shell.js';
 
@@ -17,23 +17,23 @@ const overview = [page('/', DashboardPage)] as const;
 const clustering = [
   page(
     '/set-up',
-    lazyPage(() => import('../pages/setup.js'), 'SetupPage'),
+    lazyPage(() => import('../pages/nodes/setup.js'), 'SetupPage'),
   ),
   page(
     '/addresses',
-    lazyPage(() => import('../pages/addresses.js'), 'AddressesPage'),
+    lazyPage(() => import('../pages/load-balancing/addresses/addresses.js'), 'AddressesPage'),
   ),
   page(
     '/nodes',
-    lazyPage(() => import('../pages/nodes.js'), 'NodesPage'),
+    lazyPage(() => import('../pages/nodes/nodes.js'), 'NodesPage'),
   ),
   page(
     '/rolling',
-    lazyPage(() => import('../pages/rolling.js'), 'RollingPage'),
+    lazyPage(() => import('../pages/redundancy/rolling-runs/rolling.js'), 'RollingPage'),
   ),
   page(
     '/policies',
-    lazyPage(() => import('../pages/policies.js'), 'PoliciesPage'),
+    lazyPage(() => import('../pages/load-balancing/policies/policies.js'), 'PoliciesPage'),
   ),
   createRoute({
     getParentRoute: parent,
@@ -44,54 +44,54 @@ const clustering = [
   }),
   page(
     '/nodes/$nodeId',
-    lazyPage(() => import('../pages/node.js'), 'NodePage'),
+    lazyPage(() => import('../pages/nodes/node/node.js'), 'NodePage'),
   ),
   page(
     '/nodes/$nodeId/$tab',
-    lazyPage(() => import('../pages/node.js'), 'NodePage'),
+    lazyPage(() => import('../pages/nodes/node/node.js'), 'NodePage'),
   ),
   page(
     '/services',
-    lazyPage(() => import('../pages/services.js'), 'ServicesPage'),
+    lazyPage(() => import('../pages/load-balancing/services.js'), 'ServicesPage'),
   ),
   page(
     '/imports',
-    lazyPage(() => import('../pages/imports.js'), 'ImportsPage'),
+    lazyPage(() => import('../pages/load-balancing/imports.js'), 'ImportsPage'),
   ),
   page(
     '/services/new',
-    lazyPage(() => import('../pages/service-wizard.js'), 'ServiceWizardPage'),
+    lazyPage(() => import('../pages/load-balancing/service-wizard.js'), 'ServiceWizardPage'),
   ),
   page(
     '/services/$id',
-    lazyPage(() => import('../pages/service.js'), 'ServicePage'),
+    lazyPage(() => import('../pages/load-balancing/service.js'), 'ServicePage'),
   ),
 ] as const;
 
 const hosting = [
   page(
     '/storage',
-    lazyPage(() => import('../pages/storage.js'), 'StoragePage'),
+    lazyPage(() => import('../pages/storage/storage.js'), 'StoragePage'),
   ),
   page(
     '/certificate-authorities',
-    lazyPage(() => import('../pages/certificate-authorities.js'), 'CertificateAuthoritiesPage'),
+    lazyPage(() => import('../pages/https/certificate-authorities.js'), 'CertificateAuthoritiesPage'),
   ),
   page(
     '/service-domains',
-    lazyPage(() => import('../pages/service-domains.js'), 'ServiceDomainsPage'),
+    lazyPage(() => import('../pages/https/service-domains.js'), 'ServiceDomainsPage'),
   ),
   page(
     '/database-services',
-    lazyPage(() => import('../pages/database-services.js'), 'DatabaseServicesPage'),
+    lazyPage(() => import('../pages/databases/database-services.js'), 'DatabaseServicesPage'),
   ),
   page(
     '/sites',
-    lazyPage(() => import('../pages/sites.js'), 'SitesPage'),
+    lazyPage(() => import('../pages/sites/sites.js'), 'SitesPage'),
   ),
   page(
     '/sites/$siteId',
-    lazyPage(() => import('../pages/site.js'), 'SitePage'),
+    lazyPage(() => import('../pages/sites/site.js'), 'SitePage'),
   ),
 ] as const;
 
@@ -157,7 +157,7 @@ const sms = [
 const redundancy = [
   page(
     '/redundancy/two-servers',
-    lazyPage(() => import('../pages/two-servers.js'), 'TwoServersPage'),
+    lazyPage(() => import('../pages/high-availability/two-servers.js'), 'TwoServersPage'),
   ),
   page(
     '/redundancy/manager-pair',
@@ -184,42 +184,42 @@ const redundancy = [
 const activity = [
   page(
     '/operations',
-    lazyPage(() => import('../pages/operations.js'), 'OperationsPage'),
+    lazyPage(() => import('../pages/changes/operations.js'), 'OperationsPage'),
   ),
   page(
     '/operations/$operationId',
-    lazyPage(() => import('../pages/operation.js'), 'OperationPage'),
+    lazyPage(() => import('../pages/changes/operation.js'), 'OperationPage'),
   ),
   page(
     '/commands',
-    lazyPage(() => import('../pages/commands.js'), 'CommandsPage'),
+    lazyPage(() => import('../pages/monitoring/commands/commands.js'), 'CommandsPage'),
   ),
   page(
     '/revisions',
-    lazyPage(() => import('../pages/revisions.js'), 'RevisionsPage'),
+    lazyPage(() => import('../pages/changes/revisions.js'), 'RevisionsPage'),
   ),
   page(
     '/events',
-    lazyPage(() => import('../pages/events.js'), 'EventsPage'),
+    lazyPage(() => import('../pages/monitoring/events/events.js'), 'EventsPage'),
   ),
   page(
     '/metrics',
-    lazyPage(() => import('../pages/metrics.js'), 'MetricsPage'),
+    lazyPage(() => import('../pages/monitoring/metrics/metrics.js'), 'MetricsPage'),
   ),
   page(
     '/alarms',
-    lazyPage(() => import('../pages/alarms.js'), 'AlarmsPage'),
+    lazyPage(() => import('../pages/monitoring/alarms/alarms.js'), 'AlarmsPage'),
   ),
 ] as const;
 
 const access = [
   page(
     '/users',
-    lazyPage(() => import('../pages/users.js'), 'UsersPage'),
+    lazyPage(() => import('../pages/access/users/users.js'), 'UsersPage'),
   ),
   page(
     '/tokens',
-    lazyPage(() => import('../pages/tokens.js'), 'TokensPage'),
+    lazyPage(() => import('../pages/access/tokens/tokens.js'), 'TokensPage'),
   ),
   createRoute({
     getParentRoute: parent,
@@ -228,19 +228,19 @@ const access = [
       const known = SETTINGS_TABS.find((one) => one === tab);
       return known === undefined ? {} : { tab: known };
     },
-    component: lazyPage(() => import('../pages/settings.js'), 'SettingsPage'),
+    component: lazyPage(() => import('../pages/administration/settings.js'), 'SettingsPage'),
   }),
   page(
     '/account',
-    lazyPage(() => import('../pages/account.js'), 'AccountPage'),
+    lazyPage(() => import('../pages/access/account/account.js'), 'AccountPage'),
   ),
   page(
     '/audit',
-    lazyPage(() => import('../pages/audit.js'), 'AuditPage'),
+    lazyPage(() => import('../pages/access/audit.js'), 'AuditPage'),
   ),
   page(
     '/sessions',
-    lazyPage(() => import('../pages/sessions.js'), 'SessionsPage'),
+    lazyPage(() => import('../pages/access/account/sessions.js'), 'SessionsPage'),
   ),
 ] as const;
 

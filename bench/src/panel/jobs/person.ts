@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
-import { Keys } from '../../../../test/browser/keys.js';
+import { Keys } from '../../../../test/browser/harness/keys.js';
 
 const CLICK_MS = 900;
 const KEY_MS = 110;

@@ -6,9 +6,9 @@ import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
-import { siteOf } from '../hosting/find-site.js';
+import { siteOf } from '../sites/lookup/find-site.js';
 import { nodeIdOf } from '../nodes/nodes.js';
-import { serviceOf } from '../services/find-service.js';
+import { serviceOf } from '../load-balancing/find-service.js';
 import { userOf } from './find-user.js';
 
 type Grant = Schemas['Grant'];

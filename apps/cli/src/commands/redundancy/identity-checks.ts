@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { UsageError } from '../../exit-codes.js';
 import { wholeNumber } from '../../options.js';
-import { checkSpecOf, type ServiceOptions } from '../services/service-options.js';
+import { checkSpecOf, type ServiceOptions } from '../load-balancing/service-options.js';
 
 type Health = Schemas['IdentityHealthSpec'];
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { readServiceCertificate } from '../../hosting/https-record/service-certificates.js';
+import { readServiceCertificate } from '../../https/model/service-certificates.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { TlsVersion } from '../../platform/listener/listener-settings.js';

@@ -19,7 +19,7 @@ import { IsLine, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { ActorView } from '../../records/operations/operation.dto.js';
 import { FieldChangeView } from '../revisions/revision.dto.js';
 import { EDIT_ACTIONS, type EditAction } from '../kinds/configuration-kind.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
 import { SET_STATES, type SetState } from './change-set.js';
 
 export class NewChangeSet {

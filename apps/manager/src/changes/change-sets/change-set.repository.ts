@@ -8,7 +8,7 @@ import { newId } from '../../platform/common/new-id.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import type { OperationActor } from '../../platform/actor/actor.js';
 import type { EditAction } from '../kinds/configuration-kind.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
 import type { ChangeSet, ChangeSetItem, SetState } from './change-set.js';
 
 interface SetRow {

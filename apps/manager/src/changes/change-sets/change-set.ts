@@ -1,6 +1,6 @@
 import type { Changed } from '../change.js';
 import type { EditAction } from '../kinds/configuration-kind.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
 import type { OperationActor } from '../../platform/actor/actor.js';
 
 export const SET_STATES = ['open', 'applied'] as const;

@@ -6,7 +6,7 @@ import type { Change, ChangeTerms } from '../change.js';
 import { invalidInput, StrictValidationPipe } from '../../platform/http/problems/validation.pipe.js';
 import type { EditAction } from '../kinds/configuration-kind.js';
 import { ConfigurationKinds } from '../kinds/configuration-kinds.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
 import type { ChangeSetItem } from './change-set.js';
 
 /** Converts the items of a change set into the same changes that the objects' own endpoints make. */

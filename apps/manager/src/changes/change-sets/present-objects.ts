@@ -4,7 +4,7 @@ import { DomainError } from '#libs/errors';
 import { nounOf } from '#libs/kinds';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { ConfigurationKinds } from '../kinds/configuration-kinds.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
 import type { ChangeSetItem } from './change-set.js';
 
 export interface PresentObject {

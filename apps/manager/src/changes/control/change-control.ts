@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
-import { ConfigurationHistory } from '../../fleet/revision-record/configuration-history.js';
-import type { ObjectPair } from '../../fleet/revision-record/revision.js';
-import { RevisionRepository, type WaitingRevision } from '../../fleet/revision-record/revision.repository.js';
+import { ConfigurationHistory } from '../model/configuration-history.js';
+import type { ObjectPair } from '../model/revision.js';
+import { RevisionRepository, type WaitingRevision } from '../model/revision.repository.js';
 import type { Change, ChangeTerms } from '../change.js';
 import type { Impact } from '../impact.js';
 import { assertWithin } from './blast-radius.js';

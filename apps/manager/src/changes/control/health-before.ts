@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ServiceHealthBefore } from '../../fleet/revision-record/revision.js';
+import type { ServiceHealthBefore } from '../model/revision.js';
 import { ObservationsService } from '../../fleet/observations/observations.js';
 import type { Impact } from '../impact.js';
 

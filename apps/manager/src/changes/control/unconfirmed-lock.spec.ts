@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ObjectPair } from '../../fleet/revision-record/revision.js';
+import type { ObjectPair } from '../model/revision.js';
 import { disturbs, onlyTakesOut, type Touched } from './unconfirmed-lock.js';
 
 const pair = (type: ObjectPair['type'], id: string, before: object | null, after: object | null): ObjectPair => ({

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ObjectPair } from '../../fleet/revision-record/revision.js';
+import type { ObjectPair } from '../model/revision.js';
 
 type Body = NonNullable<ObjectPair['after']>;
 

@@ -2,8 +2,8 @@ import type { Type } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
-import type { ConfigurationTable } from '../../fleet/revision-record/configuration-tables.js';
-import type { ObjectPair } from '../../fleet/revision-record/revision.js';
+import type { ConfigurationTable } from '../model/configuration-tables.js';
+import type { ObjectPair } from '../model/revision.js';
 import type { Change, ChangeTerms } from '../change.js';
 
 export const EDIT_ACTIONS = ['create', 'update', 'delete'] as const;

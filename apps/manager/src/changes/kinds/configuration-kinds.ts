@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ConfigurationTables, type ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
+import { ConfigurationTables, type ConfigurationType } from '../model/configuration-tables.js';
 import type { ConfigurationKind } from './configuration-kind.js';
 
 /** The registry of configuration kinds. Each feature module registers its own. */

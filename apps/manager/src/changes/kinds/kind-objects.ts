@@ -1,7 +1,7 @@
 import { DomainError } from '#libs/errors';
 import { capitalize, withArticle } from '#libs/kinds';
 import type { EntityManager } from 'typeorm';
-import type { ConfigurationTable } from '../../fleet/revision-record/configuration-tables.js';
+import type { ConfigurationTable } from '../model/configuration-tables.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { canonicalJson } from '../../platform/common/canonical-json.js';
 import { newId } from '../../platform/common/new-id.js';

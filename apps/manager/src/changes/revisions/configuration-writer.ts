@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
-import { ConfigurationHistory } from '../../fleet/revision-record/configuration-history.js';
-import { type ConfigurationTable, ConfigurationTables } from '../../fleet/revision-record/configuration-tables.js';
+import { ConfigurationHistory } from '../model/configuration-history.js';
+import { type ConfigurationTable, ConfigurationTables } from '../model/configuration-tables.js';
 import { keepKernelForms } from './kernel-forms.js';
-import { labelOf, type ConfigurationObject } from '../../fleet/revision-record/revision.js';
+import { labelOf, type ConfigurationObject } from '../model/revision.js';
 
 /** The desired state of an object. A null `body` means that the object should not exist. */
 export interface WantedObject extends Omit<ConfigurationObject, 'body'> {

@@ -4,11 +4,11 @@ import type { EntityManager } from 'typeorm';
 import { KIND_TYPES, nounOf } from '#libs/kinds';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../change.js';
-import { ConfigurationHistory } from '../../fleet/revision-record/configuration-history.js';
+import { ConfigurationHistory } from '../model/configuration-history.js';
 import { ConfigurationKinds } from '../kinds/configuration-kinds.js';
 import { ConfigurationWriter, type WantedObject } from './configuration-writer.js';
-import { labelOf, type ObjectPair } from '../../fleet/revision-record/revision.js';
-import { RevisionRepository } from '../../fleet/revision-record/revision.repository.js';
+import { labelOf, type ObjectPair } from '../model/revision.js';
+import { RevisionRepository } from '../model/revision.repository.js';
 import { assertMayRestore } from './restore-rights.js';
 
 /** The result of a restore or undo. `revision` is the revision that the configuration went back to. */

@@ -5,8 +5,8 @@ import { KIND_TYPES } from '#libs/kinds';
 import { PageQuery } from '../../platform/http/lists/list.dto.js';
 import { Optional } from '../../platform/http/bodies/text.js';
 import { ActorView } from '../../records/operations/operation.dto.js';
-import type { ConfigurationType } from '../../fleet/revision-record/configuration-tables.js';
-import { REVISION_STATES, type RevisionState } from '../../fleet/revision-record/revision.js';
+import type { ConfigurationType } from '../model/configuration-tables.js';
+import { REVISION_STATES, type RevisionState } from '../model/revision.js';
 
 export const REVISION_MAX = 2_147_483_647;
 

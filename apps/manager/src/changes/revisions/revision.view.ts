@@ -9,7 +9,7 @@ import type {
   FieldChangeView,
   RevisionView,
 } from './revision.dto.js';
-import type { ConfigurationObject, ObjectPair, Revision } from '../../fleet/revision-record/revision.js';
+import type { ConfigurationObject, ObjectPair, Revision } from '../model/revision.js';
 
 type Body = Readonly<Record<string, unknown>>;
 

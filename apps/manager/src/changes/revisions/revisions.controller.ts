@@ -13,7 +13,7 @@ import { Creates, Lists, Refuses, Shows } from '../../platform/http/openapi.js';
 import { Operates } from '../operates.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
-import { ConfigurationHistory } from '../../fleet/revision-record/configuration-history.js';
+import { ConfigurationHistory } from '../model/configuration-history.js';
 import { type Restored, Restorations } from './restorations.js';
 import {
   CompareQuery,
@@ -23,7 +23,7 @@ import {
   RevisionsQuery,
   RevisionView,
 } from './revision.dto.js';
-import { RevisionRepository } from '../../fleet/revision-record/revision.repository.js';
+import { RevisionRepository } from '../model/revision.repository.js';
 import { toComparedView, toConfigurationView, toRevisionView } from './revision.view.js';
 
 const LIST = new Timeline('configuration_revision', 'number:desc', /^\d{1,9}$/);

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { Announcements } from '../../fleet/revision-record/announcement/announcements.js';
+import { Announcements } from '../model/announcement/announcements.js';
 import { ChangesModule } from '../changes.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { ConfigurationWriter } from './configuration-writer.js';
@@ -10,7 +10,7 @@ import { RollBack } from './confirmation/roll-back.js';
 import { EventsModule } from '../../records/events/events.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
-import { RevisionRecordModule } from '../../fleet/revision-record/revision-record.module.js';
+import { RevisionRecordModule } from '../model/revision-record.module.js';
 import { RevisionsController } from './revisions.controller.js';
 
 @Module({

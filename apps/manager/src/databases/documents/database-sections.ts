@@ -2,11 +2,11 @@ import type { EntityManager } from 'typeorm';
 import type { DatabaseServer, DatabaseSocket, DocumentSections, ServedSite } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import { listMovingAddresses } from '../../hosting/documents/moving-addresses.js';
-import type { SiteEntity } from '../../hosting/sites/site.entity.js';
+import { listMovingAddresses } from '../../sites/documents/moving-addresses.js';
+import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
-import { readRecentPurges } from '../record/claims.js';
-import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../record/database-service.entity.js';
+import { readRecentPurges } from '../model/claims.js';
+import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
 import type { SiteAccounts } from './site-accounts.js';
 
 type Accounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds'>;

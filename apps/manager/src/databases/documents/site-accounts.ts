@@ -2,15 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import type { HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
 import { groupBy } from '../../platform/common/group-by.js';
-import type { DocumentSite } from '../../hosting/documents/hosting-sections.js';
-import { SiteSnapshots } from '../../hosting/documents/site-snapshots.js';
-import {
-  type DatabaseSpec,
-  type DatabaseUserSpec,
-  type HeldClaim,
-  quotaBytesOf,
-  readClaims,
-} from '../record/claims.js';
+import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
+import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
+import { type DatabaseSpec, type DatabaseUserSpec, type HeldClaim, quotaBytesOf, readClaims } from '../model/claims.js';
 
 interface Accounts {
   readonly serviceId: string;

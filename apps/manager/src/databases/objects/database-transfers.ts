@@ -3,13 +3,13 @@ import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
-import type { ReportingNode } from '../../hosting/reports.js';
-import { readOwningSites } from '../../hosting/site-objects/owning-site.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import { readOwningSites } from '../../sites/objects/owning-site.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { readClaims } from '../record/claims.js';
+import { readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { type Database, Databases } from './databases.service.js';
 

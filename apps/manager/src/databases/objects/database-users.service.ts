@@ -6,13 +6,13 @@ import { hashDatabasePassword } from '#libs/pki';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import type { ObjectPatch } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
-import type { OwningSite } from '../../hosting/site-objects/owning-site.js';
-import type { SiteObjectEntity } from '../../hosting/site-objects/site-object.entity.js';
-import { SiteObjects } from '../../hosting/site-objects/site-objects.js';
+import type { OwningSite } from '../../sites/objects/owning-site.js';
+import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
+import { SiteObjects } from '../../sites/objects/site-objects.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
-import { claimName, type DatabaseUserSpec, readClaims } from '../record/claims.js';
+import { claimName, type DatabaseUserSpec, readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { databaseUserApi, type DatabaseUserStatusView } from './database.dto.js';
 

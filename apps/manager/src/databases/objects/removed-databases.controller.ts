@@ -4,7 +4,7 @@ import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
 import { ChangesService } from '../../changes/changes.service.js';
 import { Operates } from '../../changes/operates.js';
-import { OwningSiteOfRequest } from '../../hosting/site-objects/owning-site.js';
+import { OwningSiteOfRequest } from '../../sites/objects/owning-site.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, GrantedBy, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';

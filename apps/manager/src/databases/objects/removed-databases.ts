@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { Change, ChangeTerms } from '../../changes/change.js';
-import { findSite } from '../../hosting/site-objects/owning-site.js';
+import { findSite } from '../../sites/objects/owning-site.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
-import { readClaims } from '../record/claims.js';
+import { readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import type { RemovedDatabaseView } from './database.dto.js';
 

@@ -7,7 +7,7 @@ import { KindObjects, toObjectView } from '../../changes/kinds/kind-objects.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
-import type { ObjectPair } from '../../fleet/revision-record/revision.js';
+import type { ObjectPair } from '../../changes/model/revision.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { given } from '../../platform/schemas/written.js';
@@ -15,12 +15,12 @@ import { Voters } from '../../redundancy/arbiter/voters.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
-import { readClaims } from '../record/claims.js';
+import { readClaims } from '../model/claims.js';
 import {
   DatabaseServiceEntity,
   type DatabaseServiceSpec,
   readDatabaseServices,
-} from '../record/database-service.entity.js';
+} from '../model/database-service.entity.js';
 import { type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
 import { databaseServiceApi, type DatabaseServiceStatusView, type WrittenService } from './database-service.dto.js';
 import { findServiceFaults } from './service-faults.js';

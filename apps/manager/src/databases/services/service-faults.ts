@@ -1,7 +1,7 @@
 import type { FieldFault } from '#libs/errors';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { type AddressOwner, describeAddressFault } from '../../redundancy/groups/role-addresses.js';
-import { type DatabaseServiceEntity, type DatabaseServiceSpec, nodeIdsOf } from '../record/database-service.entity.js';
+import { type DatabaseServiceEntity, type DatabaseServiceSpec, nodeIdsOf } from '../model/database-service.entity.js';
 
 export interface Surroundings {
   readonly machines: readonly ViewedMachine[];

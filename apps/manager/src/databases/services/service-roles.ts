@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { defineServiceRole } from '../../redundancy/groups/role-addresses.js';
 import type { RoleDefinition } from '../../redundancy/sources/role-sources.js';
-import { nodeIdsOf, readDatabaseServices } from '../record/database-service.entity.js';
+import { nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
 
 /** Defines a writer role for each service that has an address. */
 export async function readServiceRoles(tx: EntityManager, context: SectionContext): Promise<RoleDefinition[]> {

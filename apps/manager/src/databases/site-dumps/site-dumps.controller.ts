@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
 import { Operates } from '../../changes/operates.js';
-import { OwningSiteOfRequest } from '../../hosting/site-objects/owning-site.js';
+import { OwningSiteOfRequest } from '../../sites/objects/owning-site.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, GrantedBy, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';

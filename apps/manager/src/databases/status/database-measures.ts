@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Transactor } from '../../platform/database/transactor.js';
-import { quotaBytesOf, readClaims } from '../record/claims.js';
+import { quotaBytesOf, readClaims } from '../model/claims.js';
 import { type ServiceCondition, ServiceConditions } from './service-conditions.js';
 
 export interface DatabaseMeasure {

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { type ReportingNode, Reports } from '../../hosting/reports.js';
-import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
-import { describeMissingBackup } from '../../hosting/watch/storage-alarms.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
+import { keepAlarms } from '../../records/alarms/keep-alarms.js';
+import { describeMissingBackup } from '../../storage/watch/storage-alarms.js';
 import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { namesIn } from '../../platform/common/names-in.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ReportingNode } from '../../hosting/reports.js';
-import type { DatabaseServiceEntity } from '../record/database-service.entity.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { DatabaseServiceEntity } from '../model/database-service.entity.js';
 import { judgeService } from './service-conditions.js';
 
 const pair = { id: 'main', spec: { nodeId: 'a', standbyNodeId: 'b', address: '10.0.0.7' } } as DatabaseServiceEntity;

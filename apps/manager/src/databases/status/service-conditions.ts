@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { ObservedDatabaseServer } from '#libs/contracts';
-import { findSilentHolder, type ReportingNode, Reports } from '../../hosting/reports.js';
+import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../record/database-service.entity.js';
+import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
 
 export const SERVICE_STATES = ['up', 'degraded', 'starting', 'down', 'unknown'] as const;
 

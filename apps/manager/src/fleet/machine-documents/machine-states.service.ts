@@ -5,7 +5,7 @@ import { validateDirectorWide } from '#libs/ipvs';
 import type { EntityManager } from 'typeorm';
 import { withStandIns } from '../../platform/secrets/document-secrets.js';
 import { CommandOutbox } from '../commands/command-outbox.js';
-import { RevisionRecorder } from '../revision-record/revision-recorder.js';
+import { RevisionRecorder } from '../../changes/model/revision-recorder.js';
 import { asEdits, sharedListsOf } from '../stored-documents/shared-list.js';
 import { ClusterViewReader } from './cluster-view.reader.js';
 import { desiredTable, stepsBetween } from './document-steps.js';

@@ -1,9 +1,9 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, IsObject, Matches, ValidateNested } from 'class-validator';
-import { DEVICE } from '../../hosting/stores/store.dto.js';
+import { DEVICE } from '../../storage/stores/store.dto.js';
 import { IsAddress } from '../../load-balancing/addresses/is-address.js';
-import { IsJoinKey } from '../../membership/joining/joining.dto.js';
+import { IsJoinKey } from '../../nodes/joining/joining.dto.js';
 import { IsName, Optional } from '../../platform/http/bodies/text.js';
 import { Between, IsId } from '../../redundancy/roles/api/fields.js';
 import { TieBreakerSpec } from '../../redundancy/roles/api/redundancy.dto.js';

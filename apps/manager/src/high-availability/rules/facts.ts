@@ -2,8 +2,8 @@ import type { ServiceCondition } from '../../databases/status/service-conditions
 import type { ManagerPair } from '../../fleet/cluster/manager-pair.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import type { RealServerStatus } from '../../fleet/observations/observed-status.js';
-import type { ReportingNode } from '../../hosting/reports.js';
-import type { StoreEntity } from '../../hosting/stores/store.entity.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { FailoverView } from '../../load-balancing/failover/failover.dto.js';
 import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';

@@ -1,8 +1,8 @@
 import { DomainError } from '#libs/errors';
 import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
-import { replicaStatus } from '../../hosting/stores/replica-status.js';
-import { livingReplica, type Replica } from '../../hosting/stores/replica.js';
+import { replicaStatus } from '../../storage/stores/replica-status.js';
+import { livingReplica, type Replica } from '../../storage/model/replica.js';
 import { type Facts, findNode } from './facts.js';
 import { judgeDrained, judgeNotServing, judgeServing } from './judge-serving.js';
 import { findLossObstacles } from './obstacles.js';

@@ -1,9 +1,9 @@
 import type { MachineRole } from '#libs/domain';
-import { type DatabaseServiceEntity, nodeIdsOf } from '../../databases/record/database-service.entity.js';
+import { type DatabaseServiceEntity, nodeIdsOf } from '../../databases/model/database-service.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import { isOn } from '../../hosting/stores/replica.js';
-import type { StoreEntity } from '../../hosting/stores/store.entity.js';
+import { isOn } from '../../storage/model/replica.js';
+import type { StoreEntity } from '../../storage/model/store.entity.js';
 import { type Facts, findNode, type NodeFacts } from './facts.js';
 
 /** A member, or a host that is about to join. */

@@ -1,7 +1,7 @@
 import { canonicalAddress, familyOf, isPrivateAddress } from '#libs/domain';
-import { nodeIdsOf } from '../../databases/record/database-service.entity.js';
+import { nodeIdsOf } from '../../databases/model/database-service.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
-import { livingReplica } from '../../hosting/stores/replica.js';
+import { livingReplica } from '../../storage/model/replica.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { describeAddressFault } from '../../redundancy/groups/role-addresses.js';

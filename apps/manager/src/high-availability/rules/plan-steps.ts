@@ -1,7 +1,7 @@
 import { HOSTING_PACKAGE_SETS, type PackageSet } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
-import { livingReplica } from '../../hosting/stores/replica.js';
+import { livingReplica } from '../../storage/model/replica.js';
 import { type Facts, listServersOn, type NodeFacts } from './facts.js';
 import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles, listStores } from './layout.js';
 import type { Goal, PlannedStep } from './run.js';

@@ -1,5 +1,5 @@
-import { replicaStatus } from '../../hosting/stores/replica-status.js';
-import { livingReplica } from '../../hosting/stores/replica.js';
+import { replicaStatus } from '../../storage/stores/replica-status.js';
+import { livingReplica } from '../../storage/model/replica.js';
 import { handoverObstacle } from '../../load-balancing/failover/director-readiness.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
 import type { Facts } from './facts.js';

@@ -1,7 +1,7 @@
 import type { PackageSet } from '#libs/contracts';
 import type { AdminState, MachineRole } from '#libs/domain';
 import { DomainError } from '#libs/errors';
-import type { StoreReplicaSpec } from '../../hosting/stores/store.dto.js';
+import type { StoreReplicaSpec } from '../../storage/stores/store.dto.js';
 import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
 import { type Facts, findNode, type NodeFacts } from './facts.js';

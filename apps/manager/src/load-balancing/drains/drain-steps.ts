@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { RevisionRepository } from '../../fleet/revision-record/revision.repository.js';
+import { RevisionRepository } from '../../changes/model/revision.repository.js';
 import { CapacityGuard } from './capacity-guard.js';
 import type { DrainStep } from './decide-drain.js';
 import type { Drain, DrainServer, DrainState } from './drain.js';

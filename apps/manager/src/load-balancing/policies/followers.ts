@@ -5,7 +5,7 @@ import { assertSound, toIpvsService } from '../services/desired-service.js';
 import { ServiceSettings } from '../services/service-settings.js';
 import { VirtualServiceEntity } from '../services/virtual-service.entity.js';
 import { VirtualServiceRepository } from '../services/virtual-service.repository.js';
-import type { PolicyEntity } from '../policy-store/policy.entity.js';
+import type { PolicyEntity } from '../model/policy.entity.js';
 
 /** Finds and updates the services that use a policy. */
 @Injectable()

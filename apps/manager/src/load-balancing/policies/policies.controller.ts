@@ -11,10 +11,10 @@ import { KnownByRevision } from '../../platform/http/headers/known-by-revision.j
 import { Changes, Refuses, Shows } from '../../platform/http/openapi.js';
 import { Operates } from '../../changes/operates.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
-import type { PolicyEntity } from '../policy-store/policy.entity.js';
+import type { PolicyEntity } from '../model/policy.entity.js';
 import { PoliciesService } from './policies.service.js';
 import { ChooseDefaultPolicy, CreatePolicy, PatchPolicy, PolicyView } from './policy.dto.js';
-import { PolicyRepository } from '../policy-store/policy.repository.js';
+import { PolicyRepository } from '../model/policy.repository.js';
 import { PolicyViews } from './policy-views.js';
 
 const Routes = objectRoutes({

@@ -7,7 +7,7 @@ import { LoadBalancingModule } from '../services/load-balancing.module.js';
 import { Followers } from './followers.js';
 import { PoliciesController } from './policies.controller.js';
 import { PoliciesService } from './policies.service.js';
-import { PolicyStoreModule } from '../policy-store/policy-store.module.js';
+import { PolicyStoreModule } from '../model/policy-store.module.js';
 import { PolicyViews } from './policy-views.js';
 
 @Module({

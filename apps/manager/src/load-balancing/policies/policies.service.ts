@@ -15,8 +15,8 @@ import { EncryptedChecks } from '../services/health/encrypted-checks.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { Followers } from './followers.js';
 import type { CreatePolicy, PatchPolicy, PolicySpecPatch } from './policy.dto.js';
-import { PolicyEntity } from '../policy-store/policy.entity.js';
-import { PolicyRepository } from '../policy-store/policy.repository.js';
+import { PolicyEntity } from '../model/policy.entity.js';
+import { PolicyRepository } from '../model/policy.repository.js';
 
 const subjectOf = ({ id, name }: PolicyEntity): OperationSubject => ({ type: 'policy', id, name });
 

@@ -3,7 +3,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { hideSecrets, inPool } from '../../platform/secrets/seal-mark.js';
 import { Followers } from './followers.js';
 import type { PolicyView } from './policy.dto.js';
-import type { PolicyEntity } from '../policy-store/policy.entity.js';
+import type { PolicyEntity } from '../model/policy.entity.js';
 
 /** Builds the API view of policies, including the services that use them. */
 @Injectable()

@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { readSettings } from '../director-settings/read-settings.js';
-import type { PolicyEntity } from '../policy-store/policy.entity.js';
+import type { PolicyEntity } from '../model/policy.entity.js';
 import type { OwnSettings } from './virtual-service-draft.js';
 import type { VirtualServiceSpec } from './virtual-service.dto.js';
 

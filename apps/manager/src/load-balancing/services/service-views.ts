@@ -5,7 +5,7 @@ import { CurrentObservations } from '../../fleet/observations/current-observatio
 import { serverStatusIn, type VirtualServiceStatus } from '../../fleet/observations/observed-status.js';
 import { toTrafficView } from '../../fleet/statistics/traffic.view.js';
 import { type Traffic, TrafficNow } from '../../fleet/statistics/traffic-now.js';
-import { PolicyRepository } from '../policy-store/policy.repository.js';
+import { PolicyRepository } from '../model/policy.repository.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { hideSecrets, inPool } from '../../platform/secrets/seal-mark.js';
 import type { RealServerView } from './real-servers/real-server.dto.js';

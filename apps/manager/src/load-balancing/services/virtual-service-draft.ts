@@ -10,7 +10,7 @@ import {
   familyOf,
 } from '#libs/domain';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
-import type { PolicyEntity } from '../policy-store/policy.entity.js';
+import type { PolicyEntity } from '../model/policy.entity.js';
 import { addressesOf, placeFaults } from './packets/packet-rules.js';
 import { defaultHealth, defaultPool, persistenceOf } from './service-defaults.js';
 import type { PolicyField, VirtualServiceSpec, VirtualServiceSpecPatch } from './virtual-service.dto.js';

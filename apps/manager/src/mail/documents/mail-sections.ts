@@ -4,14 +4,14 @@ import type { EntityManager } from 'typeorm';
 import type { DocumentSections, MailSection, ServedMailbox, ServedMailDomain, ServedSite } from '#libs/contracts';
 import { domainOf } from '#libs/mail';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
-import type { DocumentSite } from '../../hosting/documents/hosting-sections.js';
-import { SiteSnapshots } from '../../hosting/documents/site-snapshots.js';
-import { readServiceCertificate } from '../../hosting/https-record/service-certificates.js';
-import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
-import { findMailObstacle, type Mailbox, readMailObjects } from '../../hosting/site-mail/site-mail.js';
-import { readMailRelay, toServedRelay } from '../../hosting/mail/mail-relay.entity.js';
-import type { SiteEntity } from '../../hosting/sites/site.entity.js';
-import { StoreEntity } from '../../hosting/stores/store.entity.js';
+import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
+import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
+import { readServiceCertificate } from '../../https/model/service-certificates.js';
+import { readMailService } from '../model/mail-service.entity.js';
+import { findMailObstacle, type Mailbox, readMailObjects } from '../model/site-mail.js';
+import { readMailRelay, toServedRelay } from '../model/mail-relay.entity.js';
+import type { SiteEntity } from '../../sites/model/site.entity.js';
+import { StoreEntity } from '../../storage/model/store.entity.js';
 import { listMailNodes } from '../service/mail-nodes.js';
 
 /** Builds the section `mail` for the nodes that may run the service. Secrets stay encrypted until it is sent. */

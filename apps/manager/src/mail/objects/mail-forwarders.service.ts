@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { KindServices } from '../../changes/kinds/kind-services.js';
-import type { MailForwarder } from '../../hosting/site-mail/site-mail.js';
+import type { MailForwarder } from '../model/site-mail.js';
 import { MailStatuses } from './mail-statuses.js';
 import { type MailAddressStatusView, mailForwarderApi } from './mail-objects.dto.js';
 import { NamedByAddress } from './named-by-address.js';

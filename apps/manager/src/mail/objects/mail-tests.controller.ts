@@ -1,9 +1,9 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { mailTestAnswer } from '#libs/contracts';
-import { OwningSiteOfRequest } from '../../hosting/site-objects/owning-site.js';
-import { findMailObstacle } from '../../hosting/site-mail/site-mail.js';
-import { SitesService } from '../../hosting/sites/sites.service.js';
+import { OwningSiteOfRequest } from '../../sites/objects/owning-site.js';
+import { findMailObstacle } from '../model/site-mail.js';
+import { SitesService } from '../../sites/core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, GrantedBy, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';

@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { FOREIGN_MAIL_HASH } from '#libs/contracts';
 import { hashPassword, matchesPasswordHash } from '#libs/uploads';
 import { KindServices } from '../../changes/kinds/kind-services.js';
-import type { Mailbox } from '../../hosting/site-mail/site-mail.js';
+import type { Mailbox } from '../model/site-mail.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';

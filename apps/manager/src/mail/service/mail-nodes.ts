@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import { readMailService } from '../../hosting/mail-record/mail-service.entity.js';
+import { readMailService } from '../model/mail-service.entity.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { defineServiceRole } from '../../redundancy/groups/role-addresses.js';
 import type { RoleDefinition } from '../../redundancy/sources/role-sources.js';

@@ -6,7 +6,7 @@ import { kindOf } from '#libs/kinds';
 import { fieldSchemas } from '../../changes/kinds/field-schemas.js';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../changes/kinds/kind-bodies.js';
-import { HttpsStatusView } from '../../hosting/https-record/https-status.dto.js';
+import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { Optional } from '../../platform/http/bodies/text.js';
 import { IsText } from '../../platform/schemas/is-text.js';
 import { inAsciiForm } from '../address-input.js';

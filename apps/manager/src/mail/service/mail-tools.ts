@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type CommandPayload, type MailQueueAnswer, mailQueueAnswer, mailTraceAnswer } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { type MachineQuestion, MachineQuestions } from '../../fleet/commands/machine-questions.js';
-import type { ReportingNode } from '../../hosting/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import type { MailTraceView } from './mail-service.dto.js';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import type { MailServiceEntity } from '../../hosting/mail-record/mail-service.entity.js';
-import type { ReportingNode } from '../../hosting/reports.js';
+import type { MailServiceEntity } from '../model/mail-service.entity.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { judgeMailService } from './mail-conditions.js';
 import { MailServiceWatch } from './mail-service-watch.js';
 

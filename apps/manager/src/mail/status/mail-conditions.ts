@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { ObservedWriterRole } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import type { ServerCondition } from '../../hosting/combine-conditions.js';
-import { type MailServiceEntity, readMailService } from '../../hosting/mail-record/mail-service.entity.js';
-import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../hosting/reports.js';
+import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
+import { type MailServiceEntity, readMailService } from '../model/mail-service.entity.js';
+import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 
 export interface MailCondition extends ServerCondition {

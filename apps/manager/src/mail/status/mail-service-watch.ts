@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { keepAlarms } from '../../hosting/watch/keep-alarms.js';
+import { keepAlarms } from '../../records/alarms/keep-alarms.js';
 import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';

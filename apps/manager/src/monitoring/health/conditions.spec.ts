@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineReport } from '#libs/contracts';
-import type { ReportingNode } from '../../hosting/reports.js';
-import type { SiteCondition } from '../../hosting/sites/site-status.js';
-import type { MountState, StoreReplicaView, StoreState } from '../../hosting/stores/store.dto.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { SiteCondition } from '../../sites/core/site-status.js';
+import type { MountState, StoreReplicaView, StoreState } from '../../storage/stores/store.dto.js';
 import type { SmsStatusView } from '../../sms/status/status.dto.js';
 import { ignoreAppServersInMaintenance, judgeSite, judgeStore } from './hosting-conditions.js';
 import { findUnheldVirtualIps, judgeRole } from './redundancy-conditions.js';

@@ -9,7 +9,7 @@ import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { CurrentObservations } from '../../fleet/observations/current-observations.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
-import { Reports } from '../../hosting/reports.js';
+import { Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';

@@ -1,5 +1,5 @@
 import type { Condition } from '../../fleet/observations/machine-condition.js';
-import type { ReportingNode } from '../../hosting/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
 
 type Role = Pick<WriterRoleView, 'name' | 'kind' | 'state' | 'reason' | 'holder' | 'unprotectedReasons'>;

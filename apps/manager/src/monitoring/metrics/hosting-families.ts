@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { HostingMeasures } from '../../hosting/measures.js';
+import { HostingMeasures } from '../../sites/measures.js';
 import type { Family, Sample } from './exposition.js';
 import { gaugeFamily } from './gauge.js';
 

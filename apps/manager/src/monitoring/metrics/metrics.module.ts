@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../../access/authentication/auth.module.js';
-import { HostingModule } from '../../hosting/hosting.module.js';
+import { HostingModule } from '../../sites/sites.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type MachineReport, UPLOAD_PROTOCOLS } from '#libs/contracts';
-import { readCurrentMonth } from '../../hosting/logs/traffic-rows.js';
-import { Reports } from '../../hosting/reports.js';
+import { readCurrentMonth } from '../../sites/logs/traffic-rows.js';
+import { Reports } from '../../fleet/node-reports/reports.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { Family } from './exposition.js';

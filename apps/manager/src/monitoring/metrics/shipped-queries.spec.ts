@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { MachineReport } from '#libs/contracts';
-import type { HostingMeasures } from '../../hosting/measures.js';
+import type { HostingMeasures } from '../../sites/measures.js';
 import type { SmsStatus } from '../../sms/status/sms-status.js';
 import { clusterFamilies, type ClusterSnapshot } from './cluster-families.js';
 import { renderFamilies } from './exposition.js';

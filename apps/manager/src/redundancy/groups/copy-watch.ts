@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SETTLING_MS } from '../../fleet/observations/watch/settling.js';
-import { raiseOrUpdateAlarm } from '../../hosting/watch/raise-or-update-alarm.js';
+import { raiseOrUpdateAlarm } from '../../records/alarms/raise-or-update-alarm.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { DocumentSections } from '#libs/contracts';
 import { DomainError, type FieldFault } from '#libs/errors';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
-import type { StoreUser } from '../../hosting/stores/store-users.js';
+import type { StoreUser } from '../../storage/stores/store-users.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { candidatesOf, type Group, type GroupSpec, type Identity } from './group.js';
 

@@ -9,8 +9,8 @@ import {
 import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
 import { judgeMove } from './orders/judge-move.js';
 import { chooseSuccessor } from './orders/pre-check.js';
-import { type Move, NO_ORDERS, type Orders } from './record/orders.js';
-import type { RedundancySettingsEntity } from './record/settings.entity.js';
+import { type Move, NO_ORDERS, type Orders } from '../model/orders.js';
+import type { RedundancySettingsEntity } from '../model/settings.entity.js';
 import { heartbeatViews } from './status/heartbeat-views.js';
 import { roleViews } from './status/role-views.js';
 import type { RolesSnapshot } from './status/roles-snapshot.js';

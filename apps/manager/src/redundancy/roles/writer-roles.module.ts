@@ -6,8 +6,8 @@ import { MachineStatesModule } from '../../fleet/machine-documents/machine-state
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { FailoverModule } from '../../load-balancing/failover/failover.module.js';
-import { OutagesModule } from '../../membership/outages/outages.module.js';
-import { ShutdownForecasts } from '../../membership/outages/shutdown-forecasts.js';
+import { OutagesModule } from '../../nodes/outages/outages.module.js';
+import { ShutdownForecasts } from '../../nodes/outages/shutdown-forecasts.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { RedisModule } from '../../platform/redis/redis.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';

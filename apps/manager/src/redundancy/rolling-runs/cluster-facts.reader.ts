@@ -6,8 +6,8 @@ import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.re
 import { addressesIn, sharedVirtualIps } from '../../load-balancing/failover/shared-virtual-ips.js';
 import { ObservationsService } from '../../fleet/observations/observations.js';
 import { serverStatusIn } from '../../fleet/observations/observed-status.js';
-import type { ConsequenceView } from '../../membership/outages/consequence.dto.js';
-import { ShutdownForecasts } from '../../membership/outages/shutdown-forecasts.js';
+import type { ConsequenceView } from '../../nodes/outages/consequence.dto.js';
+import { ShutdownForecasts } from '../../nodes/outages/shutdown-forecasts.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { VERSION } from '../../platform/documentation/version.js';

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Readiness } from '../../membership/maintenance/maintenance.js';
-import { MaintenanceReadiness } from '../../membership/maintenance/maintenance-readiness.js';
-import { MaintenanceRepository } from '../../membership/maintenance/maintenance.repository.js';
-import { MaintenanceService } from '../../membership/maintenance/maintenance.service.js';
+import type { Readiness } from '../../nodes/maintenance/maintenance.js';
+import { MaintenanceReadiness } from '../../nodes/maintenance/maintenance-readiness.js';
+import { MaintenanceRepository } from '../../nodes/maintenance/maintenance.repository.js';
+import { MaintenanceService } from '../../nodes/maintenance/maintenance.service.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import type { NodeFacts } from './rules/facts.js';
 import { isLostIn, lossKey } from './rules/preparation.js';

@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import type { OperationActor } from '../../platform/actor/actor.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { REDUNDANCY } from '../roles/record/settings.entity.js';
+import { REDUNDANCY } from '../model/settings.entity.js';
 import { isOpen, type RollingRun, runTitle, type Step } from './rules/run.js';
 
 /** Shows the progress of a rolling run as an operation, and its failure as an alarm. */

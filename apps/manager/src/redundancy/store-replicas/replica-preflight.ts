@@ -8,9 +8,9 @@ import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { isFresh, staleReason } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
-import { livingReplica, type Replica } from '../../hosting/stores/replica.js';
-import type { StoreReplicaSpec } from '../../hosting/stores/store.dto.js';
-import type { StoreEntity } from '../../hosting/stores/store.entity.js';
+import { livingReplica, type Replica } from '../../storage/model/replica.js';
+import type { StoreReplicaSpec } from '../../storage/stores/store.dto.js';
+import type { StoreEntity } from '../../storage/model/store.entity.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes/changes.service.js';
-import { type ReportingNode, Reports } from '../../hosting/reports.js';
-import { livingReplica } from '../../hosting/stores/replica.js';
-import { readReplicaReport } from '../../hosting/stores/replica-status.js';
-import { StoreEntity } from '../../hosting/stores/store.entity.js';
-import { StoresService } from '../../hosting/stores/stores.service.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
+import { livingReplica } from '../../storage/model/replica.js';
+import { readReplicaReport } from '../../storage/stores/replica-status.js';
+import { StoreEntity } from '../../storage/model/store.entity.js';
+import { StoresService } from '../../storage/stores/stores.service.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
-import { raiseOrUpdateAlarm } from '../../hosting/watch/raise-or-update-alarm.js';
+import { raiseOrUpdateAlarm } from '../../records/alarms/raise-or-update-alarm.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { preparedRows } from '../../platform/database/prepared.js';

@@ -6,7 +6,7 @@ import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { oneTimePassword } from '../../ui/secret/one-time-password.js';
 import { SecretDialog } from '../../ui/secret/secret-dialog.js';
-import { installWordpress, type WordpressChoice } from './wordpress.js';
+import { installWordpress, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites.extras;
 

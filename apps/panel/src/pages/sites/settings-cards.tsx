@@ -3,7 +3,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { SingleObjectCard } from '../../kinds/single-object-card.js';
 import { texts } from '../../texts/index.js';
-import { MailServiceCard } from './mail/mail-service-card.js';
+import { MailServiceCard } from '../mail/mail-service-card.js';
 
 const { mailRelay, backupSchedule, dns } = texts;
 

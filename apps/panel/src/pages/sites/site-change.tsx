@@ -10,7 +10,7 @@ import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { PemField } from '../../ui/dialogs/pem-field.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
-import { ImportDialog } from './import-dialog.js';
+import { ImportDialog } from '../site-imports/import-dialog.js';
 import { SiteDialog } from './site-dialog.js';
 
 type Site = Schemas['SiteView'];

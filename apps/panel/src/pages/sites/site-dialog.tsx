@@ -15,7 +15,7 @@ import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { createSite, type NewSite, type SavedSite } from './new-site.js';
-import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress.js';
+import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites;
 const GIB = 1024 ** 3;

@@ -10,8 +10,8 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
-import { MoveDialog } from '../sites/moves/move-dialog.js';
-import { ReturnDialog } from '../sites/moves/return-dialog.js';
+import { MoveDialog } from './moves/move-dialog.js';
+import { ReturnDialog } from './moves/return-dialog.js';
 import { ReplicaDialog } from './replica-dialog.js';
 
 const t = texts.storage;

@@ -7,7 +7,7 @@ import { MachineStateRepository } from '../../../fleet/machine-documents/machine
 import { ObservationStore } from '../../../fleet/observations/observation-store.js';
 import { ObservationsService } from '../../../fleet/observations/observations.js';
 import type { VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
-import { RevisionRepository, type WaitingRevision } from '../../../fleet/revision-record/revision.repository.js';
+import { RevisionRepository, type WaitingRevision } from '../../model/revision.repository.js';
 import { worseThan } from './judge-health.js';
 import { AlreadyDecided, RollBack } from './roll-back.js';
 

@@ -7,7 +7,7 @@ import { ChangesService } from '../../changes.service.js';
 import { NumberParam } from '../../../platform/http/bodies/id-param.js';
 import { Creates, Shows } from '../../../platform/http/openapi.js';
 import { RevisionView } from '../revision.dto.js';
-import { RevisionRepository } from '../../../fleet/revision-record/revision.repository.js';
+import { RevisionRepository } from '../../model/revision.repository.js';
 import { toRevisionView } from '../revision.view.js';
 
 @ApiTags('revisions')

@@ -1,6 +1,6 @@
 import type { ObservedState } from '#libs/domain';
 import type { VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
-import type { ServiceHealthBefore } from '../../../fleet/revision-record/revision.js';
+import type { ServiceHealthBefore } from '../../model/revision.js';
 
 /** The states, from best to worst. */
 const ORDER: readonly ObservedState[] = ['up', 'degraded', 'unknown', 'down'];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ObjectPair } from '../../../fleet/revision-record/revision.js';
+import type { ObjectPair } from '../../model/revision.js';
 import { reverted } from './revert-object.js';
 
 const pair = (before: ObjectPair['before'], after: ObjectPair['after']): ObjectPair => ({

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { WantedObject } from '../configuration-writer.js';
-import type { ObjectPair } from '../../../fleet/revision-record/revision.js';
+import type { ObjectPair } from '../../model/revision.js';
 
 type Body = Readonly<Record<string, unknown>>;
 

@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes.service.js';
 import { EventsService } from '../../../records/events/events.service.js';
-import { ConfigurationHistory } from '../../../fleet/revision-record/configuration-history.js';
+import { ConfigurationHistory } from '../../model/configuration-history.js';
 import { ConfigurationWriter } from '../configuration-writer.js';
-import { labelOf, type Revision } from '../../../fleet/revision-record/revision.js';
-import { RevisionRepository } from '../../../fleet/revision-record/revision.repository.js';
+import { labelOf, type Revision } from '../../model/revision.js';
+import { RevisionRepository } from '../../model/revision.repository.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
 import { reverted } from './revert-object.js';
 

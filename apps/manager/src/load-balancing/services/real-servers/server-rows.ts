@@ -6,7 +6,7 @@ import { newId } from '../../../platform/common/new-id.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import { MachineDirectory } from '../../../fleet/machines/machine-directory.js';
-import { PolicyRepository } from '../../policy-store/policy.repository.js';
+import { PolicyRepository } from '../../model/policy.repository.js';
 import type { CreateRealServer, RealServerSettings } from './real-server.dto.js';
 import { RealServerEntity } from '../real-server.entity.js';
 import { isFault, placeServer } from './server-placement.js';

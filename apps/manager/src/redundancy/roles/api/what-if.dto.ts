@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { ConsequenceView } from '../../../membership/outages/consequence.dto.js';
+import { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
 import { IsId } from './fields.js';
 import { RoleNodeView } from './writer-role.dto.js';
 

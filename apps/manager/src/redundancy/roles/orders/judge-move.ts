@@ -1,6 +1,6 @@
 import { durationText } from '#libs/domain';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
-import type { Move } from '../record/orders.js';
+import type { Move } from '../../model/orders.js';
 
 /**
  * How long a move may take before it counts as failed. A holder may need a minute to stop. In a drill, the original

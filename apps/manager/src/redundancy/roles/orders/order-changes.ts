@@ -3,7 +3,7 @@ import type { Change } from '../../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
 import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
-import { NO_ORDERS, type Orders, writeOrders } from '../record/orders.js';
+import { NO_ORDERS, type Orders, writeOrders } from '../../model/orders.js';
 import { RoleStatus } from '../status/role-status.js';
 import type { RolesSnapshot } from '../status/roles-snapshot.js';
 

@@ -5,7 +5,7 @@ import type { Actor } from '../../../platform/actor/actor.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
 import { OperationsService } from '../../../records/operations/operations.service.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
-import { type Move, NO_ORDERS, readOrders, writeOrders } from '../record/orders.js';
+import { type Move, NO_ORDERS, readOrders, writeOrders } from '../../model/orders.js';
 import { roleAmong } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
 import { type RolesSnapshot, roleReportIn } from '../status/roles-snapshot.js';

@@ -1,6 +1,6 @@
 import { type ConfigurationKind, edited } from '../../../changes/kinds/configuration-kind.js';
 import { PatchRedundancy } from '../api/redundancy.dto.js';
-import { DEFAULT_SPEC } from '../record/settings.entity.js';
+import { DEFAULT_SPEC } from '../../model/settings.entity.js';
 import type { RedundancySettings } from './redundancy-settings.js';
 
 const DEFAULTS = `'${JSON.stringify(DEFAULT_SPEC)}'`;

@@ -1,6 +1,6 @@
 import type { SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
-import type { HoldingView } from '../../../membership/outages/holding.dto.js';
-import type { Holdings } from '../../../membership/outages/node-holdings.js';
+import type { HoldingView } from '../../../nodes/outages/holding.dto.js';
+import type { Holdings } from '../../../nodes/outages/node-holdings.js';
 import { roleViews } from './role-views.js';
 import { hasAddress, type RolesSnapshot } from './roles-snapshot.js';
 

@@ -4,13 +4,13 @@ import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view
 import { MachineStatesModule } from '../../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../../fleet/observations/observations.module.js';
 import { FailoverModule } from '../../../load-balancing/failover/failover.module.js';
-import { NodeHoldings } from '../../../membership/outages/node-holdings.js';
-import { OutagesModule } from '../../../membership/outages/outages.module.js';
+import { NodeHoldings } from '../../../nodes/outages/node-holdings.js';
+import { OutagesModule } from '../../../nodes/outages/outages.module.js';
 import { DatabaseModule } from '../../../platform/database/database.module.js';
 import { ArbiterModule } from '../../arbiter/arbiter.module.js';
 import { RoleSources } from '../../sources/role-sources.js';
 import { RoleSourcesModule } from '../../sources/role-sources.module.js';
-import { RedundancySettingsEntity } from '../record/settings.entity.js';
+import { RedundancySettingsEntity } from '../../model/settings.entity.js';
 import { RoleStatus } from './role-status.js';
 import { roleSteps } from './role-steps.js';
 

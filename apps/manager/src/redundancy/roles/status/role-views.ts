@@ -2,7 +2,7 @@ import type { RoleCandidate, WriterRole } from '#libs/contracts';
 import { whatIf } from '#libs/redundancy';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
-import { inForce, NO_ORDERS } from '../record/orders.js';
+import { inForce, NO_ORDERS } from '../../model/orders.js';
 import { continuesWithout, lacksWitness } from './partnership-views.js';
 import {
   decisiveReport,

@@ -3,8 +3,8 @@ import { canonicalAddress } from '#libs/domain';
 import type { ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
 import { isFresh, type Observation } from '../../../fleet/observations/freshness.js';
 import type { Shortfalls } from '../../sources/role-sources.js';
-import type { Orders } from '../record/orders.js';
-import type { RedundancySettingsEntity } from '../record/settings.entity.js';
+import type { Orders } from '../../model/orders.js';
+import type { RedundancySettingsEntity } from '../../model/settings.entity.js';
 
 /** The desired and the observed state of all writer roles at one moment. */
 export interface RolesSnapshot {

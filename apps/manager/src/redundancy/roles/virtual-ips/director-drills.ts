@@ -13,8 +13,8 @@ import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
 import { WEEKDAYS } from '../api/redundancy.dto.js';
-import { inForce } from '../record/orders.js';
-import { readSettings, REDUNDANCY } from '../record/settings.entity.js';
+import { inForce } from '../../model/orders.js';
+import { readSettings, REDUNDANCY } from '../../model/settings.entity.js';
 import { RoleStatus } from '../status/role-status.js';
 
 const INTERVAL_MS = 60_000;

@@ -9,7 +9,7 @@ import { newId } from '../../../platform/common/new-id.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
-import { insertSwitch, virtualIpsRoleId } from '../record/switches.js';
+import { insertSwitch, virtualIpsRoleId } from '../../model/switches.js';
 
 const RETRY_MS = 10_000;
 

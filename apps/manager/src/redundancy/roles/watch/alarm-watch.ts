@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SETTLING_MS } from '../../../fleet/observations/watch/settling.js';
-import { raiseOrUpdateAlarm } from '../../../hosting/watch/raise-or-update-alarm.js';
+import { raiseOrUpdateAlarm } from '../../../records/alarms/raise-or-update-alarm.js';
 import { ReportWatch } from '../../../fleet/observations/watch/report-watch.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { RedisWatchdog } from '../../../platform/redis/redis-watchdog.js';

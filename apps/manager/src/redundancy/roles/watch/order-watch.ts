@@ -7,7 +7,7 @@ import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { RedundancySettings } from '../orders/redundancy-settings.js';
 import { RoleLocks } from '../orders/role-locks.js';
 import { RoleMoves } from '../orders/role-moves.js';
-import { inForce } from '../record/orders.js';
+import { inForce } from '../../model/orders.js';
 import { RoleStatus } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
 import { dueDrill } from './due-drill.js';

@@ -1,8 +1,8 @@
 import { groupBy } from '../../../platform/common/group-by.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
-import { inForce } from '../record/orders.js';
-import { REDUNDANCY } from '../record/settings.entity.js';
+import { inForce } from '../../model/orders.js';
+import { REDUNDANCY } from '../../model/settings.entity.js';
 import { etcdVersionTroubles } from '../status/etcd-versions.js';
 import { deadPaths, heartbeatViews } from '../status/heartbeat-views.js';
 import { loneTexts } from '../status/partnership-views.js';

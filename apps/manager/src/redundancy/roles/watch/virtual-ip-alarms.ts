@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { Alarm, NewAlarm } from '../../../records/alarms/alarm.js';
-import { countUnplannedMoves } from '../record/switches.js';
+import { countUnplannedMoves } from '../../model/switches.js';
 
 const PERIOD_MINUTES = 15;
 /** One failure with its failback causes two moves, so it must stay below this number. */

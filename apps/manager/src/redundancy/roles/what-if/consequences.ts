@@ -3,7 +3,7 @@ import { activeDirectorOfAddress } from '../../../fleet/machine-documents/active
 import type { ClusterView, ViewedVirtualService } from '../../../fleet/machine-documents/cluster-view.js';
 import { serverStatusIn, type VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
-import type { ConsequenceView } from '../../../membership/outages/consequence.dto.js';
+import type { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
 import { assumeFailure, type Assumptions, fatesWithout, roleViews } from '../status/role-views.js';
 import { reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { voterViews } from '../status/voter-views.js';

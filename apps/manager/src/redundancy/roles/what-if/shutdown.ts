@@ -4,8 +4,8 @@ import {
   directorsForAddress,
 } from '../../../fleet/machine-documents/active-director.js';
 import type { ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
-import type { ConsequenceView } from '../../../membership/outages/consequence.dto.js';
-import type { ShutdownForecast } from '../../../membership/outages/shutdown-forecasts.js';
+import type { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
+import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
 import { groupBy } from '../../../platform/common/group-by.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { continuesWithout, partnerOf } from '../status/partnership-views.js';

@@ -8,9 +8,9 @@ import { ObservationsService } from '../../../fleet/observations/observations.js
 import type { VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
 import { Failover } from '../../../load-balancing/failover/failover.service.js';
-import { type ConsequenceView, OUTCOMES } from '../../../membership/outages/consequence.dto.js';
-import type { ShutdownForecast } from '../../../membership/outages/shutdown-forecasts.js';
-import { storesKeptBy } from '../../../membership/removal/removal-impact.js';
+import { type ConsequenceView, OUTCOMES } from '../../../nodes/outages/consequence.dto.js';
+import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
+import { storesKeptBy } from '../../../nodes/removal/removal-impact.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { WhatIfView } from '../api/what-if.dto.js';
 import { RoleStatus } from '../status/role-status.js';

@@ -1,5 +1,5 @@
 import { durationText } from '#libs/domain';
-import type { Readiness } from '../../../membership/maintenance/maintenance.js';
+import type { Readiness } from '../../../nodes/maintenance/maintenance.js';
 import type { Operation } from '../../../records/operations/operation.js';
 import type { ClusterFacts, NodeFacts } from './facts.js';
 import { findOutages, isManual, needsMaintenance, rolesHeldBy } from './preparation.js';

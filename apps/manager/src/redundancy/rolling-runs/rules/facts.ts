@@ -1,5 +1,5 @@
 import type { WriterRolesSection } from '#libs/contracts';
-import type { ShutdownForecast } from '../../../membership/outages/shutdown-forecasts.js';
+import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
 
 /** A reason why a node does not do its job. */
 export interface Trouble {

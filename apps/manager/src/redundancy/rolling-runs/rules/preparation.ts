@@ -1,6 +1,6 @@
 import { messagesVersionOf, type WriterRole } from '#libs/contracts';
-import type { ConsequenceView } from '../../../membership/outages/consequence.dto.js';
-import { describeLosses } from '../../../membership/outages/forecast-texts.js';
+import type { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
+import { describeLosses } from '../../../nodes/outages/forecast-texts.js';
 import type { ClusterFacts, NodeFacts } from './facts.js';
 import type { RunKind, RunTerms, Step } from './run.js';
 

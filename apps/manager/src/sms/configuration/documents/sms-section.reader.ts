@@ -4,7 +4,7 @@ import type { EntityManager } from 'typeorm';
 import { ManagerEndpointsService } from '../../../fleet/cluster/manager-endpoints.js';
 import { readCluster } from '../../../fleet/cluster/read-cluster.js';
 import type { MachineSections, SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
-import { readServiceCertificate } from '../../../hosting/https-record/service-certificates.js';
+import { readServiceCertificate } from '../../../https/model/service-certificates.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../../platform/config/manager-config.js';
 import { readEntities } from '../../../platform/database/prepared.js';
 import { SmsAccountEntity } from '../accounts/account.entity.js';

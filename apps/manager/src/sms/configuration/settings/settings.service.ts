@@ -4,7 +4,7 @@ import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
 import type { ChangeResult } from '../../../changes/changes.service.js';
 import { KindServices } from '../../../changes/kinds/kind-services.js';
-import { checkedPair } from '../../../hosting/sites/certificate.js';
+import { checkedPair } from '../../../sites/core/certificate.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { canonicalJson } from '../../../platform/common/canonical-json.js';
 import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';

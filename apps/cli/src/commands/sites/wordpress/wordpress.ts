@@ -1,0 +1,57 @@
+import { randomBytes } from 'node:crypto';
+import type { Command } from 'commander';
+import { type Schemas, unwrap } from '#libs/api-client';
+import { asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../../change.js';
+import type { SessionOf } from '../../../cli.js';
+import type { Prompt } from '../../../prompt.js';
+import type { Session } from '../../../session.js';
+import { siteOf } from '../lookup/find-site.js';
+
+const PASSWORD_BYTES = 18;
+
+type Installation = Omit<Schemas['InstallWordpress'], 'adminPassword'>;
+type InstallOptions = Omit<Installation, 'source' | 'databasePassword'> & ChangeOptions;
+
+export const generatePassword = (): string => randomBytes(PASSWORD_BYTES).toString('base64url');
+
+/** Starts the installation, and prints the password that it generates for the admin of WordPress. */
+export async function installWordpress(
+  session: Session,
+  id: string,
+  installation: Installation,
+  options: ChangeOptions,
+): Promise<void> {
+  const body = { adminName: 'admin', ...installation, adminPassword: generatePassword() };
+  const params = { path: { id }, header: idempotent(), query: changeQuery(options) };
+  const answer = unwrap(await session.api.POST('/api/v1/sites/{id}/wordpress', { params, body })).body;
+  if (answer.operation === null) {
+    session.printer.note('The archive and the database were found. Nothing was changed.');
+    return;
+  }
+  session.printer.note(`WordPress: user ${body.adminName}, password ${body.adminPassword}`);
+  await reportChange(session, answer, options);
+}
+
+/** Adds `sites install-wordpress`. */
+export function addWordpress(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  asChange(noun.command('install-wordpress <site> <archive>'))
+    .description("install WordPress from an app server's import directory; asks for the database password")
+    .requiredOption('--database <name>', 'an empty database of the site')
+    .option('--database-user <name>', 'its user (default: the name of the database)')
+    .requiredOption('--admin-email <address>', 'mail address of the admin of WordPress')
+    .option('--admin-name <name>', 'login name of the admin of WordPress (default: admin)')
+    .option('--title <text>', "title of the blog (default: the site's domain)")
+    .action(
+      async (
+        name: string,
+        source: string,
+        { wait = false, dryRun = false, ...fields }: InstallOptions,
+        command: Command,
+      ) => {
+        const session = sessionOf(command);
+        const { id } = (await siteOf(session, name)).body;
+        const databasePassword = await prompt.secret('Database password: ');
+        await installWordpress(session, id, { ...fields, source, databasePassword }, { wait, dryRun });
+      },
+    );
+}

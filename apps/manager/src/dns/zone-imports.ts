@@ -1,0 +1,51 @@
+import { Injectable } from '@nestjs/common';
+import { DnsFault, isInZone, readZoneFile } from '#libs/dns';
+import { DomainError } from '#libs/errors';
+import type { Change } from '../changes/change.js';
+import type { Actor } from '../platform/actor/actor.js';
+import { Transactor } from '../platform/database/transactor.js';
+import { SiteEntity } from '../sites/model/site.entity.js';
+import { readDnsService } from './dns-service.entity.js';
+import { DnsZones } from './dns-zones.service.js';
+import { assertDomainIsFree } from './zone-claims.js';
+
+const NAME_MAX_LENGTH = 63;
+
+/** Plans the zones for zone files from another panel's backup. A zone that cannot be added becomes a note. */
+@Injectable()
+export class ZoneImports {
+  constructor(
+    private readonly zones: DnsZones,
+    private readonly transactor: Transactor,
+  ) {}
+
+  async plan(
+    actor: Actor,
+    siteId: string,
+    files: readonly { readonly domain: string; readonly text: string }[],
+  ): Promise<{ readonly changes: Change<unknown>[]; readonly notes: string[] }> {
+    const { reader } = this.transactor;
+    const planned = { changes: [] as Change<unknown>[], notes: [] as string[] };
+    if (files.length === 0) return planned;
+    if ((await readDnsService(reader)) === undefined)
+      return { changes: [], notes: ['The DNS zones were skipped, because the cluster has no DNS service.'] };
+    const site = await reader.findOneByOrFail(SiteEntity, { id: siteId });
+    for (const { domain, text } of files) {
+      try {
+        const parent = files.find((other) => other.domain !== domain && isInZone(domain, other.domain));
+        if (parent !== undefined) throw new DnsFault(`its records belong in the zone ${parent.domain}`);
+        await assertDomainIsFree(reader, domain, site);
+        const name = domain.slice(0, NAME_MAX_LENGTH).replace(/[._-]+$/, '');
+        const spec = { domain, records: readZoneFile(text, domain) };
+        planned.changes.push(this.zones.creation(actor, { site: siteId, name, spec }, { dryRun: false }));
+        planned.notes.push(
+          `The zone ${domain} keeps its addresses. Remove its A record for @ when visitors should come here.`,
+        );
+      } catch (error) {
+        if (!(error instanceof DnsFault || error instanceof DomainError)) throw error;
+        planned.notes.push(`The zone ${domain} was skipped: ${error.message}`);
+      }
+    }
+    return planned;
+  }
+}

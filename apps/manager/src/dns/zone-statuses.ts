@@ -1,0 +1,64 @@
+import { Injectable } from '@nestjs/common';
+import { DNS_PORT } from '#libs/contracts';
+import { deriveRecords, describeSigningKey } from '#libs/dns';
+import { ObservationsService } from '../fleet/observations/observations.js';
+import { Transactor } from '../platform/database/transactor.js';
+import { balances, servicesAt } from '../sites/core/site-services.js';
+import { DNS_PROTOCOLS } from './dns-balancing.js';
+import { readDnsService } from './dns-service.entity.js';
+import type { DnsZoneStatusView } from './dns-zone.dto.js';
+import { type DnsZone, findObstacle, readZonesOfSites, toZoneContext } from './dns-zone.js';
+import { judgeZone, NameServers } from './name-servers.js';
+
+/** Reads whether resolvers get answers for a zone, and what its owner must enter at the registrar. */
+@Injectable()
+export class ZoneStatuses {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly nameServers: NameServers,
+    private readonly observations: ObservationsService,
+  ) {}
+
+  async read(zones: readonly DnsZone[]): Promise<(zone: DnsZone) => DnsZoneStatusView> {
+    const { reader } = this.transactor;
+    const service = (await readDnsService(reader))?.spec;
+    const placed = await readZonesOfSites(
+      reader,
+      zones.map(({ siteId }) => siteId),
+    );
+    const servers = await this.nameServers.read();
+    const unreachable = await this.findUnreachableAddress(service?.addresses ?? []);
+    return ({ id, spec: { domain, records, dnssec, signingKey } }) => {
+      const zone = placed.find((one) => one.id === id);
+      const base = {
+        nameServers: [...(service?.nameServers ?? [])],
+        signingKey: dnssec && signingKey !== null ? describeSigningKey(domain, signingKey.publicKey) : null,
+        derivedRecords: [],
+      };
+      if (service === undefined) return { ...base, state: 'down', reason: 'The cluster has no DNS service.' };
+      // This is the view of a dry run, or of a zone that was just deleted.
+      if (zone === undefined) return { ...base, state: 'unknown', reason: 'The zone does not exist at the moment.' };
+      const obstacle = findObstacle(zone, placed);
+      const ofNodes = obstacle === null ? judgeZone(servers, zone) : ({ state: 'down', reason: obstacle } as const);
+      return {
+        ...base,
+        ...(unreachable === null || ofNodes.state === 'down' ? ofNodes : { state: 'down', reason: unreachable }),
+        derivedRecords: deriveRecords(toZoneContext(domain, zone, service), records),
+      };
+    };
+  }
+
+  private async findUnreachableAddress(addresses: readonly string[]): Promise<string | null> {
+    for (const address of addresses) {
+      const present = (await servicesAt(this.transactor.reader, [address])).filter(({ isEnabled }) => isEnabled);
+      for (const protocol of DNS_PROTOCOLS) {
+        const service = present.find((one) => balances(one, DNS_PORT, protocol));
+        if (service === undefined)
+          return `No enabled virtual service balances ${protocol.toUpperCase()} port ${DNS_PORT} of ${address}.`;
+        const { state, reason } = await this.observations.virtualService(service.id);
+        if (state === 'down') return `The virtual service ${service.name} is down. ${reason}`;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,111 @@
+import { Injectable } from '@nestjs/common';
+import { messageOf } from '#libs/errors';
+import { BackgroundLoop } from '../platform/common/background-loop.js';
+import { Clock } from '../platform/config/clock.js';
+import { Transactor } from '../platform/database/transactor.js';
+import { DnsChallenges } from '../dns/dns-challenges.js';
+import { readThumbprint } from './model/read-certificates.js';
+import { type AuthorityEntity, markOf, readEnabledAuthorities } from './authority.js';
+import { AuthoritySessions } from './authority-sessions.js';
+import { type AttemptResult, CertificateAttempt } from './certificate-attempt.js';
+import { CertificateStore, type DueCertificate } from './certificate-store.js';
+import { NameChecks } from './name-checks.js';
+import { nextAttemptAtMs } from './order-rules.js';
+
+const INTERVAL_MS = 3000;
+const ATTEMPTS_AT_ONCE = 8;
+const AFTER_ERROR_MS = 15 * 60_000;
+
+/** Starts an attempt for each certificate that is due, a few at a time, so that a slow domain delays no other. */
+@Injectable()
+export class CertificateQueue extends BackgroundLoop {
+  private readonly attempts = new Map<string, Promise<void>>();
+
+  constructor(
+    private readonly store: CertificateStore,
+    private readonly sessions: AuthoritySessions,
+    private readonly checks: NameChecks,
+    private readonly dnsChallenges: DnsChallenges,
+    private readonly transactor: Transactor,
+    private readonly clock: Clock,
+  ) {
+    super(INTERVAL_MS, 0, 'Certificates cannot be ordered');
+  }
+
+  /** Call this when a certificate has become due. */
+  wake(): void {
+    this.runSoon();
+  }
+
+  /** Resolves when the current attempt for this certificate, if there is one, has been stored. */
+  async waitForAttempt(id: string): Promise<void> {
+    await this.attempts.get(id);
+  }
+
+  override async onApplicationShutdown(): Promise<void> {
+    this.sessions.abort();
+    await super.onApplicationShutdown();
+    await Promise.all(this.attempts.values());
+  }
+
+  protected async work(): Promise<void> {
+    const authorities = await readEnabledAuthorities(this.transactor.reader);
+    if (authorities.length === 0) {
+      this.sleepUntilChanged(['certificate_authority']);
+      return;
+    }
+    // This keeps the status of each CA current, even while no certificate is due.
+    for (const authority of authorities) this.sessions.connect(authority).catch(() => undefined);
+    const thumbprint = await readThumbprint(this.transactor.reader);
+    const free = ATTEMPTS_AT_ONCE - this.attempts.size;
+    if (thumbprint === null || free === 0) return;
+    for (const due of await this.store.readDue(authorities.map(markOf).join(), [...this.attempts.keys()], free)) {
+      this.attempts.set(due.id, this.runAttempt(due, authorities, thumbprint));
+    }
+  }
+
+  private async runAttempt(due: DueCertificate, authorities: AuthorityEntity[], thumbprint: string): Promise<void> {
+    const { sessions, checks, dnsChallenges, clock } = this;
+    const wanted = {
+      names: due.names,
+      address: due.address,
+      purpose: due.purpose,
+      thumbprint,
+      signal: sessions.signal,
+    };
+    const attempt = new CertificateAttempt(
+      { authorities, sessions, checks, dnsChallenges, clock },
+      wanted,
+      due.present,
+      due.progress,
+    );
+    try {
+      await this.save(due, await attempt.run());
+      this.attempts.delete(due.id);
+      this.runSoon();
+    } catch (error) {
+      if (!sessions.signal.aborted) await this.postpone(due, error);
+      this.attempts.delete(due.id);
+    }
+  }
+
+  private async save(due: DueCertificate, { progress, obtained, shouldRepeatSoon }: AttemptResult): Promise<void> {
+    const nowMs = this.clock.now().getTime();
+    const dueAtMs = shouldRepeatSoon ? nowMs + INTERVAL_MS / 2 : nextAttemptAtMs(progress, nowMs);
+    if (obtained !== null) return this.store.install(due, obtained, progress, dueAtMs);
+    // The failures of an interrupted attempt say nothing about the names or the CA.
+    this.sessions.signal.throwIfAborted();
+    return this.store.saveProgress(due, progress, dueAtMs);
+  }
+
+  /** A certificate may have been issued and lost, and CAs limit the number of duplicates, so the pause is long. */
+  private async postpone(due: DueCertificate, error: unknown): Promise<void> {
+    const nowMs = this.clock.now().getTime();
+    const reason = `The manager failed to get or store the certificate: ${messageOf(error)}`;
+    this.logger.warn(`${due.name}: ${reason}`);
+    const problem = { reason, sinceMs: due.progress.problem?.sinceMs ?? nowMs };
+    await this.store
+      .saveProgress(due, { ...due.progress, problem }, nowMs + AFTER_ERROR_MS)
+      .catch((failure: unknown) => this.complaints.warn(messageOf(failure)));
+  }
+}

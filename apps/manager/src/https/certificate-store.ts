@@ -1,0 +1,165 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { servedNames, shownDomain } from '#libs/sites';
+import { ChangesService } from '../changes/changes.service.js';
+import { KindServices } from '../changes/kinds/kind-services.js';
+import { SYSTEM_ACTOR } from '../platform/actor/system-actor.js';
+import { lockUntilCommit } from '../platform/database/advisory-locks.js';
+import { preparedRows } from '../platform/database/prepared.js';
+import { rowsOf } from '../platform/database/rows-of.js';
+import { type Issued, NO_PROGRESS, type Progress, USES_AUTOMATIC_HTTPS } from './model/automatic-certificate.js';
+import { DOMAINS_BY_SERVICE, type Service } from './model/service-certificates.js';
+import { NEWEST_MAIL_SERVICE } from '../mail/model/mail-service.entity.js';
+import { SiteServices } from '../sites/core/site-services.js';
+import type { Purpose } from './answering-nodes.js';
+import type { AttemptResult, StoredCertificate } from './certificate-attempt.js';
+
+/** A site or service whose certificate needs attention. */
+export interface DueCertificate {
+  readonly id: string;
+  readonly name: string;
+  readonly purpose: Purpose;
+  readonly names: readonly string[];
+  readonly address: string;
+  /** Differs whenever the domains or the address, or the CAs, have changed. */
+  readonly inputs: string;
+  readonly present: StoredCertificate | null;
+  readonly progress: Progress;
+}
+
+interface DueRow extends Pick<DueCertificate, 'id' | 'name' | 'address' | 'inputs'> {
+  readonly domains: readonly string[];
+  readonly chain: string | null;
+  readonly issued: Issued | null;
+  readonly progress: Progress | null;
+}
+
+const TERMS = { actor: SYSTEM_ACTOR, dryRun: false } as const;
+const INPUTS = `md5(concat_ws(' ', $1::text, s.virtual_ip, s.domains::text))`;
+
+const SERVICE_INPUTS = `md5(concat_ws(' ', $1::text, s.domains::text))`;
+
+const storedOf = ({ chain, issued, progress }: DueRow): Pick<DueCertificate, 'present' | 'progress'> => ({
+  present: chain === null || issued === null ? null : { chain, issued },
+  progress: progress ?? NO_PROGRESS,
+});
+
+const audited = (issued: Issued | undefined): object | null =>
+  issued === undefined
+    ? null
+    : { authority: issued.authorityName, names: issued.names, expiresAt: new Date(issued.expiresAtMs) };
+
+/** Stores automatic certificates. They are not configuration, so an undo never brings back an old one. */
+@Injectable()
+export class CertificateStore {
+  constructor(
+    private readonly services: KindServices,
+    private readonly changes: ChangesService,
+    private readonly siteServices: SiteServices,
+  ) {}
+
+  /** `authorities` identifies the current settings of all CAs. Services come first, then new and changed sites. */
+  async readDue(authorities: string, exceptIds: readonly string[], limit: number): Promise<DueCertificate[]> {
+    const services = await this.readDueServices(authorities, exceptIds);
+    return [...services, ...(await this.readDueSites(authorities, exceptIds, limit))].slice(0, limit);
+  }
+
+  private async readDueServices(authorities: string, exceptIds: readonly string[]): Promise<DueCertificate[]> {
+    const rows = await preparedRows<DueRow & { readonly id: Service }>(
+      this.services.transactor.reader,
+      `SELECT s.service AS id, s.domains, ${SERVICE_INPUTS} AS inputs, c.chain, c.issued, c.progress,
+         coalesce((SELECT spec ->> 'address' FROM mail_service WHERE s.service = 'mail' ${NEWEST_MAIL_SERVICE}),
+           (SELECT address FROM address ORDER BY (purpose = 'quorum-ip') = (s.service = 'panel') DESC, id LIMIT 1), '') AS address
+       FROM (${DOMAINS_BY_SERVICE}) s LEFT JOIN automatic_certificate c ON c.id = s.service
+       WHERE s.service <> ALL ($2) AND (c.id IS NULL OR c.due_at <= $3 OR c.inputs <> ${SERVICE_INPUTS})`,
+      [authorities, exceptIds, this.services.clock.now()],
+    );
+    return rows.map((row) => {
+      const { id, domains, address, inputs } = row;
+      return { id, name: domains[0] ?? id, purpose: id, names: domains, address, inputs, ...storedOf(row) };
+    });
+  }
+
+  private async readDueSites(
+    authorities: string,
+    exceptIds: readonly string[],
+    limit: number,
+  ): Promise<DueCertificate[]> {
+    const rows = await preparedRows<DueRow>(
+      this.services.transactor.reader,
+      `SELECT s.id, s.name, s.domains, s.virtual_ip AS address, ${INPUTS} AS inputs, c.chain, c.issued, c.progress
+       FROM site s LEFT JOIN automatic_certificate c ON c.site_id = s.id
+       WHERE ${USES_AUTOMATIC_HTTPS} AND s.id <> ALL ($2) AND (c.id IS NULL OR c.due_at <= $3 OR c.inputs <> ${INPUTS})
+       ORDER BY c.inputs IS NOT DISTINCT FROM ${INPUTS}, c.due_at NULLS FIRST, s.id DESC LIMIT $4`,
+      [authorities, exceptIds, this.services.clock.now(), limit],
+    );
+    return rows.map((row) => {
+      const { id, name, domains, address, inputs } = row;
+      return { id, name, purpose: 'site', names: servedNames(domains), address, inputs, ...storedOf(row) };
+    });
+  }
+
+  /** Does nothing if the site has been purged meanwhile. */
+  async saveProgress(
+    { id, purpose, inputs }: DueCertificate,
+    progress: Progress,
+    dueAtMs: number,
+    tx: EntityManager = this.services.transactor.reader,
+  ): Promise<void> {
+    await tx.query(
+      `INSERT INTO automatic_certificate (id, site_id, progress, inputs, due_at)
+       ${purpose === 'site' ? 'SELECT id, id, $2, $3, $4 FROM site WHERE id = $1' : 'VALUES ($1, NULL, $2, $3, $4)'}
+       ON CONFLICT (id) DO UPDATE SET progress = $2, inputs = $3, due_at = $4`,
+      [id, JSON.stringify(progress), inputs, new Date(dueAtMs)],
+    );
+  }
+
+  /** Stores a new certificate, and sends it to the nodes. */
+  async install(
+    due: DueCertificate,
+    { chainPem, keyPem, issued }: NonNullable<AttemptResult['obtained']>,
+    progress: Progress,
+    dueAtMs: number,
+  ): Promise<void> {
+    const { id, name, purpose, names, address, present } = due;
+    const isSite = purpose === 'site';
+    const type = isSite ? 'site' : 'service-domain';
+    const encryptedKey = await this.services.encryptSecret(keyPem);
+    await this.changes.apply({
+      ...TERMS,
+      action: `${type}.certify`,
+      title: `Install a certificate for ${shownDomain(names[0] ?? '')}`.slice(0, 200),
+      work: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
+        await this.saveProgress(due, progress, dueAtMs, tx);
+        const sql = 'UPDATE automatic_certificate SET chain = $2, encrypted_key = $3, issued = $4 WHERE id = $1';
+        await tx.query(sql, [id, chainPem, encryptedKey, JSON.stringify(issued)]);
+        // An admin may have removed the virtual service on purpose, so a renewal creates none.
+        if (isSite && present === null)
+          await this.siteServices.provide(tx, SYSTEM_ACTOR, TERMS, [{ virtualIp: address, needsTls: true }]);
+        return {
+          subject: { type, id, name },
+          before: audited(present?.issued),
+          after: audited(issued),
+          object: issued,
+        };
+      },
+    });
+  }
+
+  /** Makes the next attempt due now, and ends the pauses that no CA has demanded. */
+  async makeDue(tx: EntityManager, id: string): Promise<void> {
+    const [row] = await rowsOf<{ progress: Progress }>(tx, 'SELECT progress FROM automatic_certificate WHERE id = $1', [
+      id,
+    ]);
+    if (row === undefined) return;
+    const { progress } = row;
+    const holds = progress.holds.map((hold) => (hold.isRateLimit ? hold : { ...hold, untilMs: 0 }));
+    const renewal = progress.renewal && { ...progress.renewal, askAtMs: 0 };
+    await tx.query('UPDATE automatic_certificate SET progress = $2, due_at = $3 WHERE id = $1', [
+      id,
+      JSON.stringify({ ...progress, holds, renewal }),
+      this.services.clock.now(),
+    ]);
+  }
+}

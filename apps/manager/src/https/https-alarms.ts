@@ -1,0 +1,52 @@
+import { shownDomain } from '#libs/sites';
+import type { NewAlarm } from '../records/alarms/alarm.js';
+import type { CertificateRecord } from './model/automatic-certificate.js';
+import { explainDelay, isOverdue, NO_AUTHORITY } from './model/https-status.js';
+import type { SiteCertificateRecord } from './model/read-certificates.js';
+import { type Service, SERVICE_TITLES } from './model/service-certificates.js';
+
+/** CAs have short outages, which the next attempt outlasts. */
+export const PATIENCE_MS = 3_600_000;
+/** One week of a certificate that is valid for 90 days. */
+const LAST_SHARE_OF_LIFETIME = 1 / 12;
+
+/** A first certificate that waits for DNS raises no alarm, because sites are often created before their domains move. */
+function findFault(
+  whose: string,
+  { issued, progress }: CertificateRecord,
+  hasAuthority: boolean,
+  nowMs: number,
+): Pick<NewAlarm, 'severity' | 'message'> | null {
+  const reason = hasAuthority ? (explainDelay(progress, issued) ?? '') : NO_AUTHORITY;
+  if (issued !== null && isOverdue(issued, progress, nowMs)) {
+    const { notBeforeMs, expiresAtMs } = issued;
+    const end = `${expiresAtMs <= nowMs ? 'expired' : 'expires'} on ${new Date(expiresAtMs).toISOString().slice(0, 10)}`;
+    return {
+      severity: expiresAtMs - nowMs < (expiresAtMs - notBeforeMs) * LAST_SHARE_OF_LIFETIME ? 'error' : 'warning',
+      message: `The certificate of ${whose} ${end} and has not been renewed. ${reason}`.trim(),
+    };
+  }
+  const isStuck = hasAuthority && progress.problem !== null && nowMs - progress.problem.sinceMs > PATIENCE_MS;
+  return isStuck ? { severity: 'warning', message: `No certificate can be ordered for ${whose}. ${reason}` } : null;
+}
+
+export function siteHttpsAlarm(record: SiteCertificateRecord, hasAuthority: boolean, nowMs: number): NewAlarm | null {
+  const name = shownDomain(record.domains[0] ?? '');
+  const fault = findFault(`the site ${name}`, record, hasAuthority, nowMs);
+  const hint = `See the reason for each name with "directorate sites https status ${record.site}".`;
+  return fault && { code: 'site-https', ...fault, subject: { type: 'site', id: record.id, name }, hint };
+}
+
+export function serviceHttpsAlarm(
+  service: Service,
+  record: CertificateRecord,
+  hasAuthority: boolean,
+  nowMs: number,
+): NewAlarm | null {
+  const fault = findFault(SERVICE_TITLES[service], record, hasAuthority, nowMs);
+  const command = service === 'mail' ? 'sites mail-services list' : 'service-domains list';
+  const hint = `See the reason for each domain with "directorate ${command}".`;
+  return (
+    fault && { code: 'service-https', ...fault, subject: { type: 'service-domain', id: service, name: service }, hint }
+  );
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { AcmeError } from '#libs/acme';
+import { type Hold, NO_PROGRESS } from './model/automatic-certificate.js';
+import { addHolds, findHold, mayOrder, nextAttemptAtMs } from './order-rules.js';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+
+describe('the pause after a refusal', () => {
+  it('lasts as long as a rate limit demands, and only for that CA', () => {
+    const holds = addHolds(
+      [],
+      'a',
+      new AcmeError('Too many.', { type: 'rateLimited', retryAt: new Date(30 * HOUR_MS) }),
+      0,
+    );
+    expect(findHold(holds, 'a', null, 29 * HOUR_MS)).toMatchObject({ reason: 'Too many.', isRateLimit: true });
+    expect(findHold(holds, 'a', null, 30 * HOUR_MS)).toBeUndefined();
+    expect(findHold(holds, 'b', null, 0)).toBeUndefined();
+  });
+
+  it('doubles for a name that keeps failing, and leaves the order free', () => {
+    const refusal = new AcmeError('Invalid.', { refusedNames: new Map([['a.test', '404']]) });
+    let holds: Hold[] = [];
+    const pauses = Array.from({ length: 9 }, () => {
+      holds = addHolds(holds, 'a', refusal, 0);
+      return (findHold(holds, 'a', 'a.test', 0)?.untilMs ?? 0) / MINUTE_MS;
+    });
+    expect(pauses).toEqual([15, 30, 60, 120, 240, 480, 960, 1440, 1440]);
+    expect(findHold(holds, 'a', null, 0)).toBeUndefined();
+  });
+});
+
+describe('attempts', () => {
+  it('place at most ten orders in an hour', () => {
+    const progress = { ...NO_PROGRESS, recentOrdersMs: Array.from({ length: 10 }, (_, count) => count * MINUTE_MS) };
+    expect([mayOrder(progress, HOUR_MS - 1), mayOrder(progress, HOUR_MS)]).toEqual([false, true]);
+  });
+
+  it('check a waiting name often at first, and then every quarter of an hour', () => {
+    const progress = { ...NO_PROGRESS, waiting: [{ name: 'a.test', reason: '', sinceMs: 0 }] };
+    expect([0, 100 * HOUR_MS].map((nowMs) => nextAttemptAtMs(progress, nowMs) - nowMs)).toEqual([
+      30_000,
+      15 * MINUTE_MS,
+    ]);
+  });
+
+  it('are due for the renewal or the next question to the CA, whichever comes first', () => {
+    const dueAt = (atMs: number, askAtMs: number): number =>
+      nextAttemptAtMs({ ...NO_PROGRESS, renewal: { atMs, askAtMs } }, 0);
+    expect([dueAt(HOUR_MS, 6 * HOUR_MS), dueAt(99 * HOUR_MS, 6 * HOUR_MS), dueAt(-1, HOUR_MS)]).toEqual([
+      HOUR_MS,
+      6 * HOUR_MS,
+      30_000,
+    ]);
+  });
+});

@@ -1,0 +1,127 @@
+import { Injectable } from '@nestjs/common';
+import { type CpanelAccount, cpanelAccount } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import type { Change } from '../../changes/change.js';
+import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
+import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { SiteEntity } from '../../sites/model/site.entity.js';
+import { SitesService } from '../../sites/core/sites.service.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { assertNoTransfer } from '../../databases/objects/database-transfers.js';
+import { findOnlyService } from '../../databases/objects/databases.service.js';
+import { readClaims } from '../../databases/model/claims.js';
+import { ServiceConditions } from '../../databases/status/service-conditions.js';
+import type { ImportCpanelAccount } from './cpanel-import.dto.js';
+import { CpanelObjects } from './cpanel-objects.js';
+
+const PATIENCE_MS = 55_000;
+
+/** Imports the databases, their users and the cron jobs of a cPanel account into a site, as one change. */
+@Injectable()
+export class CpanelImports {
+  constructor(
+    private readonly sites: SitesService,
+    private readonly conditions: ServiceConditions,
+    private readonly objects: CpanelObjects,
+    private readonly questions: MachineQuestions,
+    private readonly changes: ChangesService,
+    private readonly operations: OperationsService,
+    private readonly outbox: CommandOutbox,
+    private readonly transactor: Transactor,
+  ) {}
+
+  async begin(actor: Actor, siteId: string, input: ImportCpanelAccount): Promise<ChangeResult<SiteEntity>> {
+    const { source } = input;
+    const site = await this.sites.getUnarchived(siteId);
+    const { serviceId, node } = await this.findWriter(siteId, input.service);
+    const account = selectDatabases(await this.examine(actor, site, node, source), input.databases);
+    const { changes, notes } = await this.objects.plan(actor, siteId, serviceId, account);
+    const payload = { serviceId, source, databases: account.databases };
+    const [action, subject] = ['site.import-cpanel', { type: 'site', id: siteId, name: site.name }];
+    // A repeated import creates no object, but replaces data, so it needs an audit entry of its own.
+    const audit: Change<unknown>['work'] = () =>
+      Promise.resolve({ subject, before: null, after: payload, object: site });
+    const result = await this.changes.applyAll({
+      actor,
+      action,
+      title: `Import the databases and cron jobs of ${source} into ${site.name}`,
+      dryRun: false,
+      subject,
+      prepare: async (tx) => {
+        await lockUntilCommit(tx, 'hosting');
+        await assertNoTransfer(tx, node);
+      },
+      changes: [...changes, { action, work: audit }],
+      announce: async (tx, operationId) => {
+        for (const note of notes) await this.operations.log(operationId, note, tx);
+        const step = { name: `import:${node.name}`, title: `Load the databases on ${node.name}` };
+        await this.outbox.add(tx, {
+          machineId: node.id,
+          machineName: node.name,
+          operationId,
+          step,
+          type: 'cpanel.import',
+          payload,
+        });
+        return 1;
+      },
+    });
+    return { ...result, object: site };
+  }
+
+  private async findWriter(
+    siteId: string,
+    name: string | undefined,
+  ): Promise<{ serviceId: string; node: ReportingNode }> {
+    const { reader } = this.transactor;
+    const conditions = await this.conditions.read();
+    const named = [...conditions.values()].find(({ service }) => service.name === name);
+    if (name !== undefined && named === undefined)
+      throw invalidInput([{ pointer: '/service', message: 'is not a database service' }]);
+    const [claim] = await readClaims(reader, 'database', [siteId]);
+    const serviceId = named?.service.id ?? claim?.serviceId ?? (await findOnlyService(reader, '/service'));
+    const { writer, reason = '' } = conditions.get(serviceId) ?? {};
+    if (!writer) throw new DomainError('node-unreachable', `No node serves the databases. ${reason}`.trim());
+    return { serviceId, node: writer.node };
+  }
+
+  private async examine(actor: Actor, site: SiteEntity, node: ReportingNode, source: string): Promise<CpanelAccount> {
+    try {
+      const answer = await this.questions.queryNode(actor, {
+        machineId: node.id,
+        machineName: node.name,
+        type: 'cpanel.examine',
+        kind: 'site.examine-cpanel',
+        patienceMs: PATIENCE_MS,
+        payload: { site: site.name, domains: [...site.domains], source },
+        title: `Inspect ${source} on ${node.name}`,
+        step: 'Read the settings of the account',
+      });
+      return cpanelAccount.parse(answer);
+    } catch (error) {
+      const hint = `The backup must be in the import directory of ${node.name}, which serves the databases. Unpack a large backup there first, and import the directory.`;
+      throw new DomainError('conflict', messageOf(error), { hint, cause: error });
+    }
+  }
+}
+
+function selectDatabases(account: CpanelAccount, names: readonly string[] = account.databases): CpanelAccount {
+  const unknown = names.findIndex((name) => !account.databases.includes(name));
+  if (unknown !== -1) {
+    const message = `is not in the backup, which has: ${account.databases.join(', ') || 'no database'}`;
+    throw invalidInput([{ pointer: `/databases/${unknown}`, message }]);
+  }
+  const select = (databases: readonly string[]): string[] => databases.filter((name) => names.includes(name));
+  const users = account.users.map((user) => ({ ...user, databases: select(user.databases) }));
+  return {
+    ...account,
+    databases: select(account.databases),
+    users: users.filter(({ databases }) => databases.length > 0),
+  };
+}

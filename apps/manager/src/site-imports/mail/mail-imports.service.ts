@@ -1,0 +1,99 @@
+import { randomBytes } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { type CpanelMail, cpanelMail, mailDomainName } from '#libs/contracts';
+import { nounOf } from '#libs/kinds';
+import type { Change } from '../../changes/change.js';
+import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
+import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
+import type { SiteEntity } from '../../sites/model/site.entity.js';
+import { SitesService } from '../../sites/core/sites.service.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { OperationsService } from '../../records/operations/operations.service.js';
+import { MailDomains } from '../../mail/objects/mail-domains.service.js';
+import { MailForwarders } from '../../mail/objects/mail-forwarders.service.js';
+import { Mailboxes } from '../../mail/objects/mailboxes.service.js';
+import { MailTools } from '../../mail/service/mail-tools.js';
+import { MailConditions } from '../../mail/status/mail-conditions.js';
+
+/** Imports the mail of a cPanel account into a site, as one change. What the site has is kept, so it can be repeated. */
+@Injectable()
+export class MailImports {
+  constructor(
+    private readonly sites: SitesService,
+    private readonly conditions: MailConditions,
+    private readonly tools: MailTools,
+    private readonly domains: MailDomains,
+    private readonly mailboxes: Mailboxes,
+    private readonly forwarders: MailForwarders,
+    private readonly changes: ChangesService,
+    private readonly operations: OperationsService,
+    private readonly outbox: CommandOutbox,
+    private readonly transactor: Transactor,
+  ) {}
+
+  async begin(actor: Actor, siteId: string, source: string): Promise<ChangeResult<SiteEntity>> {
+    const site = await this.sites.getUnarchived(siteId);
+    const node = await this.conditions.requireHolder();
+    const domains = site.domains.filter((domain) => mailDomainName.safeParse(domain).success);
+    const question = {
+      type: 'mail.examine-cpanel',
+      payload: { source, domains },
+      title: `Inspect the mail on ${node.name}`,
+    } as const;
+    const mail = cpanelMail.parse(await this.tools.ask(actor, node, question));
+    const { changes, notes } = await this.plan(actor, siteId, mail);
+    const payload = { source, siteId, addresses: mail.mailboxes.map(({ address }) => address) };
+    const [action, subject] = ['site.import-mail', { type: 'site', id: siteId, name: site.name }];
+    // A repeated import creates no object, but adds messages, so it needs an audit entry of its own.
+    const audit: Change<unknown>['work'] = () =>
+      Promise.resolve({ subject, before: null, after: { source }, object: site });
+    const result = await this.changes.applyAll({
+      actor,
+      action,
+      title: `Import the mail of a cPanel account into ${site.name}`,
+      dryRun: false,
+      subject,
+      prepare: (tx) => lockUntilCommit(tx, 'hosting'),
+      changes: [...changes, { action, work: audit }],
+      announce: async (tx, operationId) => {
+        for (const note of notes) await this.operations.log(operationId, note, tx);
+        if (payload.addresses.length === 0) return 0;
+        const step = { name: `import:${node.name}`, title: `Copy the messages on ${node.name}` };
+        await this.outbox.add(tx, {
+          machineId: node.id,
+          machineName: node.name,
+          operationId,
+          step,
+          type: 'mail.import-cpanel',
+          payload,
+        });
+        return 1;
+      },
+    });
+    return { ...result, object: site };
+  }
+
+  private async plan(
+    actor: Actor,
+    site: string,
+    mail: CpanelMail,
+  ): Promise<{ changes: Change<unknown>[]; notes: string[] }> {
+    const present = await this.transactor.reader.findBy(SiteObjectEntity, { siteId: site });
+    const services = { 'mail-domain': this.domains, mailbox: this.mailboxes, 'mail-forwarder': this.forwarders };
+    const [changes, notes] = [[] as Change<unknown>[], [...mail.notes]];
+    const add = (kind: keyof typeof services, name: string, spec: object): void => {
+      if (present.some((one) => one.kind === kind && one.name === name))
+        notes.push(`The ${nounOf(kind)} ${name} exists already, and keeps its settings.`);
+      else changes.push(services[kind].creation(actor, { site, name, spec }, { dryRun: false }));
+    };
+    for (const { domain, acceptsMail } of mail.domains) add('mail-domain', domain, { acceptsMail });
+    for (const { address, passwordHash, quotaMegabytes } of mail.mailboxes)
+      add('mailbox', address, { password: passwordHash ?? randomBytes(24).toString('hex'), quotaMegabytes });
+    for (const { address, destinations } of mail.forwarders) add('mail-forwarder', address, { destinations });
+    if (mail.domains.length === 0) notes.push("The backup has no mailboxes or forwarders for the site's domains.");
+    return { changes, notes };
+  }
+}

@@ -1,0 +1,45 @@
+import type { EntityManager } from 'typeorm';
+import { DomainError } from '#libs/errors';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { readOpenMoves } from '../../storage/model/site-move.repository.js';
+
+/** An import, a restore or a dump that uses a site's directory, and that a node has not finished yet. */
+export interface OpenImport {
+  readonly machineId: string;
+  /** Name of the site. */
+  readonly site: string;
+}
+
+export const openImports = (tx: EntityManager): Promise<OpenImport[]> =>
+  rowsOf<OpenImport>(
+    tx,
+    `SELECT machine_id AS "machineId", payload->>'site' AS site FROM command
+     WHERE type IN ('site.import', 'wordpress.install', 'backup.restore', 'database.site-dump')
+       AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')`,
+  );
+
+/** Throws while the site's files are being moved or replaced, because files that are written meanwhile could be lost. */
+export async function assertSiteIsIdle(
+  tx: EntityManager,
+  { id, name }: { readonly id: string; readonly name: string },
+): Promise<void> {
+  if ((await readOpenMoves(tx)).some(({ siteId }) => siteId === id)) {
+    const hint = `Wait for the move to finish, or cancel it: POST /api/v1/sites/${id}/move/cancel.`;
+    throw new DomainError('conflict', `The site ${name} is being moved to another store.`, { hint });
+  }
+  if ((await openImports(tx)).some(({ site }) => site === name))
+    throw new DomainError('conflict', `An import, a restore or a dump of ${name} is running.`, {
+      hint: 'Wait until that has finished.',
+    });
+}
+
+/** A node runs one import at a time, so that long imports cannot delay its configuration updates. */
+export async function assertNodeIsIdle(
+  tx: EntityManager,
+  machine: { readonly id: string; readonly name: string },
+): Promise<void> {
+  const open = (await openImports(tx)).find(({ machineId }) => machineId === machine.id);
+  if (open === undefined) return;
+  const hint = 'Wait for that import to finish. A node runs one import at a time.';
+  throw new DomainError('node-busy', `${machine.name} is already importing pages into ${open.site}.`, { hint });
+}

@@ -1,0 +1,72 @@
+import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
+import { ApiTags } from '@nestjs/swagger';
+import type { FastifyReply } from 'fastify';
+import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
+import { Operates } from '../../changes/operates.js';
+import { SiteView } from '../core/site.dto.js';
+import { SiteViews } from '../core/site-views.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
+import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
+import { IdParam } from '../../platform/http/bodies/id-param.js';
+import { PreferWait } from '../../platform/http/headers/prefer.js';
+import { Creates, Shows } from '../../platform/http/openapi.js';
+import { RestoreSiteBackup, SiteBackupsView, SitePartsChoice } from './site-backup.dto.js';
+import { SiteBackups } from './site-backups.service.js';
+
+@ApiTags('sites')
+@RequireScope('sites:write')
+@Controller('api/v1/sites/:id/backups')
+export class SiteBackupsController {
+  constructor(
+    private readonly backups: SiteBackups,
+    private readonly views: SiteViews,
+    private readonly answers: ChangeAnswers,
+  ) {}
+
+  /** Asks the nodes for the backups of the site's files and databases. Changes nothing. */
+  @Post('examine')
+  @HttpCode(200)
+  @Creates('not-found')
+  @Shows(SiteBackupsView, 200, 'The backups, and what each contains.')
+  examine(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<SiteBackupsView> {
+    return this.backups.list(actor, id);
+  }
+
+  /** Backs up the site's files and databases now. */
+  @Post()
+  @HttpCode(202)
+  @Creates('not-found', 'node-busy')
+  @Operates(SiteView)
+  async create(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: SitePartsChoice,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<SiteView>> {
+    const result = await this.backups.create(actor, id, input);
+    return this.answers.respond(reply, result, { waitSeconds, view: (site) => this.views.view(site) });
+  }
+
+  /**
+   * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
+   * of the operation says where the previous pages and databases are kept.
+   */
+  @Post('restore')
+  @HttpCode(202)
+  @Creates('not-found', 'node-busy')
+  @Operates(SiteView)
+  async restore(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: RestoreSiteBackup,
+    @Query() { dryRun }: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<SiteView>> {
+    const result = await this.backups.restore(actor, id, input, dryRun);
+    const answer = await this.answers.respond(reply, result, { waitSeconds, view: (site) => this.views.view(site) });
+    return { ...answer, plan: dryRun ? result.preview : null };
+  }
+}

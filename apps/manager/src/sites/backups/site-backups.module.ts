@@ -1,0 +1,46 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Module } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
+import { kindController } from '../../changes/kinds/kind-api.js';
+import { SiteDatabasesModule } from '../../databases/databases.module.js';
+import { OutboxModule } from '../../fleet/commands/outbox.module.js';
+import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { DnsModule } from '../../dns/dns.module.js';
+import { HostingModule } from '../sites.module.js';
+import { SiteObjectsModule } from '../objects/site-objects.module.js';
+import { SiteMailModule } from '../../mail/mail.module.js';
+import { OperationsModule } from '../../records/operations/operations.module.js';
+import { BackupScheduleEntity, readScheduleSections } from './backup-schedule.entity.js';
+import { backupScheduleApi, BackupSchedules } from './backup-schedules.service.js';
+import { FormerObjects } from './former-objects.js';
+import { SiteBackupsController } from './site-backups.controller.js';
+import { SiteBackups } from './site-backups.service.js';
+import { SiteHolders } from './site-holders.js';
+
+const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has changed' };
+
+/** Backups and restores of sites. */
+@Module({
+  imports: [
+    SiteObjectsModule,
+    HostingModule,
+    SiteDatabasesModule,
+    SiteMailModule,
+    DnsModule,
+    MachineStatesModule,
+    OutboxModule,
+    OperationsModule,
+    TypeOrmModule.forFeature([BackupScheduleEntity]),
+  ],
+  controllers: [kindController(backupScheduleApi, BackupSchedules), SiteBackupsController],
+  providers: [BackupSchedules, FormerObjects, SiteBackups, SiteHolders],
+})
+export class SiteBackupsModule {
+  constructor(view: ClusterViewReader) {
+    view.contributeSections(readScheduleSections);
+    view.contributeSteps({
+      backupSchedule: (before, after) => (isDeepStrictEqual(before, after) ? [] : [SCHEDULE_STEP]),
+    });
+  }
+}

@@ -1,0 +1,68 @@
+import { isDeepStrictEqual } from 'node:util';
+import { DomainError } from '#libs/errors';
+import type { Actor } from '../../platform/actor/actor.js';
+import { mergePhpSpec, type PhpColumns } from '../php/php-spec.js';
+import type { SiteSpecPatch } from './site.dto.js';
+import type { SiteEntity } from '../model/site.entity.js';
+import type { SiteState } from '../model/site.js';
+
+/** Settings that use shared resources. Changing them requires permission to change all sites. */
+const SHARED = { quotaBytes: 'quota', quotaFiles: 'file limit', virtualIp: 'virtual IP' } as const;
+type Shared = keyof typeof SHARED;
+
+export const ASK_AN_OPERATOR = { hint: 'Ask somebody whose role has the scope sites:write.' } as const;
+
+/** Refuses changes to shared resources from an actor who has only a grant on the site. */
+export function assertNoSharedSettings(
+  actor: Actor,
+  site: Pick<SiteEntity, 'name' | Shared> & PhpColumns,
+  spec: SiteSpecPatch,
+): void {
+  if (actor.scopes.has('sites:write')) return;
+  if (!isDeepStrictEqual(mergePhpSpec(site, spec).limits, site.limits))
+    throw new DomainError('forbidden', `Only an operator can change the limits of ${site.name}.`, ASK_AN_OPERATOR);
+  const field = (Object.keys(SHARED) as Shared[]).find((name) => spec[name] !== undefined && spec[name] !== site[name]);
+  if (field === undefined) return;
+  throw new DomainError(
+    'forbidden',
+    `Only an operator can change the ${SHARED[field]} of ${site.name}.`,
+    ASK_AN_OPERATOR,
+  );
+}
+
+/** Stores are the provider's business, and a customer cannot see them. */
+export function assertMayMove(actor: Actor): void {
+  if (actor.role === 'customer') throw new DomainError('forbidden', 'A customer cannot move a site.', ASK_AN_OPERATOR);
+}
+
+export const isStoppedByOperator = ({ state, stoppedByGrant }: Pick<SiteEntity, 'state' | 'stoppedByGrant'>): boolean =>
+  state !== 'active' && !stoppedByGrant;
+
+/**
+ * Keeps a user who only has a grant on the site from undoing or bypassing an operator's suspension. `action` is
+ * inserted into the error message after the words "only an operator can".
+ */
+export function assertNotStoppedByOperator(actor: Actor, site: SiteEntity, action: string): void {
+  if (actor.scopes.has('sites:write') || !isStoppedByOperator(site)) return;
+  const stopped = site.state === 'archived' ? 'deleted' : 'suspended';
+  const message = `An operator ${stopped} ${site.name}, so only an operator can ${action}.`;
+  throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
+}
+
+const ACTIONS: Readonly<Record<SiteState, string>> = {
+  active: 'bring it back',
+  suspended: 'suspend it',
+  archived: 'delete it',
+};
+
+/**
+ * Sets the site's state, and records whether an operator or a grant holder stopped the site. If an operator suspends a
+ * site that is already suspended, the suspension then counts as the operator's.
+ */
+export function changeState(actor: Actor, site: SiteEntity, state: SiteState): void {
+  const isOperator = actor.scopes.has('sites:write');
+  if (state === site.state && !isOperator) return;
+  assertNotStoppedByOperator(actor, site, ACTIONS[state]);
+  site.state = state;
+  site.stoppedByGrant = state !== 'active' && !isOperator;
+}

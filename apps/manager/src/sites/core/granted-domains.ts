@@ -1,0 +1,119 @@
+import { DomainError } from '#libs/errors';
+import { shownDomain } from '#libs/sites';
+import type { EntityManager } from 'typeorm';
+import { type Actor, mayDo } from '../../platform/actor/actor.js';
+import { objectName } from '../../platform/actor/granted-object.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { ASK_AN_OPERATOR, isStoppedByOperator } from './granted-change.js';
+import { publicSuffixes, withParents } from './public-suffixes.js';
+import type { SiteEntity } from '../model/site.entity.js';
+
+/** A domain of some site, without `*.`. */
+interface Claim {
+  readonly name: string;
+  /** The site's id and the domain as it is stored. */
+  readonly key: string;
+  /** True if the actor may manage the site that has this domain. */
+  readonly isOwn: boolean;
+  readonly isArchived: boolean;
+}
+
+const withoutWildcard = (domain: string): string => domain.replace(/^\*\./, '');
+const isAtOrBelow = (name: string, parent: string): boolean => name === parent || name.endsWith(`.${parent}`);
+
+/** Refuses new domains with which the holder of a grant would get visitors that are meant for somebody else. */
+export async function assertMayAddDomains(tx: EntityManager, actor: Actor, added: readonly string[]): Promise<void> {
+  if (actor.scopes.has('sites:write') || added.length === 0) return;
+  const claims = await readClaims(tx, actor, added);
+  for (const domain of added) {
+    const name = withoutWildcard(domain);
+    if (publicSuffixes().isShared(name)) throw refusal('add', domain, `${shownDomain(name)} is a public suffix`);
+    const rival = findRival(name, claims);
+    if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival));
+  }
+}
+
+/**
+ * Lists the domains of other customers that are parents or subdomains of a site's domains. The list is stored when a
+ * grant holder deletes the site, so that these existing domains do not prevent the grant holder from restoring the site
+ * later.
+ */
+export async function listDomainsAround(
+  tx: EntityManager,
+  actor: Actor,
+  domains: readonly string[],
+): Promise<string[] | null> {
+  if (actor.scopes.has('sites:write')) return null;
+  const foreign = await readServedForeignClaims(tx, actor, domains);
+  return foreign.filter((claim) => domains.some((domain) => isAround(claim, domain))).map(({ key }) => key);
+}
+
+/**
+ * Throws if a grant holder may not restore a site. While the site was archived, a parent domain or subdomain of its
+ * domains may have been given to another customer.
+ */
+export async function assertMayRestoreDomains(
+  tx: EntityManager,
+  actor: Actor,
+  { domains, domainsAroundAtDeletion }: SiteEntity,
+): Promise<void> {
+  if (actor.scopes.has('sites:write')) return;
+  const known = new Set(domainsAroundAtDeletion);
+  const added = (await readServedForeignClaims(tx, actor, domains)).filter(({ key }) => !known.has(key));
+  for (const domain of domains) {
+    const rival = added.find((claim) => isAround(claim, domain));
+    if (rival !== undefined) throw refusal('restore', domain, describeRival(actor, rival));
+  }
+}
+
+function isAround({ name }: Claim, domain: string): boolean {
+  const own = withoutWildcard(domain);
+  return isAtOrBelow(own, name) || isAtOrBelow(name, own);
+}
+
+async function readServedForeignClaims(tx: EntityManager, actor: Actor, domains: readonly string[]): Promise<Claim[]> {
+  return (await readClaims(tx, actor, domains)).filter(({ isOwn, isArchived }) => !isOwn && !isArchived);
+}
+
+/**
+ * Finds another customer's domain that conflicts with a name. The owner of a name is decided by the nearest domain that
+ * equals the name or is a parent of it. This lets a customer own a subdomain of the provider's domain. If no site has
+ * such a domain, the name belongs to whoever uses any name under the same registered domain.
+ */
+function findRival(name: string, claims: readonly Claim[]): Claim | undefined {
+  const registered = publicSuffixes().registeredDomain(name);
+  const related = claims.filter((claim) => isAtOrBelow(claim.name, registered));
+  const nearest = withParents(name).find((parent) => related.some((claim) => claim.name === parent));
+  return related.find((claim) => !claim.isOwn && (nearest === undefined || claim.name === nearest));
+}
+
+/**
+ * Reads the existing domains that could conflict with these domains. Archived sites count too, because their DNS
+ * records may still point to the cluster and the sites can be restored.
+ */
+async function readClaims(tx: EntityManager, actor: Actor, domains: readonly string[]): Promise<Claim[]> {
+  const registered = [...new Set(domains.map((domain) => publicSuffixes().registeredDomain(withoutWildcard(domain))))];
+  const rows = await rowsOf<Pick<SiteEntity, 'id' | 'state' | 'stoppedByGrant'> & { domain: string }>(
+    tx,
+    `SELECT id, state, stopped_by_grant AS "stoppedByGrant", domain FROM site, unnest(domains) domain
+     WHERE EXISTS (SELECT FROM unnest($1::text[]) suffix WHERE right('.' || domain, length(suffix) + 1) = '.' || suffix)
+     ORDER BY domain`,
+    [registered],
+  );
+  return rows.map((site) => ({
+    name: withoutWildcard(site.domain),
+    key: `${site.id} ${site.domain}`,
+    isOwn: mayDo(actor, 'sites:write', objectName('site', site.id)) && !isStoppedByOperator(site),
+    isArchived: site.state === 'archived',
+  }));
+}
+
+const describeRival = ({ role }: Actor, { name }: Claim): string =>
+  `another site uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
+
+const refusal = (verb: string, domain: string, reason: string): DomainError =>
+  new DomainError(
+    'forbidden',
+    `Only an operator can ${verb} ${shownDomain(domain)}, because ${reason}.`,
+    ASK_AN_OPERATOR,
+  );

@@ -1,0 +1,76 @@
+import type { ObservedState } from '#libs/domain';
+import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ServingState, SiteNodeView } from './site.dto.js';
+import type { SiteEntity } from '../model/site.entity.js';
+
+export interface SiteCondition {
+  readonly state: ObservedState;
+  readonly reason: string;
+  readonly nodes: readonly SiteNodeView[];
+}
+
+/** Indexes the nodes' reports by site. It is built once for a whole list of sites. */
+export class ServedSites {
+  private readonly nodes;
+  /** The problems that stores report with site directories, by store id and site name. */
+  private readonly folderFaults: ReadonlyMap<string, string>;
+
+  constructor(machines: readonly ReportingNode[]) {
+    this.nodes = machines
+      .filter(({ roles }) => roles.includes('app-server'))
+      .map((machine) => ({ machine, sites: new Map(machine.report?.sites?.map((site) => [site.id, site])) }));
+    const stores = machines.flatMap(({ report }) => report?.stores ?? []);
+    this.folderFaults = new Map(
+      stores.flatMap(({ id, folderFaults = [] }) => folderFaults.map(({ name, detail }) => [`${id} ${name}`, detail])),
+    );
+  }
+
+  findDirectoryFault({ storeId, name }: Pick<SiteEntity, 'storeId' | 'name'>): string | undefined {
+    return this.folderFaults.get(`${storeId} ${name}`);
+  }
+
+  readCondition({ id, state, storeId, name }: Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'>): SiteCondition {
+    if (state === 'archived') return { state: 'down', reason: 'It is archived.', nodes: [] };
+    const nodes = this.nodes.map(({ machine, sites }): SiteNodeView => {
+      const toView = (serving: ServingState, reason: string, since: string | null = null): SiteNodeView => ({
+        nodeId: machine.id,
+        name: machine.name,
+        state: serving,
+        reason,
+        since,
+      });
+      const seen = sites.get(id);
+      if (machine.report === null) return toView('unknown', machine.silence);
+      if (seen !== undefined) return toView(seen.state, seen.detail, seen.since);
+      if (!supportsSection(machine, 'sites'))
+        return toView('unknown', `The agent on ${machine.name} is too old for sites: update it.`);
+      if (machine.siteIds?.has(id) === true) return toView('serving', 'is served');
+      const { sitesOmitted = 0, sitesHash } = machine.report;
+      if (sitesHash !== undefined && machine.siteIds === undefined)
+        return toView('unknown', `${machine.name} serves a list of sites that this manager does not know.`);
+      if (sitesHash === undefined && sitesOmitted > 0)
+        return toView('serving', 'The node serves too many sites to report each one.');
+      return toView('waiting', `${machine.name} has not set up the site yet.`);
+    });
+    const served = summary(nodes);
+    const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
+    const fault = this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? warning : undefined);
+    if (fault === undefined) return { ...served, nodes };
+    return { state: served.state === 'up' ? 'degraded' : served.state, reason: fault, nodes };
+  }
+}
+
+const ANSWERING: readonly ServingState[] = ['serving', 'suspended', 'paused'];
+
+function summary(nodes: readonly SiteNodeView[]): Pick<SiteCondition, 'state' | 'reason'> {
+  if (nodes.length === 0) return { state: 'down', reason: 'No node has the role app-server.' };
+  const answering = nodes.filter(({ state }) => ANSWERING.includes(state));
+  const [worst] = nodes.filter(({ state }) => !ANSWERING.includes(state));
+  if (worst === undefined) return { state: 'up', reason: `Served by ${named(nodes)}.` };
+  const reason = `Not served by ${worst.name}: ${worst.reason}`;
+  if (answering.length > 0) return { state: 'degraded', reason };
+  return { state: nodes.every(({ state }) => state === 'unknown') ? 'unknown' : 'down', reason };
+}
+
+const named = (nodes: readonly SiteNodeView[]): string =>
+  nodes.length <= 3 ? nodes.map(({ name }) => name).join(', ') : `all ${nodes.length} nodes`;

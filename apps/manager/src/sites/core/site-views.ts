@@ -1,0 +1,153 @@
+import { Injectable } from '@nestjs/common';
+import { DEFAULT_SITE_LIMITS } from '#libs/contracts';
+import { shownDomain } from '#libs/sites';
+import { preparedRows } from '../../platform/database/prepared.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import { groupBy } from '../../platform/common/group-by.js';
+import { Clock } from '../../platform/config/clock.js';
+import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
+import { siteHttpsStatusOf } from '../../https/model/https-status.js';
+import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
+import { SiteMoveRepository } from '../../storage/model/site-move.repository.js';
+import { PhpReports } from '../php/php-reports.js';
+import { Reports } from '../../fleet/node-reports/reports.js';
+import { forecastOf } from '../../storage/stores/forecast.js';
+import { StoreUsage } from '../../storage/stores/store-usage.js';
+import { statusOfCertificate } from './certificate.js';
+import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
+import type { SiteEntity } from '../model/site.entity.js';
+import { ServedSites } from './site-status.js';
+import { SiteHistory } from './site-history.js';
+
+/** Builds the API views of sites, with the same number of queries for any number of sites. */
+@Injectable()
+export class SiteViews {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly reports: Reports,
+    private readonly usage: StoreUsage,
+    private readonly history: SiteHistory,
+    private readonly moves: SiteMoveRepository,
+    private readonly clock: Clock,
+  ) {}
+
+  async view(site: SiteEntity): Promise<SiteView> {
+    const [view] = await this.views([site]);
+    if (view === undefined) throw new Error('A site has no view');
+    return view;
+  }
+
+  /** Returns the ids of the sites that the parameter `only` selects. */
+  async select(only: NonNullable<SitesQuery['only']>): Promise<string[]> {
+    const { reader } = this.transactor;
+    if (only === 'moved') {
+      const copied = await preparedRows<{ id: string }>(
+        reader,
+        'SELECT id FROM site WHERE name IN (SELECT name FROM site_copy)',
+      );
+      return [...copied.map(({ id }) => id), ...(await this.moves.open()).map(({ siteId }) => siteId)];
+    }
+    const served = new ServedSites(await this.reports.readAll());
+    const active = await preparedRows<Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId'>>(
+      reader,
+      `SELECT id, name, state, store_id AS "storeId" FROM site WHERE state = 'active'`,
+    );
+    return active.filter((site) => served.readCondition(site).state !== 'up').map(({ id }) => id);
+  }
+
+  /** `isBrief` leaves out the certificates' chains. */
+  async views(sites: readonly SiteEntity[], isBrief = false): Promise<SiteView[]> {
+    const machines = await this.reports.readAll();
+    const served = new ServedSites(machines);
+    const phpReports = new PhpReports(machines);
+    const free = new Map(
+      machines.flatMap(({ report }) => report?.stores ?? []).map(({ id, freeBytes }) => [id, freeBytes]),
+    );
+    const samples = await this.history.samples(sites.map(({ id }) => id));
+    const outlook = ({ id, storeId, quotaBytes }: SiteEntity, usedBytes: number) =>
+      forecastOf(
+        samples.get(id) ?? [],
+        Math.min(quotaBytes === 0 ? Infinity : quotaBytes - usedBytes, free.get(storeId) ?? Infinity),
+      );
+    const sql = 'SELECT id, name FROM store';
+    const rows = await preparedRows<{ id: string; name: string }>(this.transactor.reader, sql);
+    const stores = new Map(rows.map(({ id, name }) => [id, { name, used: this.usage.readBySite(id) }]));
+    const moves = new Map((await this.moves.open()).map((move) => [move.siteId, move]));
+    const copies = groupBy(await this.moves.copiesOf(sites.map(({ name }) => name)), ({ name }) => name);
+    const records = await readCertificateRecords(
+      this.transactor.reader,
+      sites.map(({ id }) => id),
+    );
+    const hasAuthority = (await readThumbprint(this.transactor.reader)) !== null;
+    const storeName = (id: string): string => stores.get(id)?.name ?? '';
+    return sites.map((site) => {
+      const { id, name, tags, revision, createdAt, updatedAt, uid, domains, certificate } = site;
+      const { description, quotaBytes, quotaFiles, virtualIp, php, state, archivedAt } = site;
+      const store = stores.get(site.storeId);
+      const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
+      const condition = served.readCondition(site);
+      const move = moves.get(id);
+      return {
+        id,
+        name,
+        tags,
+        revision,
+        createdAt,
+        updatedAt,
+        uid,
+        title: titleOf(site),
+        spec: {
+          domains,
+          description,
+          store: store?.name ?? '',
+          quotaBytes,
+          quotaFiles,
+          virtualIp,
+          php,
+          documentRoot: site.documentRoot,
+          usesApache: site.usesApache,
+          phpSettings: site.phpSettings as SiteView['spec']['phpSettings'],
+          limits: { ...DEFAULT_SITE_LIMITS, ...site.limits },
+          state,
+          keepsFilesOpen: site.keepsFilesOpen,
+          certificate:
+            certificate === null
+              ? null
+              : { chain: isBrief ? '' : certificate, key: null, redirect: site.redirectsToHttps },
+          automaticHttps: site.automaticHttps,
+        },
+        status: {
+          state: condition.state,
+          reason: condition.reason,
+          nodes: [...condition.nodes],
+          php: phpReports.readStatus(id),
+          usedBytes,
+          usedFiles,
+          archivedAt,
+          forecast: usedBytes === null ? null : outlook(site, usedBytes),
+          certificate: certificateInUse(site, records.get(id)),
+          automaticHttps: siteHttpsStatusOf(site, records.get(id), hasAuthority, this.clock.now()),
+          move:
+            move === undefined
+              ? null
+              : { operationId: move.operationId, store: storeName(move.toStore), phase: move.phase },
+          copies: (copies.get(name) ?? []).map(({ storeId, since, until }) => ({
+            store: storeName(storeId),
+            since,
+            until,
+          })),
+        },
+      };
+    });
+  }
+}
+
+function certificateInUse(site: SiteEntity, record: CertificateRecord | undefined): CertificateStatusView | null {
+  if (site.certificate !== null) return statusOfCertificate(site.certificate);
+  if (!usesAutomaticHttps(site) || !record?.issued) return null;
+  const { names, issuer, notBeforeMs, expiresAtMs } = record.issued;
+  return { names: [...names], issuer, notBefore: new Date(notBeforeMs), expiresAt: new Date(expiresAtMs) };
+}
+
+/** The display name of a site: its first domain. */
+export const titleOf = ({ domains }: Pick<SiteEntity, 'domains'>): string => shownDomain(domains[0] ?? '');

@@ -1,0 +1,99 @@
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
+import { findNextRun, messagesVersionOf } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
+import type { Change, ChangeTerms } from '../../changes/change.js';
+import { KindServices } from '../../changes/kinds/kind-services.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import type { OwningSite } from '../objects/owning-site.js';
+import { SiteObjects } from '../objects/site-objects.js';
+import { cronJobApi, type CronJobStatusView } from './cron-job.dto.js';
+import { type CronJob, type CronJobSpec, scheduledSinceOf, timingOf } from './cron-job.js';
+import { readLastRuns } from './cron-runs.js';
+
+/** The first version of the messages whose agents run cron jobs. */
+const CRON_MESSAGES_VERSION = 3;
+
+/** Manages the cron jobs of sites. The app servers run them without the manager. */
+@Injectable()
+export class CronJobs extends SiteObjects<CronJob> {
+  constructor(services: KindServices) {
+    super(services, cronJobApi);
+  }
+
+  /** Builds the change that asks the app servers to run a job once. It creates no revision. */
+  runRequest(actor: Actor, id: string, terms: ChangeTerms): Change<CronJob> {
+    return {
+      actor,
+      ...terms,
+      action: 'cron-job.run',
+      title: 'Request a run of a cron job',
+      work: async (tx) => {
+        const job = await this.lock(tx, actor, id, { kind: 'any' });
+        const obstacle = findObstacle(await this.readSite(tx, job), await hasCronNode(tx));
+        if (obstacle !== null) throw new DomainError('conflict', `The cron job ${job.name} cannot run. ${obstacle}`);
+        const request = { runRequestedAt: this.services.clock.now().toISOString() };
+        job.runtime = { ...job.runtime, ...request };
+        await tx.query('UPDATE site_object SET runtime = $2 WHERE id = $1', [id, job.runtime]);
+        return { subject: await this.subjectOf(tx, job), before: null, after: request, object: job };
+      },
+    };
+  }
+
+  override hint({ spec }: CronJob): string | null {
+    if (spec.command.includes('\\%')) {
+      return 'The command contains \\%. Unlike in a crontab, % needs no backslash here, and the shell gets the command unchanged.';
+    }
+    return spec.command.includes('&>')
+      ? 'The command contains &>, which only bash knows. /bin/sh would run the command in the background, and every run would succeed at once. Write >FILE 2>&1 instead.'
+      : null;
+  }
+
+  protected override async completeSpec(
+    tx: EntityManager,
+    written: Partial<CronJobSpec>,
+    present: CronJob | null,
+    job: CronJob,
+  ): Promise<CronJobSpec> {
+    const spec = await super.completeSpec(tx, written, present, job);
+    const timing = timingOf(spec);
+    const isSame = present !== null && timingOf(present.spec) === timing;
+    const since = isSame ? scheduledSinceOf(present) : this.services.clock.now().toISOString();
+    job.runtime = { ...job.runtime, scheduled: { timing, since } };
+    return spec;
+  }
+
+  protected override async readStatuses(
+    jobs: readonly CronJob[],
+  ): Promise<(job: CronJob, site: OwningSite) => CronJobStatusView> {
+    const { transactor, clock } = this.services;
+    const lastRuns = await readLastRuns(
+      transactor.reader,
+      jobs.map(({ id }) => id),
+    );
+    const hasNode = await hasCronNode(transactor.reader);
+    return ({ id, spec, runtime: { runRequestedAt } }, site) => {
+      const blockedBy = findObstacle(site, hasNode);
+      return {
+        nextRunAt: spec.enabled && blockedBy === null ? findNextRun(spec.schedule, spec.timeZone, clock.now()) : null,
+        blockedBy,
+        runRequestedAt: runRequestedAt === undefined ? null : new Date(runRequestedAt),
+        lastRun: lastRuns.get(id) ?? null,
+      };
+    };
+  }
+}
+
+function findObstacle({ name, state }: OwningSite, hasNode: boolean): string | null {
+  if (state !== 'active') return `The site ${name} is ${state}.`;
+  return hasNode ? null : 'No app server has an agent of release 0.3 or later, which cron jobs need.';
+}
+
+async function hasCronNode(tx: EntityManager): Promise<boolean> {
+  const agents = await rowsOf<{ version: string | null }>(
+    tx,
+    `SELECT DISTINCT facts ->> 'agentVersion' AS version FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles)`,
+  );
+  return agents.some(({ version }) => messagesVersionOf(version) >= CRON_MESSAGES_VERSION);
+}

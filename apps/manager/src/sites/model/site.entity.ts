@@ -1,0 +1,90 @@
+import { Column, Entity } from 'typeorm';
+import type { PhpSettings, SiteLimits } from '#libs/contracts';
+import { TaggedEntity } from '../../platform/database/versioned.entity.js';
+import type { HttpsMode } from '../../https/model/automatic-certificate.js';
+import type { SiteState } from './site.js';
+
+@Entity('site')
+export class SiteEntity extends TaggedEntity {
+  /** The name of the site's Linux user and directory. It never changes and is never reused. */
+  @Column('text')
+  name!: string;
+
+  @Column('text')
+  description!: string;
+
+  @Column('int')
+  uid!: number;
+
+  /** The site's domains in ASCII form, without `www.`. The first domain is the site's display name. */
+  @Column('text', { array: true })
+  domains!: string[];
+
+  @Column('char', { length: 26 })
+  storeId!: string;
+
+  /** The disk quota. 0 means no limit. */
+  @Column('float8')
+  quotaBytes!: number;
+
+  @Column('int')
+  quotaFiles!: number;
+
+  @Column('text')
+  virtualIp!: string;
+
+  @Column('boolean')
+  php!: boolean;
+
+  /** The directory below `html` that is served. Empty for `html` itself. */
+  @Column('text', { default: '' })
+  documentRoot!: string;
+
+  @Column('boolean', { default: false })
+  usesApache!: boolean;
+
+  /** Whether `short_open_tag` is on unless a `.user.ini` turns it off. False for sites from before release 0.4. */
+  @Column('boolean', { default: false })
+  hasShortTags!: boolean;
+
+  @Column('jsonb', { default: {} })
+  phpSettings!: PhpSettings;
+
+  /** The limits that differ from the defaults. */
+  @Column('jsonb', { default: {} })
+  limits!: Partial<SiteLimits>;
+
+  @Column('boolean', { default: false })
+  keepsFilesOpen!: boolean;
+
+  /** In PEM format: the site's certificate first, then the intermediate certificates. */
+  @Column('text', { nullable: true })
+  certificate!: string | null;
+
+  /** The private key of the certificate, encrypted. */
+  @Column('text', { nullable: true })
+  certificateKey!: string | null;
+
+  @Column('boolean')
+  redirectsToHttps!: boolean;
+
+  @Column('text', { default: 'enabled' })
+  automaticHttps!: HttpsMode;
+
+  @Column('text')
+  state!: SiteState;
+
+  /** True if the holder of a grant suspended or deleted the site, and may therefore bring it back. */
+  @Column('boolean', { default: false })
+  stoppedByGrant!: boolean;
+
+  /**
+   * Set when a grant holder deletes the site. Lists the domains of other customers that were parents or subdomains of
+   * the site's domains at that time, each as `SITE_ID DOMAIN`.
+   */
+  @Column('text', { array: true, nullable: true })
+  domainsAroundAtDeletion!: string[] | null;
+
+  @Column('timestamptz', { nullable: true })
+  archivedAt!: Date | null;
+}

@@ -1,0 +1,45 @@
+import { messagesVersionOf } from '#libs/contracts';
+import { groupBy } from '../../platform/common/group-by.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './site-php.dto.js';
+
+/** The first version of the messages whose agents run a PHP-FPM for each site. */
+const PHP_MESSAGES_VERSION = 3;
+
+/** Whether an agent of this release applies a site's document root, PHP settings and limits. */
+export const knowsPhpSettings = (agentVersion: string | null): boolean =>
+  messagesVersionOf(agentVersion) >= PHP_MESSAGES_VERSION;
+
+/** Indexes what the app servers report about PHP and limits. It is built once for a whole list of sites. */
+export class PhpReports {
+  /** The versions of PHP on each app server that reports them, by node name. */
+  readonly versionsByNode: ReadonlyMap<string, readonly string[]>;
+  /** By site id, newest first. */
+  readonly hits: ReadonlyMap<string, readonly LimitHitView[]>;
+  private readonly versions: string[];
+  private readonly unenforcedOn: UnenforcedLimitsView[];
+
+  constructor(machines: readonly ReportingNode[]) {
+    const nodes = machines.flatMap(({ name, roles, report }) =>
+      roles.includes('app-server') && report !== null ? [{ node: name, report }] : [],
+    );
+    this.versionsByNode = new Map(nodes.flatMap(({ node, report: { php } }) => (php ? [[node, php.versions]] : [])));
+    const [first = [], ...others] = this.versionsByNode.values();
+    this.versions = first.filter((version) => others.every((versions) => versions.includes(version)));
+    this.unenforcedOn = nodes.flatMap(({ node, report }) => {
+      const reason = knowsPhpSettings(report.agentVersion)
+        ? report.php?.unenforcedBecause
+        : 'its agent is older than release 0.3';
+      return typeof reason === 'string' ? [{ node, reason }] : [];
+    });
+    const hits = nodes
+      .flatMap(({ node, report }) => (report.php?.hits ?? []).map((hit) => ({ ...hit, node, at: new Date(hit.at) })))
+      .sort((one, other) => other.at.getTime() - one.at.getTime());
+    this.hits = groupBy(hits, ({ siteId }) => siteId);
+  }
+
+  readStatus(siteId: string): SitePhpStatusView {
+    const limitHits = (this.hits.get(siteId) ?? []).map(({ limit, node, at }) => ({ limit, node, at }));
+    return { versions: this.versions, limitHits, unenforcedOn: this.unenforcedOn };
+  }
+}

@@ -1,0 +1,75 @@
+import type { EntityManager } from 'typeorm';
+import { DEFAULT_SITE_LIMITS, type PhpSettings, type SiteLimitName, type SiteLimits } from '#libs/contracts';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import type { Reports } from '../../fleet/node-reports/reports.js';
+import { knowsPhpSettings, PhpReports } from './php-reports.js';
+import type { SiteLimitsSpec, SitePhpSettings } from './site-php.dto.js';
+
+/** The columns of a site that say how its PHP runs. They hold only what differs from the defaults. */
+export interface PhpColumns {
+  readonly documentRoot: string;
+  readonly usesApache: boolean;
+  readonly phpSettings: PhpSettings;
+  readonly limits: Partial<SiteLimits>;
+}
+
+interface WrittenPhp {
+  readonly documentRoot?: string;
+  readonly usesApache?: boolean;
+  readonly phpSettings?: SitePhpSettings;
+  readonly limits?: SiteLimitsSpec;
+}
+
+export const DEFAULT_PHP_COLUMNS: PhpColumns = { documentRoot: '', usesApache: false, phpSettings: {}, limits: {} };
+
+function mergeFields(present: object, written: object | undefined): [string, unknown][] {
+  const given = Object.entries(written ?? {}).filter(([, value]) => value !== undefined);
+  return Object.entries({ ...present, ...Object.fromEntries(given) });
+}
+
+export function mergePhpSpec(present: PhpColumns, written: WrittenPhp): PhpColumns {
+  const settings = mergeFields(present.phpSettings, written.phpSettings).filter(([, value]) => value !== null);
+  const limits = mergeFields(present.limits, written.limits).filter(
+    ([name, value]) => value !== DEFAULT_SITE_LIMITS[name as SiteLimitName],
+  );
+  return {
+    documentRoot: written.documentRoot ?? present.documentRoot,
+    usesApache: written.usesApache ?? present.usesApache,
+    phpSettings: Object.fromEntries(settings),
+    limits: Object.fromEntries(limits),
+  };
+}
+
+/** Refuses a new setting that some app server could not apply. `at` points to the site. */
+export async function assertServable(
+  { tx, reports }: { readonly tx: EntityManager; readonly reports: Reports },
+  present: PhpColumns,
+  { documentRoot = '', usesApache = false, phpSettings }: WrittenPhp,
+  at: string,
+): Promise<void> {
+  const version = phpSettings?.version ?? null;
+  if (version !== null && version !== present.phpSettings.version) {
+    const { versionsByNode } = new PhpReports(await reports.readAll());
+    const lacking = [...versionsByNode].filter(([, versions]) => !versions.includes(version)).map(([node]) => node);
+    const message = `PHP ${version} is not installed on ${lacking.join(', ')}`;
+    const hint = `Install php${version}-fpm there. A node reports a new version within a minute.`;
+    if (lacking.length > 0) throw invalidInput([{ pointer: `${at}/spec/phpSettings/version`, message, hint }]);
+  }
+  if (documentRoot !== '' && documentRoot !== present.documentRoot)
+    await assertCurrentAgents(tx, `${at}/spec/documentRoot`, 'publish the files above the document root');
+  if (usesApache && !present.usesApache)
+    await assertCurrentAgents(tx, `${at}/spec/usesApache`, 'publish the files that an .htaccess protects');
+}
+
+async function assertCurrentAgents(tx: EntityManager, pointer: string, harm: string): Promise<void> {
+  const agents = await rowsOf<{ name: string; version: string | null }>(
+    tx,
+    `SELECT name, facts ->> 'agentVersion' AS version FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles)`,
+  );
+  const outdated = agents.filter((agent) => !knowsPhpSettings(agent.version)).map(({ name }) => name);
+  if (outdated.length === 0) return;
+  const message = `needs an agent of release 0.3 or later on ${outdated.join(', ')}`;
+  const hint = `Update the agent first. An older agent would ${harm}.`;
+  throw invalidInput([{ pointer, message, hint }]);
+}

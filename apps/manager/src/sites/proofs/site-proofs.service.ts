@@ -1,0 +1,69 @@
+import { Injectable } from '@nestjs/common';
+import { DomainError } from '#libs/errors';
+import { visit, type Visit } from '#libs/sites';
+import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
+import { CheckTrials } from '../../load-balancing/services/trials/check-trials.service.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import type { SiteEntity } from '../model/site.entity.js';
+import { SitesService } from '../core/sites.service.js';
+
+const TIMEOUT_MS = 5000;
+
+/** Has a director fetch a site from every node, as a visitor would. */
+@Injectable()
+export class SiteProofs {
+  constructor(
+    private readonly sites: SitesService,
+    private readonly trials: CheckTrials,
+    private readonly machines: MachineDirectory,
+    private readonly transactor: Transactor,
+  ) {}
+
+  /** Fetches the site through its virtual IP. */
+  async visit(id: string): Promise<Visit> {
+    const site = await this.sites.get(id);
+    return visit({ virtualIp: site.virtualIp, domain: hostOf(site), from: 'the manager' });
+  }
+
+  /** Starts the test as a health check trial, and returns the id of its operation. */
+  async begin(actor: Actor, id: string): Promise<string> {
+    const site = await this.sites.get(id);
+    if (site.state !== 'active') {
+      const hint = site.state === 'archived' ? 'Restore it first.' : 'Resume it first.';
+      throw new DomainError('conflict', `The site ${site.name} is ${site.state}, so its pages are not served.`, {
+        hint,
+      });
+    }
+    const machines = await this.machines.list(this.transactor.reader);
+    const nodes = machines.filter(({ roles }) => roles.includes('app-server'));
+    if (nodes.length === 0) {
+      throw new DomainError('conflict', 'No node has the role app-server.', { hint: 'Add one first.' });
+    }
+    return this.trials.begin(actor, {
+      spec: {
+        protocol: 'tcp',
+        address: site.virtualIp,
+        port: 80,
+        health: { checks: [checkOf(site)] },
+      },
+      realServers: nodes.map((node) => ({ spec: { nodeId: node.id } })),
+    });
+  }
+}
+
+const hostOf = ({ domains }: SiteEntity): string => (domains[0] ?? '').replace(/^\*\./, 'www.');
+
+/**
+ * Builds the health check that tests a site. A 4xx status, such as that for a missing page, passes because the site did
+ * answer. A 5xx status fails.
+ */
+const checkOf = (site: SiteEntity) => ({
+  kind: 'http',
+  name: 'visit',
+  target: '/',
+  timeoutMs: TIMEOUT_MS,
+  intervalMs: TIMEOUT_MS,
+  host: hostOf(site),
+  statuses: [{ from: 200, to: 499 }],
+});

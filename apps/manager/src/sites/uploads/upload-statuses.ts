@@ -1,0 +1,72 @@
+import { X509Certificate } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { SFTP_PORT, uploadLoginOf, type UploadProtocol } from '#libs/contracts';
+import { keyFingerprintOf } from '#libs/uploads';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { Transactor } from '../../platform/database/transactor.js';
+import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
+import { Reports } from '../../fleet/node-reports/reports.js';
+import type { OwningSite } from '../objects/owning-site.js';
+import { servicesAt } from '../core/site-services.js';
+import type { UploadAccountStatusView } from './upload-account.dto.js';
+import type { UploadAccount } from './upload-account.js';
+import { judgeUploadServers } from './upload-condition.js';
+import { UploadIdentity } from './upload-identity.js';
+import { serves, UPLOAD_PORTS } from './upload-services.js';
+
+export type StatusLookup = (account: UploadAccount, site: OwningSite) => UploadAccountStatusView;
+
+/** Reads how clients connect with an account, and whether they can. */
+@Injectable()
+export class UploadStatuses {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly identity: UploadIdentity,
+    private readonly reports: Reports,
+  ) {}
+
+  /** Before the cluster's first account, no node has looked for ProFTPD, so the warning can only name the packages. */
+  async warnOfMissingServers(): Promise<string | null> {
+    const { state, reason } = judgeUploadServers(await this.reports.readAll(), ['sftp']);
+    if (state === 'up') return null;
+    return `Logins work only if every app server runs ProFTPD, from the packages proftpd-core and proftpd-mod-crypto. ${reason}`;
+  }
+
+  async read(accounts: readonly UploadAccount[]): Promise<StatusLookup> {
+    const { reader } = this.transactor;
+    const sites = await rowsOf<{ id: string; address: string }>(
+      reader,
+      'SELECT id, virtual_ip AS address FROM site WHERE id = ANY ($1)',
+      [accounts.map(({ siteId }) => siteId)],
+    );
+    const addresses = new Map(sites.map(({ id, address }) => [id, address]));
+    const services = (await servicesAt(reader, [...addresses.values()])).filter(({ isEnabled }) => isEnabled);
+    const nodes = await this.reports.readAll();
+    const identity = await this.identity.read(reader);
+    const hostKeys = (identity?.hostKeys ?? []).map(({ publicKey }) => ({
+      publicKey,
+      fingerprint: keyFingerprintOf(publicKey),
+    }));
+    const certificateFingerprint = identity && new X509Certificate(identity.certificate.certificatePem).fingerprint256;
+
+    const judge = (site: OwningSite, address: string, protocols: readonly UploadProtocol[]): ServerCondition => {
+      if (site.state !== 'active') return { state: 'down', reason: `The site ${site.name} is ${site.state}.` };
+      const lacking = protocols.find((protocol) => !services.some((one) => serves(one, { address, protocol })));
+      return lacking === undefined
+        ? judgeUploadServers(nodes, protocols)
+        : { state: 'down', reason: `No enabled virtual service balances port ${UPLOAD_PORTS[lacking]} of ${address}.` };
+    };
+    return ({ name, spec }, site) => {
+      const address = addresses.get(site.id) ?? '';
+      return {
+        ...judge(site, address, spec.ftps ? ['sftp', 'ftps'] : ['sftp']),
+        login: uploadLoginOf(site.name, name),
+        address,
+        port: SFTP_PORT,
+        hasPassword: spec.password !== null,
+        hostKeys,
+        certificateFingerprint: spec.ftps ? certificateFingerprint : null,
+      };
+    };
+  }
+}

@@ -1,0 +1,113 @@
+import { FormGroup, Radio } from '@patternfly/react-core';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../../api/client.js';
+import { useTwoEditors } from '../../../changes/two-editors.js';
+import { texts } from '../../../texts/index.js';
+import { TextField } from '../../../ui/dialogs/field.js';
+import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { oneTimePassword } from '../../../ui/secret/one-time-password.js';
+
+type User = Schemas['UserView'];
+type Role = Schemas['UserRole'];
+const t = texts.users;
+const ROLES: readonly Role[] = ['customer', 'viewer', 'operator', 'admin'];
+
+function RoleChoice({ role, onChange }: { role: Role; onChange: (role: Role) => void }): ReactElement {
+  return (
+    <FormGroup role="radiogroup" label={t.role} isStack isRequired>
+      {ROLES.map((one) => (
+        <Radio
+          key={one}
+          id={`role-${one}`}
+          name="role"
+          label={t.roles[one]}
+          description={t.roleHelp[one]}
+          isChecked={role === one}
+          onChange={() => onChange(one)}
+        />
+      ))}
+    </FormGroup>
+  );
+}
+
+export interface NewCredentials {
+  readonly name: string;
+  readonly password: string;
+}
+
+interface AddUserProps {
+  readonly onClose: () => void;
+  readonly onMade: (made: NewCredentials) => void;
+}
+
+/** Adds a user with a one-time password, which is generated in the browser and shown only once. */
+export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
+  const queries = useQueryClient();
+  const [name, setName] = useState('');
+  const [displayName, setDisplayName] = useState('');
+  const [role, setRole] = useState<Role>('viewer');
+  const add = (password: string, dryRun: boolean): Promise<unknown> =>
+    answerOf(
+      api.POST('/api/v1/users', {
+        params: { query: { dryRun } },
+        body: { name, password, spec: { role, displayName } },
+      }),
+    );
+  const send = async (): Promise<NewCredentials> => {
+    const password = oneTimePassword();
+    await add(password, false);
+    await queries.invalidateQueries({ queryKey: ['users'] });
+    return { name, password };
+  };
+  return (
+    <FormDialog
+      title={t.add}
+      submit={t.create}
+      isFit={name !== ''}
+      send={send}
+      trial={() => add(oneTimePassword(), true)}
+      onClose={onClose}
+      onDone={onMade}
+    >
+      <TextField
+        label={t.name}
+        help={t.nameHelp}
+        pointer="/name"
+        value={name}
+        onChange={setName}
+        isRequired
+        autoFocus
+      />
+      <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
+      <RoleChoice role={role} onChange={setRole} />
+    </FormDialog>
+  );
+}
+
+interface EditUserProps {
+  readonly user: User;
+  readonly onClose: () => void;
+  readonly onSaved: () => void;
+}
+
+export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElement {
+  const [displayName, setDisplayName] = useState(user.spec.displayName);
+  const [role, setRole] = useState<Role>(user.spec.role);
+  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role } });
+  const send = (attempt: Attempt): Promise<User> => answerOf(api.PATCH('/api/v1/users/{id}', { ...patchOf(attempt) }));
+  return (
+    <FormDialog
+      {...dialog}
+      title={t.editTitle(user.name)}
+      submit={t.save}
+      send={send}
+      onClose={onClose}
+      onDone={onSaved}
+    >
+      <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
+      <RoleChoice role={role} onChange={setRole} />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,91 @@
+import { FormSelect, FormSelectOption } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { useState, type ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../../api/client.js';
+import { nodesQuery } from '../../../api/machines.js';
+import { useTrackOperation } from '../../../changes/changes.js';
+import { isTakenElsewhere } from '../../../changes/insistence.js';
+import { useTwoEditors } from '../../../changes/two-editors.js';
+import { texts } from '../../../texts/index.js';
+import { Field, TextField } from '../../../ui/dialogs/field.js';
+import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+
+const t = texts.addresses;
+
+interface AddressDialogProps {
+  /** The address to edit, or null to add one. */
+  readonly present: Schemas['AddressView'] | null;
+  readonly onClose: () => void;
+}
+
+/** Adds or edits a virtual IP, including its preferred director. */
+export function AddressDialog({ present, onClose }: AddressDialogProps): ReactElement {
+  const [address, setAddress] = useState(present?.spec.address ?? '');
+  const [prefix, setPrefix] = useState(present === null ? '' : String(present.spec.prefixLength));
+  const [description, setDescription] = useState(present?.spec.description ?? '');
+  const [directorId, setDirectorId] = useState(present?.spec.preferredDirectorId ?? '');
+  const { data } = useQuery(nodesQuery);
+  const trackOperation = useTrackOperation();
+  const directors = (data?.items ?? []).filter(({ spec }) => spec.roles.includes('director'));
+  // Also accept an address with a prefix length, as lists show it: 192.0.2.80/24.
+  const [ip = '', length = prefix] = address.trim().split('/');
+  const settings = {
+    description,
+    preferredDirectorId: directorId === '' ? null : directorId,
+    ...(length.trim() === '' ? {} : { prefixLength: Number(length) }),
+  };
+  const { dialog, patchOf } = useTwoEditors(present, { spec: settings });
+  const save = (attempt: Attempt) => {
+    if (present !== null) return answerOf(api.PATCH('/api/v1/addresses/{id}', { ...patchOf(attempt) }));
+    const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over !== null };
+    return answerOf(api.POST('/api/v1/addresses', { params: { query }, body: { spec: { address: ip, ...settings } } }));
+  };
+  return (
+    <FormDialog
+      title={present === null ? t.addTitle : t.editTitle(address)}
+      about={texts.addresses.emptyWhy}
+      submit={t.save}
+      isFit={address.trim() !== ''}
+      send={save}
+      trial={save}
+      insist={{ codes: ['address-in-use'], text: texts.wizard.useAnyway, only: isTakenElsewhere }}
+      {...(present === null ? {} : dialog)}
+      onDone={({ operation }) => trackOperation(operation)}
+      onClose={onClose}
+    >
+      {present === null && (
+        <TextField
+          label={t.address}
+          value={address}
+          onChange={setAddress}
+          pointer="/spec/address"
+          placeholder="192.0.2.80/24"
+          isRequired
+          autoFocus
+        />
+      )}
+      <TextField
+        label={t.prefix}
+        help={t.prefixHelp}
+        type="number"
+        min={1}
+        max={128}
+        value={prefix}
+        onChange={setPrefix}
+        pointer="/spec/prefixLength"
+      />
+      <Field label={t.director} pointer="/spec/preferredDirectorId">
+        {({ id }) => (
+          <FormSelect id={id} value={directorId} onChange={(_event, value) => setDirectorId(value)}>
+            <FormSelectOption value="" label={t.anyDirector} />
+            {directors.map((director) => (
+              <FormSelectOption key={director.id} value={director.id} label={director.name} />
+            ))}
+          </FormSelect>
+        )}
+      </Field>
+      <TextField label={t.description} value={description} onChange={setDescription} pointer="/spec/description" />
+    </FormDialog>
+  );
+}

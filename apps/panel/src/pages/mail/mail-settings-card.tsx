@@ -1,0 +1,70 @@
+import { Alert, Card, CardBody, CardTitle } from '@patternfly/react-core';
+import { useMutation } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../api/client.js';
+import { grantedSite } from '../../api/hosting.js';
+import { texts } from '../../texts/index.js';
+import { ActionButton } from '../../ui/action-button.js';
+import { ProblemCard } from '../../ui/problem-card.js';
+import { ColumnTable } from '../../ui/table/column-table.js';
+import type { Column } from '../../ui/table/columns.js';
+
+const { mail: t, dns } = texts;
+
+const COLUMNS: readonly Column<Schemas['MailRecordView']>[] = [
+  { heading: dns.name, cell: ({ name }) => name },
+  { heading: dns.type, cell: ({ type }) => type },
+  { heading: dns.value, isProse: true, cell: ({ value }) => <code className="fingerprint">{value}</code> },
+];
+
+/** What mail clients and the DNS need for a mail domain. */
+export function MailSettingsCard({
+  site,
+  domain,
+}: {
+  site: Schemas['SiteView'];
+  domain: Schemas['MailDomainView'];
+}): ReactElement {
+  const { id, name, spec, status } = domain;
+  const test = useMutation({
+    mutationFn: () => answerOf(api.POST('/api/v1/mail-domains/{id}/examine', { params: { path: { id } } })),
+  });
+  return (
+    <Card isCompact component="section" aria-label={t.settingsOf(name)}>
+      <CardTitle component="h2">{t.settingsOf(name)}</CardTitle>
+      <CardBody className="stack">
+        <p>{t.clients(status.hostName)}</p>
+        <p className="soft">{t.recordsHelp}</p>
+        <ColumnTable
+          label={t.records}
+          columns={COLUMNS}
+          rows={status.records}
+          keyOf={(row) => `${row.name} ${row.type}`}
+        />
+        {spec.acceptsMail && (
+          <div>
+            <ActionButton
+              scope="sites:write"
+              object={grantedSite(site)}
+              variant="secondary"
+              isLoading={test.isPending}
+              onClick={() => test.mutate()}
+            >
+              {t.test}
+            </ActionButton>
+          </div>
+        )}
+        {test.error !== null && <ProblemCard error={test.error} />}
+        {test.data !== undefined && (
+          <Alert
+            isInline
+            component="p"
+            variant={test.data.isDelivered ? 'success' : 'danger'}
+            title={test.data.reason}
+          />
+        )}
+      </CardBody>
+    </Card>
+  );
+}

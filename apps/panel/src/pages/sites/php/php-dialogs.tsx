@@ -1,0 +1,162 @@
+import { Checkbox } from '@patternfly/react-core';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState, type ReactElement, type ReactNode } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { answerOf, api } from '../../../api/client.js';
+import { changedOf } from '../../../changes/differences.js';
+import { useTwoEditors } from '../../../changes/two-editors.js';
+import { texts } from '../../../texts/index.js';
+import { Choice } from '../../../ui/dialogs/choices.js';
+import { TextField } from '../../../ui/dialogs/field.js';
+import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { useToasts } from '../../../ui/toasts/toasts.js';
+
+const t = texts.sitePhp;
+export const SETTING_NAMES = Object.keys(t.settings) as (keyof typeof t.settings)[];
+export const LIMIT_NAMES = Object.keys(t.limits) as (keyof typeof t.limits)[];
+
+interface DialogProps {
+  readonly site: Schemas['SiteView'];
+  readonly onClose: () => void;
+}
+
+interface SpecDialogProps extends DialogProps {
+  readonly title: string;
+  readonly spec: Schemas['SiteSpecPatch'];
+  readonly isFit: boolean;
+  readonly children: ReactNode;
+}
+
+function SpecDialog({ site, spec, children, ...form }: SpecDialogProps): ReactElement {
+  const queries = useQueryClient();
+  const { trackOperation } = useToasts();
+  const { dialog, patchOf } = useTwoEditors(site, { spec });
+  const save = (attempt: Attempt) => answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }));
+  return (
+    <FormDialog
+      {...dialog}
+      {...form}
+      submit={texts.sites.save}
+      send={save}
+      trial={save}
+      onDone={({ operation }) => {
+        trackOperation(operation);
+        void queries.invalidateQueries({ queryKey: ['sites'] });
+      }}
+    >
+      {children}
+    </FormDialog>
+  );
+}
+
+/** Keeps the text of some number fields. `changed` has the fields that the user has changed, with null for an empty one. */
+function useNumbers<Name extends string>(names: readonly Name[], present: Partial<Record<Name, number | null>>) {
+  const [first] = useState(() => Object.fromEntries(names.map((name) => [name, String(present[name] ?? '')])));
+  const [typed, setTyped] = useState(first);
+  const changed = Object.entries(changedOf(first, typed)).map(
+    ([name, text]) => [name, text ? Number(text) : null] as const,
+  );
+  const fieldOf = (name: Name) => ({
+    type: 'number' as const,
+    value: typed[name] ?? '',
+    onChange: (text: string) => setTyped({ ...typed, [name]: text }),
+  });
+  return { changed: Object.fromEntries(changed), fieldOf };
+}
+
+/** Changes the document root and the PHP settings of a site. */
+export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
+  const [present] = useState(site.spec.phpSettings);
+  const [documentRoot, setDocumentRoot] = useState(site.spec.documentRoot);
+  const [version, setVersion] = useState(present.version ?? '');
+  const [displayErrors, setDisplayErrors] = useState(present.displayErrors ?? false);
+  const [openBasedir, setOpenBasedir] = useState(present.openBasedir ?? true);
+  const { changed, fieldOf } = useNumbers(SETTING_NAMES, present);
+  const phpSettings = {
+    ...changed,
+    ...(version === (present.version ?? '') ? {} : { version: version || null }),
+    ...(displayErrors === (present.displayErrors ?? false) ? {} : { displayErrors }),
+    ...(openBasedir === (present.openBasedir ?? true) ? {} : { openBasedir }),
+  };
+  const versions = [...new Set(['', ...site.status.php.versions, version])];
+  const spec = { documentRoot: documentRoot.trim(), phpSettings };
+  return (
+    <SpecDialog site={site} title={t.changeTitle(site.title)} spec={spec} isFit onClose={onClose}>
+      <TextField
+        label={t.documentRoot}
+        help={t.documentRootHelp}
+        pointer="/spec/documentRoot"
+        value={documentRoot}
+        onChange={setDocumentRoot}
+      />
+      <Choice
+        label={t.version}
+        pointer="/spec/phpSettings/version"
+        value={version}
+        onChange={setVersion}
+        options={versions.map((one): [string, string] => [one, one || t.newest])}
+      />
+      <p className="soft">{t.emptyIsDefault}</p>
+      {SETTING_NAMES.map((name) => (
+        <TextField key={name} label={t.settings[name]} pointer={`/spec/phpSettings/${name}`} {...fieldOf(name)} />
+      ))}
+      <Checkbox
+        id="site-php-errors"
+        label={t.displayErrors}
+        isChecked={displayErrors}
+        onChange={(_event, checked) => setDisplayErrors(checked)}
+      />
+      <Checkbox
+        id="site-php-basedir"
+        label={t.openBasedir}
+        description={t.openBasedirHelp}
+        isChecked={openBasedir}
+        onChange={(_event, checked) => setOpenBasedir(checked)}
+      />
+    </SpecDialog>
+  );
+}
+
+/** Turns a site's Apache on or off. */
+export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
+  const [usesApache, setUsesApache] = useState(site.spec.usesApache);
+  const { title, label, ifOn, ifOff } = texts.htaccess.apache;
+  return (
+    <SpecDialog site={site} title={title(site.title)} spec={{ usesApache }} isFit onClose={onClose}>
+      <Checkbox
+        id="site-apache"
+        label={label}
+        description={usesApache ? ifOn : ifOff}
+        isChecked={usesApache}
+        onChange={(_event, checked) => setUsesApache(checked)}
+      />
+    </SpecDialog>
+  );
+}
+
+/** Changes what a site may use on each node. */
+export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
+  const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);
+  const isFit = !Object.values(changed).includes(null);
+  return (
+    <SpecDialog
+      site={site}
+      title={t.limitsTitle(site.title)}
+      spec={{ limits: changed }}
+      isFit={isFit}
+      onClose={onClose}
+    >
+      <p className="soft">{t.perNode}</p>
+      {LIMIT_NAMES.map((name) => (
+        <TextField
+          key={name}
+          label={t.limits[name]}
+          help={t.limitHelp[name]}
+          pointer={`/spec/limits/${name}`}
+          isRequired
+          {...fieldOf(name)}
+        />
+      ))}
+    </SpecDialog>
+  );
+}

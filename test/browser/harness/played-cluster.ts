@@ -1,0 +1,47 @@
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { ApiClient } from '../../e2e/harness/api-client.js';
+import { TestManager } from '../../e2e/harness/manager.js';
+import { queueTls } from '../../e2e/harness/queue-tls.js';
+import { Stores } from '../../e2e/harness/stores.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS } from './browser.js';
+import { makeServices, PlayedDirector } from './played-director.js';
+
+export interface PlayedCluster {
+  readonly stores: Stores;
+  readonly manager: TestManager;
+  readonly admin: ApiClient;
+  readonly director: PlayedDirector;
+  /** The admin's tab, on the dashboard. */
+  readonly page: Page;
+  readonly stop: () => Promise<void>;
+}
+
+async function logIn(browser: Browser, options: BrowserContextOptions): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', ...options });
+  page.setDefaultTimeout(PATIENCE_MS);
+  await logInAs(page, 'admin', 'a password for tests only');
+  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  return page;
+}
+
+/** A real manager with a simulated director, these web services (name → virtual IP), and an admin's browser. */
+export async function playCluster(
+  services: Readonly<Record<string, string>>,
+  options: BrowserContextOptions = {},
+): Promise<PlayedCluster> {
+  const stores = await Stores.start({ redisTls: queueTls });
+  const manager = await TestManager.start(stores);
+  const admin = await manager.logIn();
+  const director = await PlayedDirector.join(manager, stores);
+  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await makeServices(admin, services);
+  const browser = await openBrowser();
+  const page = await logIn(browser, { baseURL: originOf(manager.server), ...options });
+  const stop = async (): Promise<void> => {
+    await browser.close();
+    await director.leave();
+    await manager.stop();
+    await stores.stop();
+  };
+  return { stores, manager, admin, director, page, stop };
+}

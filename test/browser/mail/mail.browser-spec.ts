@@ -1,0 +1,108 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { MailNode, QUEUED } from '../../e2e/harness/mail-node.js';
+import { TestManager } from '../../e2e/harness/manager.js';
+import { queueTls } from '../../e2e/harness/queue-tls.js';
+import { Stores } from '../../e2e/harness/stores.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../harness/browser.js';
+import { expectFit } from '../harness/looks.js';
+
+let stores: Stores;
+let manager: TestManager;
+let browser: Browser;
+let page: Page;
+let nodes: [MailNode, MailNode, MailNode];
+
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+const dialog = () => page.getByRole('dialog');
+const save = () => dialog().getByRole('button', { name: 'Save' }).click();
+
+beforeAll(async () => {
+  stores = await Stores.start({ redisTls: queueTls });
+  manager = await TestManager.start(stores);
+  const admin = await manager.logIn();
+  nodes = await MailNode.joinThree(manager, stores);
+  nodes[0].mailServer = { state: 'serving', detail: '', queuedCount: 1 };
+  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await admin.patch(`/nodes/${nodes[0].machine.id}`, { spec: { roles: ['app-server', 'mail'] } });
+  await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
+  await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
+  await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
+  browser = await openBrowser();
+  const viewport = { width: 1280, height: 800 };
+  page = await (
+    await browser.newContext({ viewport, baseURL: originOf(manager.server), reducedMotion: 'reduce' })
+  ).newPage();
+  page.setDefaultTimeout(PATIENCE_MS);
+  await logInAs(page, 'admin', 'a password for tests only');
+  await page
+    .getByRole('navigation', { name: 'Main navigation' })
+    .getByRole('link', { name: 'Sites', exact: true })
+    .click();
+});
+beforeEach(() => {
+  tellPageOnFailure(page);
+});
+afterAll(async () => {
+  await browser.close();
+  for (const node of nodes) await node.leave();
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('mail in the panel', () => {
+  it('sets up the service, traces a message and discards it from the queue', async () => {
+    await button('Add mail service').click();
+    await dialog()
+      .getByLabel(/^Name\W*$/)
+      .fill('main');
+    await dialog().getByLabel('Host name').fill('mail.hosting.example');
+    await dialog().getByLabel('Address').fill('10.77.0.25');
+    await dialog().getByLabel('Store').fill('main');
+    await save();
+    await page.getByText('mail.hosting.example at 10.77.0.25, on node-1.').waitFor();
+    await button('Show the queue').click();
+    await page.getByText('Connection refused').waitFor();
+    await page.getByLabel('Address, Message-ID or queue id').fill('secret@');
+    await page.keyboard.press('Enter');
+    await page.getByText('to=<secret@example.org>, status=deferred').waitFor();
+    await expectFit(page, 'mail-service');
+    await button(`Discard ${QUEUED.queueId}`).click();
+    await dialog().getByRole('button', { name: 'Discard' }).click();
+    await dialog().waitFor({ state: 'detached' });
+    const changes = nodes[0].commands.filter(({ type }) => type === 'mail.change-queue');
+    expect(changes).toMatchObject([{ payload: { action: 'delete', queueId: QUEUED.queueId } }]);
+  });
+
+  it('gives a site a mail domain, a mailbox with an out-of-office reply, and a catch-all', async () => {
+    await page.getByRole('link', { name: 'shop.example' }).click();
+    await button('Add mail domain').click();
+    await dialog()
+      .getByLabel(/^Domain/)
+      .fill('shop.example');
+    await save();
+    await button('Add mailbox').click();
+    await dialog().getByLabel('Address').fill('Ada@shop.example');
+    await dialog().getByLabel('Out-of-office reply').fill('Away.\nBack soon.');
+    await save();
+    await dialog().getByText('must be written as ada@shop.example').first().waitFor();
+    await expectFit(page, 'mailbox-form');
+    await dialog().getByLabel('Address').fill('ada@shop.example');
+    await save();
+    await dialog().getByText('cannot show it again').waitFor();
+    await dialog().getByRole('button').last().click();
+    await button('Add mail forwarder').click();
+    await dialog().getByLabel('Address').fill('*@shop.example');
+    await dialog().getByLabel('Destinations').fill('ada@shop.example, ada@example.org');
+    await save();
+    await button('Mail settings of shop.example').click();
+    await button('Send a test message').click();
+    await page.getByText('It was delivered.').waitFor();
+    await expectFit(page, 'site-mail');
+    await expect
+      .poll(() => nodes[0].document?.sections?.mail?.domains, { timeout: PATIENCE_MS })
+      .toMatchObject([
+        { mailboxes: [{ reply: { text: 'Away.\nBack soon.' } }], forwarders: [{ address: '*@shop.example' }] },
+      ]);
+  });
+});

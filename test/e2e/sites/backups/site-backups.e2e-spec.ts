@@ -1,0 +1,280 @@
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { Schemas } from '#libs/api-client';
+import { type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from '#libs/contracts';
+import type { MachineRole } from '#libs/domain';
+import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/database-watch.js';
+import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { HandMachine } from '../../harness/hand-machine.js';
+import { TestManager } from '../../harness/manager.js';
+import { queueTls } from '../../harness/queue-tls.js';
+import { Stores } from '../../harness/stores.js';
+import { runCli } from '../../redundancy/command-line.js';
+
+const DONE: BackupStatus = { state: 'done', detail: 'Backed up.', at: new Date().toISOString() };
+
+interface PlayedNode {
+  document: MachineState | null;
+  backup: BackupStatus | undefined;
+  /** The commands that make or restore a backup. They are answered when `working` has resolved. */
+  readonly orders: unknown[];
+}
+
+let stores: Stores;
+let manager: TestManager;
+let admin: ApiClient;
+let storage: PlayedNode;
+let database: PlayedNode;
+let path: string;
+let working = Promise.resolve();
+let usedBytes = 0;
+let backedUpAt = '2020-01-01T00:00:00.000Z';
+const endings: (() => unknown)[] = [];
+
+const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
+const list = async () => (await admin.post(`${path}/examine`, {})).body as Schemas['SiteBackupsView'];
+
+async function readAlarm(): Promise<string> {
+  await manager.app.get(DatabaseWatch, { strict: false }).work();
+  const { items } = (await admin.get('/alarms')).body as { items: Schemas['AlarmView'][] };
+  return items.find(({ code, clearedAt }) => code === 'database-backup' && !clearedAt)?.message ?? '';
+}
+
+function listBackups(payload: unknown): object {
+  const { store, databaseIds } = siteParts.parse(payload);
+  const databases = Object.fromEntries(databaseIds.map((id) => [id, ['2026-12-20']]));
+  return { files: store === null ? [] : ['2026-12-20', '2026-12-19'], databases, times: { '2026-12-20': backedUpAt } };
+}
+
+async function playNode(name: string, role: MachineRole, address: string): Promise<PlayedNode> {
+  const machine = await HandMachine.join(manager, stores, name, [role]);
+  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
+  await manager.query(
+    `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '[{"address": "${address}", "prefixLength": 24}]' WHERE id = '${machine.id}'`,
+  );
+  const redis = await machine.connect();
+  const node: PlayedNode = { document: null, backup: DONE, orders: [] };
+  const report = () => {
+    const { stores: kept = [], databaseServers: servers = [] } = node.document?.sections ?? {};
+    const common = { detail: '', freeBytes: 2 ** 40, backup: node.backup };
+    const store = {
+      ...common,
+      state: 'ready' as const,
+      since: DONE.at!,
+      totalBytes: 2 ** 40,
+      archives: [],
+    };
+    const server = {
+      ...common,
+      state: 'serving' as const,
+      version: '10.11',
+      isProtected: false,
+      sizes: [],
+      troubles: [],
+    };
+    const observed = {
+      stores: kept.map(({ id, folders }) => ({
+        ...store,
+        id,
+        folders: folders.map(({ name }) => ({ name, usedBytes, usedFiles: 1 })),
+      })),
+      databaseServers: servers.map(({ id }) => ({ ...server, id })),
+    };
+    return machine.report(redis, machine.machineReport({ ...facts, ...observed })).catch(() => undefined);
+  };
+  const answered = new Set<string>();
+  await machine.work(async ({ commandId, type, payload }) => {
+    if (type === 'machine-state.apply') node.document = (payload as { state: MachineState }).state;
+    if ((type === 'backup.create' || type === 'backup.restore') && !answered.has(commandId)) node.orders.push(payload);
+    answered.add(commandId);
+    if (type === 'backup.create') await working;
+    await machine.answer(redis, commandId, { result: type === 'backup.list' ? listBackups(payload) : { answers: [] } });
+  });
+  const timer = setInterval(() => void report(), 500);
+  endings.push(
+    () => clearInterval(timer),
+    () => machine.leave(),
+  );
+  return node;
+}
+
+beforeAll(async () => {
+  stores = await Stores.start({ redisTls: queueTls });
+  manager = await TestManager.start(stores);
+  admin = await manager.logIn();
+  storage = await playNode('storage-1', 'storage', '10.77.0.11');
+  database = await playNode('db-1', 'app-server', '10.77.0.12');
+  // The mail service needs three voters.
+  await playNode('node-3', 'app-server', '10.77.0.13');
+  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cli('login');
+  await cli('addresses add 192.0.2.80');
+  await cli('stores add main --node storage-1 --size 10G');
+  await cli('database-services add main --node db-1');
+  const site = await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
+  path = `/sites/${(site.body as { object: { id: string } }).object.id}/backups`;
+  await cli('sites databases add shop shop_wp');
+});
+afterAll(async () => {
+  for (const end of endings) await end();
+  await manager.stop();
+  await stores.stop();
+});
+
+describe('the backups of a site', () => {
+  it('are listed from both nodes, joined by their name', async () => {
+    const backups = [
+      { name: '2026-12-20', hasFiles: true, databases: ['shop_wp'] },
+      { name: '2026-12-19', hasFiles: true, databases: [] },
+    ];
+    await expect.poll(list).toEqual({ backups, warnings: [] });
+    expect(await cli('sites backups list shop')).toMatch(/2026-12-20 +yes +shop_wp/);
+  });
+
+  it.each([
+    [{ backup: '2026-12-19' }, 'does not have the database shop_wp'],
+    [{ backup: '2026-12-18' }, 'There is no backup 2026-12-18'],
+    [{ backup: '20.12.2026' }, 'such as 2026-12-20'],
+    [{ backup: '2026-12-20', databases: ['blog_wp'] }, 'is not a database of this site'],
+    [{ backup: '2026-12-20', files: false, databases: [] }, 'Choose the files or at least one database'],
+  ])('are not restored for %j', async (body, reason) => {
+    expect((await admin.post(`${path}/restore`, body)).text).toContain(reason);
+    expect(await manager.query(`SELECT id FROM command WHERE type = 'backup.restore'`)).toEqual([]);
+  });
+
+  it('are restored on both nodes, or only in part if the user says so', async () => {
+    expect(await cli('sites backups restore shop 2026-12-20 --dry-run')).toMatch(/db-1 +Restore the database shop_wp/);
+    await cli('sites backups restore shop 2026-12-20 --wait');
+    await cli('sites backups restore shop 2026-12-19 --no-databases --wait');
+    const files = { site: 'shop', store: 'main', databaseIds: [] };
+    expect(storage.orders.splice(0)).toMatchObject([
+      { ...files, backup: '2026-12-20' },
+      { ...files, backup: '2026-12-19' },
+    ]);
+    const databaseIds = database.document?.sections?.databaseServers?.[0]?.databases.map(({ id }) => id);
+    expect(database.orders.splice(0)).toMatchObject([{ store: null, databaseIds, backup: '2026-12-20' }]);
+  });
+
+  it('bring back DNS records and deleted mail addresses, but no old password of a mailbox that exists', async () => {
+    const restore = (flags: string) => cli(`sites backups restore shop 2026-12-20 --no-databases ${flags}`);
+    const readSpecs = async () => {
+      const rows = await manager.query<{ key: string; spec: object }>(
+        `SELECT kind || ' ' || name AS key, spec FROM site_object`,
+      );
+      return Object.fromEntries(rows.map(({ key, spec }) => [key, spec]));
+    };
+    expect(await restore('--mail --zones --dry-run')).toContain('the oldest revision that is kept is newer');
+    await cli('nodes update db-1 --roles app-server,mail');
+    await cli('sites mail-services add main --host-name mail.hosting.example --address 10.77.0.25 --store main');
+    await cli(
+      'sites dns-services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net',
+    );
+    await cli('sites dns add shop shop.example --dnssec');
+    await cli('sites mail-domains add shop shop.example');
+    for (const name of ['ada', 'bob']) await cli(`sites mailboxes add shop ${name}@shop.example`);
+    const before = await readSpecs();
+    backedUpAt = new Date().toISOString();
+    await cli('sites dns add-record shop shop.example @ TXT wrong');
+    await cli('sites mailboxes remove shop ada@shop.example');
+    await cli('sites mailboxes update shop bob@shop.example --password');
+    const changed = await readSpecs();
+    const restored = { ...before, 'mailbox bob@shop.example': changed['mailbox bob@shop.example'] };
+
+    expect(await restore('--mail --zones --dry-run')).toMatch(
+      /Restore the mailbox ada@[^]*Restore the DNS zone shop\.example/,
+    );
+    await restore('--wait');
+    expect(await readSpecs()).toEqual(changed);
+    await restore('--mail --zones --wait');
+    expect(await readSpecs()).toEqual(restored);
+    await cli('sites dns remove shop shop.example');
+    await restore('--no-files --zones --wait');
+    expect(await readSpecs()).toEqual(restored);
+    await restore('--no-files --mail --discard-damaged --wait');
+    expect(storage.orders.splice(0)).toMatchObject([
+      { restores: 'pages', discardsDamaged: false },
+      { restores: 'pages-and-mail' },
+      { restores: 'mail', discardsDamaged: true },
+    ]);
+  });
+
+  it('are made on request under one name, one at a time', async () => {
+    working = new Promise((resolve) => onTestFinished(() => resolve()));
+    await cli('sites backups create shop');
+    expect(problemOf(await admin.post(path, {})).code).toBe('node-busy');
+    await expect.poll(() => storage.orders.length + database.orders.length).toBe(2);
+    const { backup } = storage.orders[0] as { backup: string };
+    expect(database.orders).toMatchObject([{ backup }]);
+  });
+
+  it('never leave out the databases silently', async () => {
+    expect(await readAlarm()).toBe('');
+    database.backup = undefined;
+    await expect.poll(readAlarm).toBe('The database service main is not backed up while db-1 serves it.');
+    const warning = 'The databases are not backed up. Set DIRECTORATE_AGENT_BACKUP_TO on db-1.';
+    expect((await list()).warnings).toEqual([warning]);
+    expect(problemOf(await admin.post(path, {})).detail).toBe(warning);
+    database.backup = { state: 'failed', detail: 'The backup disk is full.', at: null };
+    await expect.poll(readAlarm).toContain('has never been backed up: The backup disk is full.');
+    database.backup = DONE;
+    await expect.poll(readAlarm).toBe('');
+  });
+
+  it('are open to the customer who owns the site, within limits', async () => {
+    const add = async (name: string) => {
+      const created = await admin.post('/sites', {
+        name,
+        spec: { domains: [`${name}.example`], quotaBytes: 2 ** 30 },
+      });
+      return (created.body as { object: { id: string } }).object.id;
+    };
+    const id = await add('blog');
+    const own = `/sites/${id}/backups`;
+    const user = await admin.post('/users', {
+      name: 'owner',
+      password: 'good for one login',
+      spec: { role: 'customer' },
+    });
+    await admin.put(`/users/${(user.body as { id: string }).id}/grants`, {
+      items: [{ resource: 'site', id, scopes: ['sites:write'] }],
+    });
+    const customer = await manager.firstLogIn('owner', 'good for one login', 'a password of their own');
+    const restore = { backup: '2026-12-20' };
+    const finish = async (route: string, body: object) => {
+      const answer = await customer.post(route, body);
+      expect(answer.status, answer.text).toBe(202);
+      const follow = () => customer.get(`/operations/${(answer.body as { operation: { id: string } }).operation.id}`);
+      await expect.poll(async () => (await follow()).body as object).toMatchObject({ state: 'succeeded' });
+      expect(answer.text + (await follow()).text).not.toContain('shop');
+    };
+
+    for (const [route, body] of [
+      ['/examine', {}],
+      ['', {}],
+      ['/restore', restore],
+    ] as const)
+      expect((await customer.post(path + route, body)).status).toBe(403);
+    expect((await customer.post(own, { databases: ['shop_wp'] })).text).toContain('is not a database of this site');
+    expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({ backups: [{ databases: [] }, {}] });
+
+    await finish(`${own}/restore`, restore);
+    usedBytes = 2 ** 31;
+    await expect
+      .poll(async () => (await customer.get(`/sites/${id}`)).body as object)
+      .toMatchObject({ status: { usedBytes } });
+    expect(problemOf(await customer.post(`${own}/restore`, restore)).detail).toContain('over its quota');
+
+    for (let count = 0; count < 3; count++) await finish(own, {});
+    expect(problemOf(await customer.post(own, {})).detail).toContain('3 extra backups of a site in 24 hours');
+    expect((await admin.post(`${own}/restore`, restore)).status).toBe(202);
+  });
+
+  it('follow one schedule for the cluster', async () => {
+    expect((await admin.post('/backup-schedules', { name: 'a', spec: { time: '3 am' } })).text).toContain(
+      '00:00 to 23:59',
+    );
+    await cli('sites backup-schedules add nightly --time 3:15 --kept-days 14 --wait');
+    for (const { document } of [storage, database])
+      expect(document?.sections?.backupSchedule).toEqual({ atMinute: 195, keptDays: 14 });
+    expect((await admin.post('/backup-schedules', { name: 'second', spec: {} })).status).toBe(409);
+  });
+});

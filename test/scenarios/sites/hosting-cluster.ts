@@ -1,0 +1,168 @@
+import { chmod, chown, copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Schemas } from '#libs/api-client';
+import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
+import type { LabMachine } from '../../../lab/src/index.js';
+import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
+import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
+import { TOLERANCE_SECONDS } from '../redundancy/group.js';
+import { RoleCluster } from '../redundancy/role-cluster.js';
+import type { ClusterPlace } from '../support/cluster.js';
+import { CLIENT, DIRECTOR, MANAGER, member, virtualIp, type ScenarioMember } from '../support/machines.js';
+import { eventually, expect, PATIENCE_MS, waitUnless } from '../support/scenario.js';
+import { startTestCa, type TestCa } from '../https/test-ca.js';
+import { readWordpressLogin } from './wordpress/wordpress-login.js';
+
+export const SITES_ADDRESS = virtualIp('ipv4', 79);
+export const DATABASE_PASSWORD = 'a-password-for-the-lab';
+const DATABASE_ADDRESS = '10.86.0.60';
+
+/** The first two nodes run the database pair. The third is a witness, so that the director is not made a voter. */
+export const APP_SERVERS: readonly [ScenarioMember, ScenarioMember, ScenarioMember] = [
+  member('web-a', 31, 'app-server', 'host'),
+  member('web-b', 32, 'app-server', 'host'),
+  { ...member('web-c', 33, 'app-server', 'host'), roles: ['app-server', 'witness'] },
+];
+
+/**
+ * A director with IPVS in front of three app servers, a database pair and a certificate authority. The app servers run
+ * on the host's kernel, because WordPress would be too slow in an emulated guest. They therefore share a directory as
+ * their store, instead of mounting NFS.
+ */
+export class HostingCluster {
+  private constructor(
+    readonly nodes: RoleCluster,
+    /** Outside the checkout, because the users of sites and of MariaDB must be able to enter it. */
+    readonly directory: string,
+    readonly ca: TestCa,
+  ) {}
+
+  static async up(place: ClusterPlace): Promise<HostingCluster> {
+    const directory = await mkdtemp(join(tmpdir(), 'dhosting-'));
+    let nodes: RoleCluster | undefined;
+    try {
+      await chmod(directory, 0o755);
+      for (const name of ['store', 'imports']) await mkdir(join(directory, name), { mode: 0o755 });
+      nodes = await RoleCluster.up(place, {
+        name: 'host',
+        // The director is last, because the ports of the switch are numbered without the machines in the guest.
+        members: [...APP_SERVERS.map((server) => withDirectories(server, directory)), DIRECTOR],
+        shape: ({ name }) => (name === DIRECTOR.name ? { placement: DIRECTOR.placement } : {}),
+      });
+      const ca = await startTestCa(nodes.machine(CLIENT), directory, {
+        clientAddress: CLIENT.ipv4,
+        siteAddress: SITES_ADDRESS,
+      });
+      const cluster = new HostingCluster(nodes, directory, ca);
+      await cluster.#setUp();
+      return cluster;
+    } catch (error) {
+      await nodes?.down();
+      await rm(directory, { recursive: true, force: true });
+      throw error;
+    }
+  }
+
+  /** Creates an object, and waits until the nodes have it. */
+  async create<View>(path: string, body: object): Promise<View> {
+    const answer = await this.nodes.api.call('POST', path, body);
+    if (answer.status !== 201) await this.nodes.api.finish(answer);
+    return answer.body['object'] as View;
+  }
+
+  /** Creates the site `NAME.example`, with a database and a database user of the same name. */
+  async createSiteWithDatabase(
+    name: string,
+    spec: object = {},
+    password = DATABASE_PASSWORD,
+  ): Promise<Schemas['SiteView']> {
+    const site = await this.create<Schemas['SiteView']>('/sites', {
+      name,
+      spec: { domains: [`${name}.example`], ...spec },
+    });
+    await this.create('/databases', { site: name, name, spec: {} });
+    await this.create('/database-users', { site: name, name, spec: { password, databases: [name] } });
+    return site;
+  }
+
+  async writePage({ name, uid }: Schemas['SiteView'], file: string, text: string): Promise<void> {
+    const path = join(this.directory, 'store', name, 'html', file);
+    await eventually(`the directory of ${name}`, PATIENCE_MS, () => writeFile(path, text).then(() => true));
+    await chown(path, uid, uid);
+  }
+
+  /** Runs a `directorate` command that must succeed, and returns all that it prints. */
+  async cli(...words: string[]): Promise<string> {
+    const options = { env: { NODE_EXTRA_CA_CERTS: this.ca.rootFile }, timeoutMs: PATIENCE_MS };
+    const argv = [...this.nodes.cliArgv(MANAGER.quorumIp), ...words];
+    const { exitCode, stdout, stderr } = await this.client.exec(argv, options);
+    expect(exitCode === 0, `directorate ${words.join(' ')}: ${stderr}`);
+    return stdout + stderr;
+  }
+
+  /** Creates a site with WordPress in one command, and returns the login of its admin. */
+  async addWordpress(domain: string, ...flags: string[]): Promise<{ name: string; password: string }> {
+    const wordpress = ['--with-wordpress', 'wordpress.tar.gz', '--admin-email', `owner@${domain}`];
+    const output = await this.cli('sites', 'add', domain, ...wordpress, ...flags, '--wait');
+    return readWordpressLogin(output);
+  }
+
+  get client(): LabMachine {
+    return this.nodes.machine(CLIENT);
+  }
+
+  /** Waits until the standby could take over, and returns the writer, which must not be `former`. */
+  async untilDatabaseIsProtected(former?: ScenarioMember): Promise<ScenarioMember> {
+    const { value } = await eventually('the database to have a current standby', PATIENCE_MS, async () => {
+      const service = await this.nodes.api.byName<Schemas['DatabaseServiceView']>('/database-services', 'main');
+      waitUnless(service?.status.state === 'up', JSON.stringify(service?.status));
+      return APP_SERVERS.find(({ name }) => name === service.status.writer && name !== former?.name);
+    });
+    return value;
+  }
+
+  async untilServedByHttps(siteId: string): Promise<void> {
+    await eventually('all nodes to serve the site by HTTPS', PATIENCE_MS, async () => {
+      const { status } = await this.nodes.api.get<Schemas['SiteView']>(`/sites/${siteId}`);
+      waitUnless(status.state === 'up' && status.automaticHttps.state === 'secured', JSON.stringify(status));
+      return true;
+    });
+  }
+
+  async down(): Promise<void> {
+    await this.nodes.down();
+    await rm(this.directory, { recursive: true, force: true });
+  }
+
+  async #setUp(): Promise<void> {
+    const { nodes } = this;
+    const [first, second] = APP_SERVERS;
+    for (const server of APP_SERVERS) await giveOwnFolders(nodes.machine(server));
+    const spec = { outageToleranceSeconds: TOLERANCE_SECONDS };
+    const changed = await nodes.api.change('PATCH', '/redundancy', { spec });
+    expect(changed.status < 300, `the outage tolerance: ${JSON.stringify(changed.body)}`);
+    await this.create('/addresses', { spec: { address: SITES_ADDRESS } });
+    await this.create('/stores', {
+      name: 'main',
+      spec: { kind: 'external', servers: [CLIENT.ipv4], path: join(this.directory, 'store') },
+    });
+    await this.create('/certificate-authorities', { name: 'pebble', spec: this.ca.spec });
+    await this.create('/database-services', {
+      name: 'main',
+      spec: { nodeId: nodes.nodeId(first), standbyNodeId: nodes.nodeId(second), address: DATABASE_ADDRESS },
+    });
+    const archive = await fetchWordpressArchive(join(nodes.place.projectDir, '.state'));
+    await copyFile(archive, join(this.directory, 'imports/wordpress.tar.gz'));
+    await this.untilDatabaseIsProtected();
+  }
+}
+
+const withDirectories = (server: ScenarioMember, directory: string): ScenarioMember => ({
+  ...server,
+  program: BIND_MOUNT_AGENT,
+  settings: {
+    DIRECTORATE_AGENT_DATABASES_DIR: join(directory, server.name),
+    DIRECTORATE_AGENT_IMPORTS_DIR: join(directory, 'imports'),
+  },
+});

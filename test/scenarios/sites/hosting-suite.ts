@@ -1,0 +1,40 @@
+import { HOSTING } from '../support/covered.js';
+import type { Suite } from '../support/scenario.js';
+import { acme } from '../https/acme.js';
+import { cpanelImport } from '../site-imports/cpanel-import.js';
+import { databaseFailover } from '../databases/database-failover.js';
+import { HostingCluster } from './hosting-cluster.js';
+import { mailAbuse } from '../mail/mail-abuse.js';
+import { mailFailover } from '../mail/mail-failover.js';
+import { siteIsolation } from './site-isolation.js';
+import { wordpressInstall } from './wordpress/wordpress-install.js';
+import { wordpress } from './wordpress/wordpress.js';
+
+export const hosting: Suite<HostingCluster> = {
+  name: 'hosting',
+  file: 'test/scenarios/sites/hosting-suite.ts',
+  covers: [
+    ...HOSTING,
+    'apps/manager/src/databases',
+    'apps/node-agent/src/databases',
+    'apps/node-agent/src/sites/uploads',
+    'apps/manager/src/mail',
+    'apps/node-agent/src/mail',
+    'libs/acme',
+    'libs/mail',
+    'libs/uploads',
+  ],
+  scenarios: [
+    cpanelImport,
+    wordpressInstall,
+    siteIsolation,
+    acme,
+    wordpress,
+    databaseFailover,
+    mailFailover,
+    mailAbuse,
+  ],
+  up: (place) => HostingCluster.up(place),
+  traces: async ({ nodes }) => `${await nodes.traces()}\n${await nodes.stack.managerLog()}`,
+  down: (cluster) => cluster.down(),
+};

@@ -1,0 +1,33 @@
+import { mustRun } from '../../../../lab/src/index.js';
+import { guideCommand, listCommands, replaceExamples, toShellArgv } from '../../support/guides.js';
+import { CLIENT, MANAGER } from '../../support/machines.js';
+import { PATIENCE_MS } from '../../support/scenario.js';
+import { ADDRESS, FIRST, SECOND, type StoreCluster } from './store-cluster.js';
+
+const PAGE = 'replicated-stores.md';
+const EXAMPLES = {
+  'storage-1': FIRST.name,
+  'storage-2': SECOND.name,
+  'store-2': SECOND.name,
+  'core-2': SECOND.name,
+  '10.77.0.35': ADDRESS,
+  '10.0.0.6': ADDRESS,
+};
+
+const runLine = ({ roles }: StoreCluster, line: string): Promise<string> =>
+  mustRun(roles.machine(CLIENT), toShellArgv(line, roles.cliArgv(MANAGER.quorumIp)), { timeoutMs: PATIENCE_MS });
+
+/** Runs the command of the guide on replicated stores that begins with `directorate` and these words. */
+export const followGuide = (cluster: StoreCluster, words: string): Promise<string> =>
+  runLine(cluster, guideCommand(PAGE, `directorate ${words}`, EXAMPLES));
+
+/** Like `followGuide`, but runs each distinct form of the command, including those in the deployment guide. */
+export async function followAllForms(cluster: StoreCluster, words: string): Promise<string> {
+  const lines = [PAGE, 'deployment.md']
+    .flatMap(listCommands)
+    .filter(({ command }) => command.startsWith(`directorate ${words}`))
+    .map(({ command }) => replaceExamples(command, EXAMPLES));
+  let output = '';
+  for (const line of new Set(lines)) output += await runLine(cluster, line);
+  return output;
+}
