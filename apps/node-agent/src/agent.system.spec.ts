@@ -27,6 +27,7 @@ import { status } from './cli/status.js';
 import { composeAgent } from './compose.js';
 import { systemClock } from './shared/clock.js';
 import { Log } from './shared/log.js';
+import { agentConfigIn } from './testing/agent-config.js';
 import { callNode, ManagerSide } from './testing/manager-side.js';
 
 const silent = new Log('error', () => undefined, () => new Date()); // prettier-ignore
@@ -127,25 +128,7 @@ describe('the agent', () => {
     base = await mkdtemp(join(tmpdir(), 'directorate-agent-'));
     await mkdir(join(base, 'services'));
     await writeFile(join(base, 'services/web.json'), '{"name":"web","argv":["/bin/sleep","60"]}', { mode: 0o644 });
-    config = {
-      stateDir: join(base, 'state'),
-      watchdogPath: join(base, 'watchdog'),
-      controlSocket: join(base, 'state', 'agent.sock'),
-      roles: ['director'],
-      port: await freePort(),
-      addresses: ['127.0.0.1'],
-      pagePort: 0,
-      servicesDir: join(base, 'services'),
-      queueFile: null,
-      backup: null,
-      importsDir: '/srv/imports',
-      pairDir: '/nonexistent/pair',
-      databasesDir: '/nonexistent/databases',
-      managerSettingsFile: '/nonexistent/manager.env',
-      hostedData: [join(base, 'accounts')],
-      device: 'eth0',
-      logLevel: 'error',
-    };
+    config = agentConfigIn(base, await freePort());
     host = new FakeHost();
     await manager.client.flushall();
     await manager.admit(machineId);
