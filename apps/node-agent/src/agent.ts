@@ -3,40 +3,22 @@ import type { CommandExecutor } from './commands/command-executor.js';
 import type { CommandJournal } from './commands/command-journal.js';
 import type { LeaveCluster } from './commands/leave-cluster.js';
 import type { ControlServer } from './control/control-server.js';
-import type { Databases } from './databases/compose-databases.js';
-import type { Director } from './load-balancing/director/director.js';
-import type { Failover } from './load-balancing/failover/compose-failover.js';
+import type { ProgramUpdates } from './daemons/program-updates.js';
+import type { Feature, StopPhase } from './feature.js';
 import type { CopyCheck } from './identity/copy-check.js';
 import type { IdentityStore } from './identity/identity.store.js';
-import type { JoinServer } from './nodes/join/join-server.js';
-import type { LocalPage } from './nodes/join/local-page.js';
-import type { ManagerWatchdog } from './monitoring/manager-watchdog/manager-watchdog.js';
 import type { DocumentStore } from './machine-state/document.store.js';
 import type { Failure } from './machine-state/part.js';
 import type { Reconciler } from './machine-state/reconciler.js';
+import type { JoinServer } from './nodes/join/join-server.js';
+import type { LocalPage } from './nodes/join/local-page.js';
 import type { QueueConnection } from './queue/queue-connection.js';
-import type { AddressWatch } from './network/address-watch.js';
-import type { NetworkChanges } from './network/settings/network-changes.js';
-import type { NetworkPart } from './network/network.part.js';
-import type { ProgramUpdates } from './daemons/program-updates.js';
-import type { Redundancy } from './redundancy/compose-redundancy.js';
 import type { EventBuffer } from './reports/event-buffer.js';
 import type { ReportOutbox } from './reports/report-outbox.js';
 import type { Reporter } from './reports/reporter.js';
-import type { ServiceRecords } from './daemons/service-records.js';
 import type { Listeners } from './shared/listeners.js';
 import type { Log } from './shared/log.js';
 import type { StateDirectory } from './shared/state-directory.js';
-import type { Cron } from './compose-cron.js';
-import type { SiteLogs } from './sites/logs/site-logs.js';
-import type { SitesPart } from './sites/sites.part.js';
-import type { HostMonitorsPart } from './sms/host-monitors.part.js';
-import type { SmsPart } from './sms/sms.part.js';
-import type { DnsPart } from './dns/dns.part.js';
-import type { MailPart } from './mail/mail.part.js';
-import type { UploadsPart } from './sites/uploads/uploads.part.js';
-import type { Storage } from './storage/compose-storage.js';
-import type { StatisticsCollector } from './load-balancing/statistics/statistics-collector.js';
 import { AGENT_VERSION } from './version.js';
 
 export interface AgentParts {
@@ -46,31 +28,13 @@ export interface AgentParts {
   readonly documents: DocumentStore;
   readonly journal: CommandJournal;
   readonly events: EventBuffer;
-  readonly director: Director;
-  readonly failover: Failover;
-  readonly redundancy: Redundancy;
-  readonly networkChanges: NetworkChanges;
-  readonly networkPart: NetworkPart;
-  readonly sites: SitesPart;
-  readonly siteLogs: SiteLogs;
-  readonly cron: Cron;
-  readonly hostMonitors: HostMonitorsPart;
-  readonly sms: SmsPart;
-  readonly uploads: UploadsPart;
-  readonly dns: DnsPart;
-  readonly mail: MailPart;
-  readonly storage: Storage;
-  readonly databases: Databases;
-  readonly addressWatch: AddressWatch;
-  readonly serviceRecords: ServiceRecords;
+  readonly features: readonly Feature[];
   readonly programUpdates: ProgramUpdates;
   readonly reconciler: Reconciler;
   readonly executor: CommandExecutor;
   readonly outbox: ReportOutbox;
   readonly reporter: Reporter;
-  readonly statistics: StatisticsCollector;
   readonly queue: QueueConnection;
-  readonly managerWatchdog: ManagerWatchdog;
   readonly leaveCluster: LeaveCluster;
   readonly joinServer: JoinServer;
   readonly listeners: Listeners;
@@ -97,12 +61,10 @@ export class Agent {
   async start(): Promise<void> {
     const { parts } = this;
     await this.load();
-    await parts.networkChanges.start();
+    for (const { start } of parts.features) await start?.beforeApply?.();
     const applied = parts.reconciler.wake();
     parts.reconciler.start();
-    parts.director.start();
-    parts.storage.start();
-    parts.databases.start();
+    for (const { start } of parts.features) start?.duringApply?.();
     await applied;
     await parts.executor.recover();
     if (parts.identity.member() !== null) {
@@ -117,13 +79,8 @@ export class Agent {
     parts.queue.start();
     if (parts.copyCheck.reason() !== null) void this.resumeWhenDecided();
     parts.reporter.start();
-    parts.addressWatch.start();
-    parts.failover.watch.start();
-    parts.statistics.start();
-    parts.siteLogs.start();
-    parts.cron.start();
+    for (const { start } of parts.features) start?.afterApply?.();
     parts.programUpdates.start();
-    parts.managerWatchdog.start();
     await parts.listeners.open(parts.joinServer);
     if (parts.page !== null) await parts.listeners.open(parts.page);
     if (parts.identity.member()?.isLeaving === true) void this.resumeLeave();
@@ -140,22 +97,20 @@ export class Agent {
    */
   async stop({ isRestart = false } = {}): Promise<void> {
     const { parts } = this;
+    const stopFeatures = (phase: StopPhase): Promise<unknown> =>
+      Promise.all(parts.features.map(({ stop }) => stop?.[phase]?.({ isRestart })));
     this.stopping.abort();
-    if (!isRestart) await parts.redundancy.handOverData();
-    parts.redundancy.standbyData.stopSending();
+    await stopFeatures('whileListening');
     await Promise.all([parts.joinServer.stop(), parts.page?.stop(), parts.control.stop(), parts.reporter.stop()]);
-    const { statistics, cron, director, storage, addressWatch, failover } = parts;
-    await Promise.all([statistics, cron, director, storage, addressWatch, failover.watch].map((part) => part.stop()));
+    await stopFeatures('loops');
     await parts.programUpdates.stop();
     await parts.executor.idle(COMMAND_GRACE_MS);
-    await parts.networkChanges.stop();
+    await stopFeatures('afterCommands');
     await parts.reconciler.stop();
-    if (isRestart) await Promise.all([failover.part.awaitNextAgent(), parts.redundancy.stopForRestart()]);
-    else await parts.redundancy.stop();
-    await Promise.all([parts.databases.stop(), parts.siteLogs.stop()]);
+    await stopFeatures('roles');
+    await stopFeatures('afterRoles');
     await parts.outbox.flushed();
-    parts.hostMonitors.stop();
-    await Promise.all([parts.managerWatchdog.stop(), parts.queue.stop()]);
+    await Promise.all([stopFeatures('afterReports'), parts.queue.stop()]);
     await parts.journal.close();
     parts.log.info('the agent has stopped');
   }
@@ -182,20 +137,7 @@ export class Agent {
       parts.documents.load(),
       parts.journal.load(),
       parts.events.load(),
-      parts.director.load(),
-      parts.networkPart.load(),
-      parts.failover.part.load(),
-      parts.redundancy.load(),
-      parts.sites.load(),
-      parts.siteLogs.load(),
-      parts.cron.load(),
-      parts.sms.load(),
-      parts.uploads.load(),
-      parts.dns.load(),
-      parts.mail.load(),
-      parts.storage.load(),
-      parts.databases.load(),
-      parts.serviceRecords.load(),
+      ...parts.features.map(async (feature) => feature.load?.()),
     ]);
   }
 

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { FakeHost } from '#libs/host-testing';
+import { FakeHost } from '#libs/testing';
 import type { Agent } from './agent.js';
 import { CommandExecutor } from './commands/command-executor.js';
 import { composeAgent } from './compose.js';
@@ -48,7 +48,7 @@ let groupEnd: Promise<void> | null = null;
 /** Replaces methods with ones that record the call, and end in the next turn of the event loop. */
 function record<T>(type: { name: string; prototype: T }, ...methods: (keyof T & string)[]): void {
   for (const method of methods) {
-    vi.spyOn(type.prototype as Record<string, () => unknown>, method as string).mockImplementation(() => {
+    vi.spyOn(type.prototype as Record<string, () => unknown>, method).mockImplementation(() => {
       if (groupEnd === null) groups.push([]);
       groups.at(-1)?.push(`${type.name}.${method}`);
       return (groupEnd ??= new Promise(setImmediate).then(() => void (groupEnd = null)));
@@ -96,7 +96,11 @@ beforeEach(async () => {
     config: agentConfigIn(base, 0),
     host: new FakeHost(),
     clock: new FakeClock(),
-    log: new Log('error', expect.fail, () => new Date()),
+    log: new Log(
+      'error',
+      (line) => expect.fail(line),
+      () => new Date(),
+    ),
     random: Math.random,
   });
 });

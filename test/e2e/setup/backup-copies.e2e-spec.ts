@@ -10,7 +10,7 @@ import { freePort } from '#libs/testing';
 import { SpawnRunner, SupervisedProcess } from '#libs/host';
 import { copyBackup } from '../../../apps/manager/src/backup/copies/copy-backup.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
-import { Restic } from '../../../apps/node-agent/src/storage/backup/restic.js';
+import { Restic } from '../../../apps/node-agent/src/sites/backups/restic.js';
 import { readBackupRecord } from '../../../apps/manager/src/fleet/backups/backup-directory.js';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
 

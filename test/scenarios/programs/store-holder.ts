@@ -38,7 +38,7 @@ await folder.prepare();
 const storage = composeStorage({
   host: createLinuxHost(),
   folder,
-  backup: null,
+  backups: () => null,
   clock,
   log: new Log('info', console.error, () => clock.now()),
   tell: nothing,

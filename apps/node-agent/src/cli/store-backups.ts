@@ -3,19 +3,19 @@ import type { AgentConfig, StoreBackupConfig } from '#libs/config';
 import type { KeptStore, MachineState, StoreDirectory } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { keptAt } from '#libs/storage';
-import { DatabaseBackups, type ServedService, toServedService } from '../databases/backup/database-backups.js';
+import { DatabaseBackups, type ServedService, toServedService } from '../sites/backups/database-backups.js';
 import { rootAccess, type Sql, withSql } from '../databases/server/sql.js';
 import { DocumentStore } from '../machine-state/document.store.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import { nameSnapshots, selectListed } from '../storage/backup/backup-names.js';
-import { composeBackups, resticOf } from '../storage/backup/compose-backups.js';
-import type { BackupConsent, BackupSubject, NightlyBackups } from '../storage/backup/nightly-backups.js';
-import { restoreSite } from '../storage/backup/restore-site.js';
-import { describeRestore, lendQuotaForCopies } from '../storage/backup/restored-copies.js';
-import { coversDirectory, type Snapshot } from '../storage/backup/snapshots.js';
-import { StoreBackups } from '../storage/backup/store-backups.js';
+import { nameSnapshots, selectListed } from '../sites/backups/backup-names.js';
+import { composeBackups, resticOf } from '../sites/backups/compose-backups.js';
+import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
+import { restoreSite } from '../sites/backups/restore-site.js';
+import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
+import { coversDirectory, type Snapshot } from '../sites/backups/snapshots.js';
+import { StoreBackups } from '../sites/backups/store-backups.js';
 
 export interface BackupContext {
   readonly config: AgentConfig;

@@ -8,7 +8,10 @@ export interface CommandContext {
   progress(percent: number, message: string): void;
 }
 
-/** One handler per command type. Its result goes into the outcome, and an exception makes the outcome `failed`. */
+/**
+ * One handler per command type. Its result goes into the outcome, and an exception makes the outcome `failed`. The set
+ * is fixed, and no payload value is used as a program or a path.
+ */
 export type CommandHandlers = {
   readonly [T in CommandType]: (payload: CommandPayload<T>, context: CommandContext) => Promise<unknown>;
 };

@@ -1,12 +1,12 @@
+import type { IpvsService } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import type { Host } from '#libs/host';
-import type { IpvsTablePart } from '../load-balancing/director/table/ipvs-table.part.js';
+import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { MachineFacts } from '../machine/machine-facts.js';
 import type { QueueStatus } from '../queue/queue-connection.js';
-import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Clock } from '../shared/clock.js';
 import { AGENT_VERSION } from '../version.js';
 
@@ -16,7 +16,7 @@ export interface DiagnosisOptions {
   readonly identity: IdentityStore;
   readonly documents: DocumentStore;
   readonly reconciler: Reconciler;
-  readonly director: IpvsTablePart;
+  readonly ipvsTable: () => readonly IpvsService[];
   readonly services: ServiceSupervisor;
   readonly queue: () => QueueStatus;
   readonly clock: Clock;
@@ -30,7 +30,7 @@ export class Diagnosis {
   constructor(private readonly options: DiagnosisOptions) {}
 
   async collect(): Promise<unknown> {
-    const { host, machine, identity, documents, reconciler, director, services, queue, clock } = this.options;
+    const { host, machine, identity, documents, reconciler, ipvsTable, services, queue, clock } = this.options;
     const member = identity.member();
     const document = documents.current();
     const state = reconciler.state();
@@ -48,7 +48,7 @@ export class Diagnosis {
       document:
         document === null ? null : { revision: document.revision, epoch: document.epoch, roles: document.roles },
       reconciler: { ...state, steps: capped(state.steps), failures: capped(state.failures) },
-      ipvs: capped(director.view().table),
+      ipvs: capped(ipvsTable()),
       network:
         'fault' in network
           ? network

@@ -7,7 +7,13 @@ function nodeLacking(...missing: string[]) {
   const findMissing = () => Promise.resolve(missing.filter((name) => !system.installed.includes(name)));
   const findMissingOf = (sets: readonly string[]) =>
     Promise.resolve(sets.includes('voter') && !system.installed.includes('etcd-server') ? ['etcd-server'] : []);
-  return { system, findMissing, findMissingOf, restartPhp: vi.fn(() => Promise.resolve()) };
+  return {
+    system,
+    findMissing,
+    findMissingOf,
+    listUnwantedUnits: () => [],
+    restartPhp: vi.fn(() => Promise.resolve()),
+  };
 }
 
 describe('installing packages', () => {

@@ -8,25 +8,15 @@ export interface PackageParts {
   readonly system: SystemPort;
   readonly findMissing: () => Promise<readonly string[]>;
   readonly findMissingOf: (sets: readonly PackageSet[]) => Promise<readonly string[]>;
+  /** Lists the units that Debian would start with a package, and that must not run. */
+  readonly listUnwantedUnits: (name: string) => readonly string[];
   /** A running PHP does not load a new extension. */
   readonly restartPhp: () => Promise<void>;
 }
 
-/** The services that Debian starts with these packages. They would occupy the ports of the agent's own servers. */
-const UNWANTED_UNITS: Readonly<Record<string, string | readonly string[]>> = {
-  'dovecot-imapd': 'dovecot.service',
-  'etcd-server': 'etcd.service',
-  knot: 'knot.service',
-  // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.
-  'mariadb-server': ['mariadb.service', 'mariadb.socket'],
-  'proftpd-core': 'proftpd.service',
-  postfix: 'postfix.service',
-  rspamd: 'rspamd.service',
-};
-
 /** Installs only those of the packages that the agent itself finds missing, so the command cannot install any other. */
 export async function installPackages(
-  { system, findMissing, findMissingOf, restartPhp }: PackageParts,
+  { system, findMissing, findMissingOf, listUnwantedUnits, restartPhp }: PackageParts,
   { packages, sets = [] }: CommandPayload<'packages.install'>,
 ): Promise<{ readonly installed: readonly string[] }> {
   const listMissing = async (): Promise<string[]> => [
@@ -40,7 +30,7 @@ export async function installPackages(
   }
   // A broken source of other software is harmless: apt either finds the packages or fails.
   const listFault = await system.updatePackageLists().then(() => '', messageOf);
-  const units = wanted.flatMap((name) => UNWANTED_UNITS[name] ?? []);
+  const units = wanted.flatMap(listUnwantedUnits);
   const { hasSucceeded, output } = await system.installPackages(wanted, units);
   if (!hasSucceeded || (await listMissing()).length > 0) {
     const message = `apt did not install everything: ${lastLinesOf(output)} (The full output is in ${INSTALL_LOG}.) ${listFault}`;

@@ -1,24 +1,24 @@
 import type { CheckEngineOptions, Dialer } from '#libs/checks';
-import type { MachineReport, MachineState } from '#libs/contracts';
+import type { MachineReport, MachineState, WriterRoleKind } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import { type Host, KernelGate } from '#libs/host';
 import { type RoleDriver, RoleElector } from '#libs/redundancy';
+import type { RunningProgram } from '../daemons/running-program.js';
+import type { ServiceCatalogue } from '../daemons/service-catalogue.js';
+import type { ServiceStatus, ServiceSupervisor } from '../daemons/service-supervisor.js';
 import type { Membership } from '../identity/identity.js';
 import { LoadClient } from '../load-balancing/load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
-import type { RunningProgram } from '../daemons/running-program.js';
-import type { ServiceCatalogue } from '../daemons/service-catalogue.js';
-import type { ServiceStatus, ServiceSupervisor } from '../daemons/service-supervisor.js';
 import { answersPing } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { composeArbiter } from './arbiter/compose-arbiter.js';
-import { describeLostMajority } from './arbiter/lost-majority.js';
 import { InstalledEtcd } from './arbiter/installed-etcd.js';
+import { describeLostMajority } from './arbiter/lost-majority.js';
 import { SMPP_KEEPALIVE } from './heartbeats/gateway-ways.js';
 import { Heartbeats, type HeartbeatWay } from './heartbeats/heartbeats.js';
 import { SmsPartnerPart } from './heartbeats/sms-partner.part.js';
@@ -45,10 +45,9 @@ export interface RedundancyContext {
   readonly watchdogPath: string;
   readonly member: () => Membership | null;
   readonly managerPair: ManagerPair;
-  readonly storeDriver: RoleDriver;
   readonly storeStates: StoreStates;
-  readonly databaseDriver: RoleDriver;
-  readonly mailDriver: RoleDriver;
+  /** Returns the drivers that the other features declare. */
+  readonly roleDrivers: () => Record<Exclude<WriterRoleKind, 'identity' | 'manager'>, RoleDriver>;
   readonly services: ServiceSupervisor;
   readonly catalogue: ServiceCatalogue;
   readonly document: () => MachineState | null;
@@ -83,7 +82,7 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   /** Null if this node reaches a majority of the voters, or knows of none. */
   describeLostMajority(): string | null;
   readEtcdVersion(): Promise<string | undefined>;
-  report(): Partial<MachineReport>;
+  report(): Pick<MachineReport, 'arbiter' | 'writerRoles' | 'standbyData' | 'managerPair' | 'smsPartner'>;
 }
 
 function heartbeatWays({ dialer, member }: RedundancyContext): [ping: HeartbeatWay, ...HeartbeatWay[]] {
@@ -153,12 +152,9 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     machineId,
     roles: () => roles.roles(),
   });
-  const drivers = {
-    identity: checks.around(smsPartner.around(identities)),
-    manager: checks.around(managerPair.driver),
-    store: checks.around(context.storeDriver),
-    database: checks.around(context.databaseDriver),
-    mail: checks.around(context.mailDriver),
+  const createDrivers = (): Record<string, RoleDriver> => {
+    const drivers = { ...context.roleDrivers(), identity: smsPartner.around(identities), manager: managerPair.driver };
+    return Object.fromEntries(Object.entries(drivers).map(([kind, driver]) => [kind, checks.around(driver)]));
   };
   const roles: WriterRolesPart = new WriterRolesPart({
     folder,
@@ -174,7 +170,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
         onInherit: (role) => identities.inherit(role),
         store: arbiter.store,
         gate,
-        drivers,
+        drivers: createDrivers(),
         // The drivers of the manager, of stores, of databases and of mail limit their own stops.
         killers: { identity: (role) => identities.kill(role) },
         clock,

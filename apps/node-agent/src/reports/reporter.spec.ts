@@ -1,13 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { Reporter, type ReporterOptions } from './reporter.js';
 
-const NO_ROLES = {
-  report: () => ({}),
-  gate: { isGuarded: () => false },
-  readEtcdVersion: () => Promise.resolve(undefined),
-};
-const NO_FAILOVER = { report: () => undefined, isShared: () => false };
-
 it('reports again within seconds after a report that took minutes', async () => {
   let ms = 0;
   let costMs = 0;
@@ -30,32 +23,21 @@ it('reports again within seconds after a report that took minutes', async () => 
       costMs = told.length === 2 ? 120_000 : 0;
     },
   };
-  const table = { statistics: slowly, isDirector: () => false, view: () => ({ table: [] }) };
   const reporter = new Reporter({
     clock,
     outbox,
-    director: { table },
     isConnected: () => true,
-    load: { read: slowly },
+    features: [],
+    reportFeatures: slowly,
     resources: () => Promise.resolve(null),
     tunnels: { names: () => Promise.resolve([]) },
     ipvs: { names: () => Promise.resolve([]) },
     machine: {},
     identity: { member: () => null },
     copyCheck: { reason: () => null, failures: () => [] },
-    networkChanges: { failures: () => [], report: () => undefined },
-    addressWatch: { failures: () => [] },
     documents: { current: () => null },
     reconciler: { state: () => ({ appliedRevision: 0, failures: [], serviceFailures: [] }) },
-    network: { isManaged: () => false },
-    services: { status: () => [] },
     log: { error: (_what: string, about: object) => expect.fail(JSON.stringify(about)) },
-    failover: NO_FAILOVER,
-    redundancy: NO_ROLES,
-    uploads: { report: () => ({}) },
-    dns: { report: () => ({}) },
-    mail: { report: () => ({}) },
-    hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   reporter.start();
   await vi.waitFor(() => expect(told.length).toBeGreaterThan(3));
@@ -69,13 +51,12 @@ it.each([
   [2, ['certificate', 'hasIpvs', 'held', 'resources', 'sections']],
 ])('sends a manager that reads message version %s only the fields that it supports', async (messages, later) => {
   const nothing = (): Promise<null> => Promise.resolve(null);
-  const table = { statistics: nothing, isDirector: () => false, view: () => ({ table: [] }) };
   const reporter = new Reporter({
     clock: { monotonicMs: () => 0, now: () => new Date() },
     outbox: {},
-    director: { table },
     machine: {},
-    load: { read: nothing },
+    features: [],
+    reportFeatures: () => Promise.resolve({}),
     resources: () => Promise.resolve({ processors: 2 }),
     tunnels: { names: nothing },
     ipvs: { names: () => Promise.resolve(['ip_vs']) },
@@ -86,19 +67,8 @@ it.each([
     documents: { current: () => ({ messages, roles: [], director: null }) },
     certificate: () => Promise.resolve({ expiresAt: new Date().toISOString(), csrPem: null }),
     copyCheck: { reason: () => 'it was elsewhere', failures: () => [] },
-    networkChanges: { failures: () => [], report: () => undefined },
-    addressWatch: { failures: () => [] },
     reconciler: { state: () => ({ appliedRevision: 0, applied: {}, failures: [], serviceFailures: [] }) },
-    network: { isManaged: () => false },
-    services: { status: () => [] },
-    storage: { report: () => ({}) },
     findMissingPackages: () => Promise.resolve([]),
-    failover: NO_FAILOVER,
-    redundancy: NO_ROLES,
-    uploads: { report: () => ({}) },
-    dns: { report: () => ({}) },
-    mail: { report: () => ({}) },
-    hostMonitors: { report: () => ({}) },
   } as unknown as ReporterOptions);
   const fields = Object.keys(await reporter.report());
   expect(['certificate', 'hasIpvs', 'held', 'resources', 'sections'].filter((field) => fields.includes(field))).toEqual(

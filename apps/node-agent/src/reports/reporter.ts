@@ -1,5 +1,4 @@
 import {
-  COUNTING,
   isDeviceName,
   KNOWN_SECTIONS,
   REPORT_INTERVAL_SECONDS,
@@ -7,64 +6,62 @@ import {
   type MachineResources,
   type NodeAbility,
 } from '#libs/contracts';
-import { hasDrbd } from '#libs/host';
 import { messageOf } from '#libs/errors';
-import type { Databases } from '../databases/compose-databases.js';
-import type { Director } from '../load-balancing/director/director.js';
-import type { AddressWatch } from '../network/address-watch.js';
-import type { FailoverWatch } from '../load-balancing/failover/failover-watch.js';
+import type { ProgramUpdates } from '../daemons/program-updates.js';
+import { type Feature, type ReportContext, isClusterAddress } from '../feature.js';
 import type { CopyCheck } from '../identity/copy-check.js';
 import type { IdentityStore } from '../identity/identity.store.js';
-import type { LoadReader } from '../load-balancing/load/load-reader.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
-import type { PresentModules } from '../machine/present-modules.js';
 import { ownAddresses, uptimeSeconds, type MachineFacts } from '../machine/machine-facts.js';
-import type { NetworkChanges } from '../network/settings/network-changes.js';
-import type { NetworkPart } from '../network/network.part.js';
-import type { ProgramUpdates } from '../daemons/program-updates.js';
-import { hasEtcd } from '../redundancy/arbiter/installed-etcd.js';
-import type { Redundancy } from '../redundancy/compose-redundancy.js';
-import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
-import type { SitesPart } from '../sites/sites.part.js';
+import type { PresentModules } from '../machine/present-modules.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
-import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { oneLine } from '../shared/one-line.js';
-import type { HostMonitorsPart } from '../sms/host-monitors.part.js';
-import type { Storage } from '../storage/compose-storage.js';
-import type { DnsPart } from '../dns/dns.part.js';
-import type { MailPart } from '../mail/mail.part.js';
-import type { UploadsPart } from '../sites/uploads/uploads.part.js';
+import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { AGENT_VERSION } from '../version.js';
 import { reportedProgress } from './machine-report.js';
-import { observedServices } from './observed-services.js';
 import type { ReportOutbox } from './report-outbox.js';
 import { UsagePace } from './usage-pace.js';
+
+/** The fields that describe the node as a whole. */
+type NodeField =
+  | 'kind'
+  | 'at'
+  | 'agentVersion'
+  | 'bootId'
+  | 'hostname'
+  | 'kernelRelease'
+  | 'uptimeSeconds'
+  | 'roles'
+  | 'appliedRevision'
+  | 'applied'
+  | 'failures'
+  | 'addresses'
+  | 'leaveRequest'
+  | 'certificate'
+  | 'held'
+  | 'missingPackages'
+  | 'restartsNeeded'
+  | 'abilities'
+  | 'sections'
+  | 'resources'
+  | 'tunnelModules'
+  | 'hasIpvs';
+
+/** The fields that the features must provide. */
+export type FeatureReport = Omit<MachineReport, NodeField>;
 
 export interface ReporterOptions {
   readonly machine: MachineFacts;
   readonly identity: IdentityStore;
   readonly copyCheck: Pick<CopyCheck, 'reason' | 'failures'>;
-  readonly networkChanges: Pick<NetworkChanges, 'report' | 'failures'>;
-  readonly addressWatch: Pick<AddressWatch, 'failures'>;
   readonly certificate: () => Promise<NonNullable<MachineReport['certificate']> | null>;
   readonly documents: DocumentStore;
   readonly reconciler: Reconciler;
-  readonly director: Director;
-  readonly failover: Pick<FailoverWatch, 'report' | 'isShared'>;
-  readonly redundancy: Pick<Redundancy, 'report' | 'gate' | 'readEtcdVersion'>;
-  readonly network: NetworkPart;
-  readonly storage: Pick<Storage, 'report'>;
-  readonly databases: Pick<Databases, 'report'>;
-  readonly services: ServiceSupervisor;
-  readonly sites: Pick<SitesPart, 'report'>;
+  readonly features: readonly Feature[];
+  readonly reportFeatures: (context: ReportContext) => Promise<FeatureReport>;
   readonly programUpdates: Pick<ProgramUpdates, 'report'>;
-  readonly uploads: Pick<UploadsPart, 'report'>;
-  readonly dns: Pick<DnsPart, 'report'>;
-  readonly mail: Pick<MailPart, 'report'>;
-  readonly hostMonitors: Pick<HostMonitorsPart, 'report'>;
-  readonly load: LoadReader;
   readonly resources: () => Promise<MachineResources>;
   readonly tunnels: Pick<PresentModules, 'names'>;
   /** Lists `ip_vs` if the node could be a director. */
@@ -86,8 +83,6 @@ export interface ReporterOptions {
 const COST_SHARE = 10;
 const LONGEST_PAUSE_MS = 5000;
 const SHORTEST_PAUSE_MS = 100;
-/** The counters that are read every second for statistics are fresh enough to reuse. */
-const COUNTS_FRESH_MS = 1100;
 
 /** Reports the node's state to the manager every two seconds, and immediately after a change. */
 export class Reporter {
@@ -136,9 +131,7 @@ export class Reporter {
   }
 
   async report(): Promise<MachineReport> {
-    const { machine, identity, copyCheck, documents, reconciler, director, network, services, load, tunnels, clock } =
-      this.options;
-    const { failover, redundancy } = this.options;
+    const { machine, identity, copyCheck, documents, reconciler, features, tunnels, clock } = this.options;
     const document = documents.current();
     const state = reconciler.state();
     const faults: { subject: string; message: string }[] = [];
@@ -147,23 +140,16 @@ export class Reporter {
         faults.push({ subject, message: messageOf(error) });
         return otherwise;
       });
-    const statistics = await orFault(COUNTING, director.table.statistics(COUNTS_FRESH_MS), null);
-    // A manager of release 0.1 refuses a report with a field that it does not know.
-    const isKnown = (document?.messages ?? 1) >= 2;
-    const tunnelModules = isKnown ? await orFault('tunnel modules', tunnels.names(), null) : null;
-    const ipvsModule = isKnown ? await orFault('the module ip_vs', this.options.ipvs.names(), null) : null;
-    const ownLoad = await orFault('load', load.read(), null);
-    const resources = isKnown ? await orFault('memory and disk', this.options.resources(), null) : null;
-    const certificate = isKnown ? await orFault('certificate', this.options.certificate(), null) : null;
-    const etcdVersion = isKnown ? await orFault('etcd version', redundancy.readEtcdVersion(), undefined) : undefined;
-    const held = isKnown ? copyCheck.reason() : null;
-    const leaveRequest = isKnown ? this.options.leaveRequest() : null;
-    const restartsNeeded = isKnown ? this.options.programUpdates.report() : [];
-    const shared = failover.report();
-    const isDirector = director.table.isDirector();
-    const schedulers = isDirector ? await orFault('IPVS schedulers', director.capabilities.schedulerNames(), []) : [];
-    const missingPackages = isKnown ? await orFault('packages', this.options.findMissingPackages(), []) : [];
-    const ipvs = isDirector ? await orFault('IPVS', director.capabilities.report(), null) : null;
+    const acceptsNewFields = (document?.messages ?? 1) >= 2;
+    const tunnelModules = acceptsNewFields ? await orFault('tunnel modules', tunnels.names(), null) : null;
+    const ipvsModule = acceptsNewFields ? await orFault('the module ip_vs', this.options.ipvs.names(), null) : null;
+    const resources = acceptsNewFields ? await orFault('memory and disk', this.options.resources(), null) : null;
+    const certificate = acceptsNewFields ? await orFault('certificate', this.options.certificate(), null) : null;
+    const held = acceptsNewFields ? copyCheck.reason() : null;
+    const leaveRequest = acceptsNewFields ? this.options.leaveRequest() : null;
+    const restartsNeeded = acceptsNewFields ? this.options.programUpdates.report() : [];
+    const missingPackages = acceptsNewFields ? await orFault('packages', this.options.findMissingPackages(), []) : [];
+    const featureFields = await this.options.reportFeatures({ document, acceptsNewFields, orFault });
     return {
       kind: 'machine',
       at: clock.now().toISOString(),
@@ -176,57 +162,23 @@ export class Reporter {
       appliedRevision: state.appliedRevision,
       ...reportedProgress(
         state,
-        [
-          ...copyCheck.failures(),
-          ...this.options.addressWatch.failures(),
-          ...this.options.networkChanges.failures(),
-          ...faults,
-        ],
+        [...copyCheck.failures(), ...features.flatMap((feature) => feature.failures?.() ?? []), ...faults],
         document?.messages ?? 1,
       ),
       addresses: ownAddresses()
         .filter(({ device }) => isDeviceName(device))
         .slice(0, 4096)
-        .map((one) => ({
-          ...one,
-          managed:
-            network.isManaged(one.device, one.address) ||
-            failover.isShared(one.address) ||
-            redundancy.gate.isGuarded(one.address),
-        })),
-      virtualServices: observedServices({
-        document,
-        director: director.table.view(),
-        statistics,
-        health: (serviceId, serverId) => director.health(serviceId, serverId),
-        drain: (serviceId, serverId) => director.drain(serviceId, serverId),
-      }),
+        .map((one) => ({ ...one, managed: isClusterAddress(features, one.device, one.address) })),
       ...(leaveRequest === null ? {} : { leaveRequest }),
       ...(certificate === null ? {} : { certificate }),
       ...(held === null ? {} : { held: oneLine(held, 1000) }),
-      ...(etcdVersion === undefined ? {} : { etcdVersion }),
       ...(missingPackages.length === 0 ? {} : { missingPackages }),
       ...(restartsNeeded.length === 0 ? {} : { restartsNeeded }),
-      ...(isKnown ? { abilities: [...this.options.abilities] } : {}),
-      ...(isKnown ? { networkSettings: this.options.networkChanges.report() } : {}),
+      ...(acceptsNewFields ? { abilities: [...this.options.abilities], sections: [...KNOWN_SECTIONS] } : {}),
       ...(resources === null ? {} : { resources }),
       ...(tunnelModules === null ? {} : { tunnelModules: [...tunnelModules] }),
       ...(ipvsModule === null ? {} : { hasIpvs: ipvsModule.length > 0 }),
-      ...(isKnown
-        ? { sections: [...KNOWN_SECTIONS], hasEtcd: hasEtcd(), hasDrbd: hasDrbd(), ...this.options.storage.report() }
-        : {}),
-      ...(document?.sections?.sites === undefined ? {} : this.options.sites.report()),
-      ...(document?.sections?.databaseServers === undefined ? {} : this.options.databases.report()),
-      ...(shared === undefined ? {} : { failover: shared }),
-      ...redundancy.report(),
-      ...this.options.hostMonitors.report(),
-      ...this.options.uploads.report(),
-      ...this.options.dns.report(),
-      ...this.options.mail.report(),
-      load: ownLoad,
-      schedulers: [...schedulers],
-      ipvs,
-      services: services.status(),
+      ...featureFields,
     };
   }
 }

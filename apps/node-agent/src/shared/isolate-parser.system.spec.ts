@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { readCpanelMail } from '#libs/mail';
 import type { examineHtaccessFiles } from '#libs/sites';
-import type { readCpanelSettings } from '../databases/cpanel/cpanel-settings.js';
+import type { readCpanelSettings } from '../site-imports/databases/cpanel-settings.js';
 import { translateFiles, UNTRANSLATED } from '../sites/htaccess/translate-files.js';
 import { isolateParser, ParserLimitExceeded } from './isolate-parser.js';
 

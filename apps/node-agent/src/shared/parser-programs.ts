@@ -7,7 +7,7 @@ export const PARSER_MODULES = {
   examineHtaccessFiles: '#libs/sites',
   inheritHtaccess: '#libs/sites',
   readCpanelMail: '#libs/mail',
-  readCpanelSettings: '../databases/cpanel/cpanel-settings.js',
+  readCpanelSettings: '../site-imports/databases/cpanel-settings.js',
 } as const;
 
 export type ParserName = keyof typeof PARSER_MODULES;

@@ -1,29 +1,26 @@
 import { readFile } from 'node:fs/promises';
 import { setImmediate as yieldToTasks } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { type RoleShutdownParts, roleShutdownSteps } from '../redundancy/role-shutdown.js';
 import { Log } from '../shared/log.js';
 import { FakeClock } from '../testing/fake-clock.js';
-import { NodeShutdown } from './node-shutdown.js';
+import { NodeShutdown, type ShutdownStep } from './node-shutdown.js';
 import { type ShutdownParts, shutdownStages } from './shutdown-stages.js';
 
 const UNIT_FILE = 'packaging/directorate-agent/usr/lib/systemd/system/directorate-shutdown.service';
 const silent = new Log('error', () => undefined, () => new Date()); // prettier-ignore
 
 /** Parts that record their calls. A call that is listed in `outcomes` ends as given there. */
-function recordingParts(calls: string[], outcomes: Record<string, () => Promise<void>> = {}): ShutdownParts {
+function recordingParts(
+  calls: string[],
+  outcomes: Record<string, () => Promise<void>> = {},
+): ShutdownParts & RoleShutdownParts {
   const step = (name: string) => (): Promise<void> => {
     calls.push(name);
     return outcomes[name]?.() ?? Promise.resolve();
   };
-  return {
-    sites: {
-      drain: step('drain sites'),
-      drainAfterStoreMove: step('drain sites again'),
-      stopServers: step('stop nginx'),
-    },
-    sms: { drain: step('drain gateway'), stopGateway: step('stop gateway') },
-    dns: { drain: step('drain name server') },
-    failover: { withdraw: step('withdraw') },
+  const roleParts: RoleShutdownParts = {
+    sites: { drainAfterStoreMove: step('drain sites again'), stopServersOnce: step('stop nginx') },
     redundancy: {
       handOverRoles: (isChosen) =>
         step(isChosen({ id: 'manager', kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
@@ -32,10 +29,21 @@ function recordingParts(calls: string[], outcomes: Record<string, () => Promise<
       passLead: step('pass lead'),
     },
     storage: {
-      disconnectReplica: step('disconnect'),
       unmountOwnExport: step('unmount'),
       waitForFailovers: step('await stores'),
     },
+  };
+  const steps = (call: string, name = call): ShutdownStep[] => [{ name, run: step(call) }];
+  return {
+    ...roleParts,
+    features: [
+      { shutdown: { handOverAddresses: steps('withdraw', 'hand over the virtual IPs') } },
+      { shutdown: { disconnectReplicas: steps('disconnect') } },
+      { shutdown: { drain: steps('drain sites', 'drain the sites'), stopServers: steps('stop nginx') } },
+      { shutdown: { drain: steps('drain gateway'), stopServers: steps('stop gateway') } },
+      { shutdown: { drain: steps('drain name server') } },
+      { shutdown: roleShutdownSteps(roleParts) },
+    ],
     reconciler: { stop: step('stop reconciler') },
     programUpdates: { stop: step('stop updates') },
   };

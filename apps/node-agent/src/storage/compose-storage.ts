@@ -1,15 +1,12 @@
-import type { MachineReport, MachineState, ObservedStore } from '#libs/contracts';
+import type { MachineReport, MachineState, ObservedStore, BackupStatus, KeptStore } from '#libs/contracts';
 import { type Host, LinuxReplica } from '#libs/host';
 import type { RoleDriver } from '#libs/redundancy';
-import { keptAt } from '#libs/storage';
 import type { Membership } from '../identity/identity.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { NewEvent } from '../shared/new-event.js';
 import type { StateDirectory } from '../shared/state-directory.js';
-import type { BackupOptions } from './backup/nightly-backups.js';
-import { StoreBackups } from './backup/store-backups.js';
 import { Arrivals } from './copies/arrivals.js';
 import { CopiesPart } from './copies/copies.part.js';
 import { connectToReceiver } from './copies/copy-connection.js';
@@ -23,8 +20,8 @@ import { StoreDriver } from './replica/store-driver.js';
 import { StoreService } from './replica/store-service.js';
 import { createSilentClientsLoop } from './silent-clients.js';
 import type { StoreStates } from './store-states.js';
-import { UsedStores, type UsedStore } from './used-stores.js';
 import { StoresPart } from './stores.part.js';
+import { UsedStores, type UsedStore } from './used-stores.js';
 import { WriteWatch } from './write-watch.js';
 
 const CHECK_EVERY_MS = 10_000;
@@ -32,8 +29,8 @@ const CHECK_EVERY_MS = 10_000;
 export interface StorageContext {
   readonly host: Pick<Host, 'storeServer' | 'mounts' | 'copier' | 'commands' | 'modules' | 'files'>;
   readonly folder: StateDirectory;
-  /** Null if this node does not back up its stores. */
-  readonly backup: BackupOptions | null;
+  /** Returns null if this node does not back up its stores. */
+  readonly backups: () => { statusOf(storeId: string): BackupStatus } | null;
   readonly clock: Clock;
   readonly log: Log;
   readonly tell: (event: NewEvent) => void;
@@ -53,7 +50,8 @@ export interface Storage {
   readonly states: StoreStates;
   /** The driver for the writer role of a replicated store. */
   readonly driver: RoleDriver;
-  readonly backups: StoreBackups | null;
+  /** Lists the stores that this node hosts and that are ready for use. */
+  listReady(): readonly KeptStore[];
   load(): Promise<void>;
   start(): void;
   stop(): Promise<void>;
@@ -108,8 +106,6 @@ export function composeStorage(context: StorageContext): Storage {
   const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const service = new StoreService(stores, host, drbd);
   const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
-  const backups =
-    context.backup && new StoreBackups({ ...context.backup, stores: () => stores.ready(), rootOf: keptAt });
   const arrivals = new Arrivals({ copier: host.copier, document: context.document, log });
   const copies = new CopiesPart({
     copier: host.copier,
@@ -120,11 +116,14 @@ export function composeStorage(context: StorageContext): Storage {
   });
   const quotas = new ExternalQuotaLoop(context);
   const mounts = new MountsPart({ mounts: host.mounts, folder, seen, watch, clock });
-  const completeReport = (store: ObservedStore): ObservedStore => ({
-    ...store,
-    writeFault: writes.faultOf(store.id),
-    ...(backups === null ? {} : { backup: backups.statusOf(store.id) }),
-  });
+  const completeReport = (store: ObservedStore): ObservedStore => {
+    const backups = context.backups();
+    return {
+      ...store,
+      writeFault: writes.faultOf(store.id),
+      ...(backups === null ? {} : { backup: backups.statusOf(store.id) }),
+    };
+  };
   return {
     parts: [
       new PatientPart(copies, clock, wakeReconciler),
@@ -133,27 +132,19 @@ export function composeStorage(context: StorageContext): Storage {
     ],
     driver,
     arrivals,
-    backups,
+    listReady: () => stores.ready(),
     states: seen.states,
     load: async () => {
-      await Promise.all([stores.load(), mounts.load(), backups?.load()]);
+      await Promise.all([stores.load(), mounts.load()]);
     },
     start: () => {
       watch.start();
       writes.start();
       silentClients.start();
       quotas.start();
-      backups?.start();
     },
     stop: async () => {
-      await Promise.all([
-        watch.stop(),
-        writes.stop(),
-        silentClients.stop(),
-        quotas.stop(),
-        copies.stop(),
-        backups?.stop(),
-      ]);
+      await Promise.all([watch.stop(), writes.stop(), silentClients.stop(), quotas.stop(), copies.stop()]);
     },
     disconnectReplica: () => driver.disconnect(),
     waitForFailovers: () => watch.waitForFailovers(),
@@ -174,7 +165,9 @@ export function composeStorage(context: StorageContext): Storage {
       const [copied, used, storeReplica] = [copies.report(), seen.report(), driver.report()];
       return {
         ...(kept.length === 0 ? {} : { stores: kept }),
-        ...(storeReplica === undefined ? {} : { storeReplica: { ...storeReplica, makesBackups: backups !== null } }),
+        ...(storeReplica === undefined
+          ? {}
+          : { storeReplica: { ...storeReplica, makesBackups: context.backups() !== null } }),
         ...(copied.length === 0 ? {} : { copies: copied }),
         ...(used.length === 0 ? {} : { mounts: used }),
       };

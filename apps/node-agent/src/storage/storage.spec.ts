@@ -39,7 +39,7 @@ describe(composeStorage.name, () => {
 
   const compose = async (): Promise<void> => {
     storage = composeStorage({
-      backup: null,
+      backups: () => null,
       host, clock, folder: new StateDirectory(path),
       log: new Log('error', () => undefined, () => new Date()),
       tell: (event) => events.push(event),

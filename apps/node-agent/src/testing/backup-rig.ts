@@ -9,7 +9,7 @@ import { DocumentStore } from '../machine-state/document.store.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import type { BackupConsent } from '../storage/backup/nightly-backups.js';
+import type { BackupConsent } from '../sites/backups/nightly-backups.js';
 import { documentOf } from './machine-rig.js';
 
 export const run = (program: string, args: readonly string[]): Promise<CommandResult> =>

@@ -4,7 +4,7 @@ import type { IpvsStatistics } from '#libs/host';
 import { formatEndpoint, formatKey, type Listing, type ServerUsage } from '#libs/ipvs';
 import { decidePool, type ServerHealth } from '#libs/pool';
 import { KernelView } from '../load-balancing/director/table/kernel-view.js';
-import { observedServices } from '../reports/observed-services.js';
+import { observedServices } from '../load-balancing/observed-services.js';
 import type { Clock } from '../shared/clock.js';
 import { documentOf, realServer, web } from './machine-rig.js';
 

@@ -21,11 +21,12 @@ import {
 } from '#libs/host';
 import type { MailPlaces } from '#libs/mail';
 import type { Term } from '#libs/redundancy';
-import { type MailCommands, mailCommands } from '../mail/mail-commands.js';
+import { mailCommands } from '../mail/mail-commands.js';
 import { MailPart } from '../mail/mail.part.js';
 import { systemClock } from '../shared/clock.js';
+import { ImportDirectory } from '../shared/import-directory.js';
 import { asSiteUser } from '../shared/site-user.js';
-import { ImportDirectory } from '../site-imports/files/import-directory.js';
+import { mailImportCommands } from '../site-imports/mail/mail-import-commands.js';
 import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
 import { MailWorld } from './mail-world.js';
@@ -90,9 +91,10 @@ export class MailRig {
     return rig;
   }
 
-  get commands(): MailCommands {
+  get commands() {
     const tools = { places: this.places, runner: new SpawnRunner(), clock: this.clock };
-    return mailCommands(this.part, new ImportDirectory(`${this.root}/imports`), tools);
+    const imports = new ImportDirectory(`${this.root}/imports`);
+    return { ...mailCommands(this.part, tools), ...mailImportCommands(this.part, imports) };
   }
 
   async close(): Promise<void> {

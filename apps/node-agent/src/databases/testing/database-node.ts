@@ -14,12 +14,20 @@ import type {
 import { SpawnRunner } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Failure } from '../../machine-state/part.js';
+import { ImportDirectory } from '../../shared/import-directory.js';
 import { Log } from '../../shared/log.js';
-import type { BackupOptions } from '../../storage/backup/nightly-backups.js';
+import { CpanelBackups } from '../../site-imports/databases/cpanel-backups.js';
+import { DatabaseBackups, type ServedService, listServedServices } from '../../sites/backups/database-backups.js';
+import type { BackupOptions } from '../../sites/backups/nightly-backups.js';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { composeDatabases, type Databases } from '../compose-databases.js';
 import type { HostedService } from '../hosted-service.js';
 import { type SqlRow, withSql } from '../server/sql.js';
+
+interface DatabaseAgent extends Databases {
+  readonly cpanel: CpanelBackups;
+  readonly backups: DatabaseBackups | null;
+}
 
 export const PASSWORD = 'a password for tests';
 
@@ -59,7 +67,7 @@ export const newServer = (fields: Partial<DatabaseServer>): DatabaseServer => ({
 export class DatabaseNode {
   readonly machineId = ulid();
   readonly clock = createSkippingClock();
-  agent: Databases;
+  agent: DatabaseAgent;
   private serviceId = '';
 
   private constructor(
@@ -123,11 +131,11 @@ export class DatabaseNode {
     await rm(this.directory, { recursive: true });
   }
 
-  private compose(): Databases {
+  private compose(): DatabaseAgent {
     const at = (name: string): string => join(this.directory, name);
-    return composeDatabases({
+    const databases = composeDatabases({
+      backups: () => this.agent.backups,
       config: { stateDir: at('agent'), databasesDir: at('db'), importsDir: at('imports') },
-      backup: this.backup,
       runDirectory: at('run'),
       listenAddress: this.address,
       commands: new SpawnRunner(),
@@ -142,5 +150,11 @@ export class DatabaseNode {
       onService: () => undefined,
       onChange: () => undefined,
     });
+    const services = (): ServedService[] => listServedServices(databases.part);
+    return {
+      ...databases,
+      cpanel: new CpanelBackups(new ImportDirectory(at('imports')), databases.transfers, at('db')),
+      backups: this.backup && new DatabaseBackups({ ...this.backup, services, databasesDir: at('db') }),
+    };
   }
 }

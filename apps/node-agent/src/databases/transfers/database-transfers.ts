@@ -6,7 +6,7 @@ import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
-import type { ImportDirectory } from '../../site-imports/files/import-directory.js';
+import type { ImportDirectory } from '../../shared/import-directory.js';
 import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
 import type { HostedService } from '../hosted-service.js';
 import type { SqlAccess } from '../server/sql.js';

@@ -2,7 +2,7 @@ import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
-import { HOUR_MS } from '../../storage/backup/time-limit.js';
+import { HOUR_MS } from '../../shared/time-limit.js';
 import { DefinitionsLostError } from '../checkpoints/checkpoints.js';
 import type { HostedService } from '../hosted-service.js';
 import { assignDefiners } from './definers.js';

@@ -1,7 +1,7 @@
 import type { HostedDatabase } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
-import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
+import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import type { Replacement } from '../checkpoints/checkpoints.js';
 import type { PlacedProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';

@@ -5,7 +5,7 @@ import { type CommandPayload, databaseSocketPath, type ServedSite } from '#libs/
 import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { asSiteUser } from '../../shared/site-user.js';
-import { HOUR_MS, withTimeLimit } from '../../storage/backup/time-limit.js';
+import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { withSql } from '../server/sql.js';
 import type { ImportResult } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';

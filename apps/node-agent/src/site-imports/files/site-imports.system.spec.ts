@@ -6,7 +6,7 @@ import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { importAnswer, type ImportResult, importResult, type KeptStore } from '#libs/contracts';
 import { systemClock } from '../../shared/clock.js';
-import { ImportDirectory } from './import-directory.js';
+import { ImportDirectory } from '../../shared/import-directory.js';
 import { SiteImports } from './site-imports.js';
 
 const UID = 30_081;

@@ -14,7 +14,7 @@ import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
 import { findFormerPaths } from './former-paths.js';
-import type { ImportDirectory } from './import-directory.js';
+import type { ImportDirectory } from '../../shared/import-directory.js';
 import { importSite } from './import-site.js';
 import { type ImportSource, readSource, type SourceQuestion } from './import-source.js';
 

@@ -4,7 +4,7 @@ import { CPANEL_MAIL_FILE, domainOf, type MailSite, type readCpanelMail } from '
 import { fitNotes } from '../../shared/fit-notes.js';
 import { isolateParser } from '../../shared/isolate-parser.js';
 import { asSiteUser, removeDuplicateMessages } from '../../shared/site-user.js';
-import type { ImportDirectory } from '../files/import-directory.js';
+import type { ImportDirectory } from '../../shared/import-directory.js';
 import { NameBudget } from '../files/name-budget.js';
 import { type Entry, listSource, readTexts } from '../files/source-files.js';
 

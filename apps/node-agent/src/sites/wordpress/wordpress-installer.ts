@@ -3,7 +3,7 @@ import { databaseSocketPath, type ServedSite, type WordpressInstallation } from 
 import { DomainError, messageOf } from '#libs/errors';
 import { embedFile, type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
-import type { ImportDirectory } from '../../site-imports/files/import-directory.js';
+import type { ImportDirectory } from '../../shared/import-directory.js';
 import { importSite } from '../../site-imports/files/import-site.js';
 import { explaining } from '../../site-imports/files/site-imports.js';
 import { describeMissingProgram, findPhpProgram } from '../php/php-versions.js';

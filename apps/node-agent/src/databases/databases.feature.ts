@@ -1,0 +1,60 @@
+import { SITES_FOLDER } from '#libs/sites';
+import type { FeatureContext } from '../context.js';
+import type { Feature } from '../feature.js';
+import { type Needs, neededIf } from '../machine/missing-packages.js';
+import { composeDatabases, type Databases, type DatabasesDependencies } from './compose-databases.js';
+import { SiteDumps } from './transfers/site-dumps.js';
+import { removeLeftoverDumps } from './transfers/temporary-dumps.js';
+
+const CLIENT: Needs = { 'mariadb-dump': 'mariadb-client' };
+const SERVER: Needs = { mariadbd: 'mariadb-server' };
+const PAIR: Needs = { 'mariadb-backup': 'mariadb-backup' };
+
+/** The MariaDB servers of this node, and the sockets through which its sites reach those of the cluster. */
+export function databasesFeature(context: FeatureContext, { backups }: DatabasesDependencies) {
+  const { config, host, document, clock, log, random } = context;
+  const databases = composeDatabases({
+    backups,
+    config,
+    commands: host.commands,
+    bootId: context.bootId,
+    clock,
+    log,
+    random,
+    onService: context.onService,
+    onChange: context.wakeReporter,
+  });
+  const { part, transfers } = databases;
+  const siteDumps = new SiteDumps({ sites: () => document()?.sections?.sites?.served ?? [], www: SITES_FOLDER, clock });
+  return {
+    load: () => Promise.all([part.load(), removeLeftoverDumps(config.databasesDir)]),
+    stop: { afterRoles: () => part.stop() },
+    parts: [part],
+    roleDrivers: { database: part.driver },
+    commands: {
+      'database.dump': (order) => transfers.dump(order),
+      'database.import': (order) => transfers.import(order),
+      'database.site-dump': (order) => siteDumps.transfer(order),
+      'database.guard-import': (order) => transfers.guard(order),
+    },
+    programs: () => part.programs(),
+    packages: ({ databaseServers = [], databaseSockets = [] }) => ({
+      ...neededIf(databaseServers.length > 0, CLIENT),
+      ...neededIf(
+        databaseServers.some(({ external }) => external === null),
+        SERVER,
+      ),
+      ...neededIf(
+        databaseServers.some(({ pair }) => pair !== null),
+        PAIR,
+      ),
+      ...neededIf(databaseSockets.length > 0, { socat: 'socat' }),
+    }),
+    packageSets: { database: () => ({ ...SERVER, ...CLIENT }), 'database-pair': () => PAIR },
+    // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.
+    unwantedUnits: { 'mariadb-server': ['mariadb.service', 'mariadb.socket'] },
+    report: ({ document: reported }): ReturnType<Databases['report']> =>
+      reported?.sections?.databaseServers === undefined ? {} : databases.report(),
+    exports: databases,
+  } satisfies Feature;
+}

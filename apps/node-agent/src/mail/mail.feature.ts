@@ -1,0 +1,48 @@
+import { MAIL_PORTS } from '#libs/contracts';
+import { BackgroundProcesses, SpawnRunner } from '#libs/host';
+import { listMailNeeds } from '#libs/mail';
+import { mailDirectoryOf, WEB_RUN_DIRECTORY } from '#libs/sites';
+import type { FeatureContext } from '../context.js';
+import type { Feature } from '../feature.js';
+import type { StoreStates } from '../storage/store-states.js';
+import { mailCommands } from './mail-commands.js';
+import { watchMailPorts } from './mail-ports.js';
+import { MailPart } from './mail.part.js';
+
+const PLACES = {
+  run: '/run/directorate-mail',
+  data: '/var/lib/directorate-mail',
+  stores: '/srv/stores',
+  sendmail: `${mailDirectoryOf({ run: WEB_RUN_DIRECTORY })}/sendmail.pl`,
+};
+
+/** The mail service: Postfix, Dovecot and Rspamd. */
+export function mailFeature(context: FeatureContext, stores: StoreStates) {
+  const { host, directory, bootId, clock, log, random } = context;
+  const options = {
+    state: directory.pathOf('mail'),
+    stores,
+    clock,
+    log,
+    random,
+    bootId,
+    onChange: context.onService,
+    places: PLACES,
+    host: host.sites,
+    runner: new SpawnRunner(),
+    processes: new BackgroundProcesses(),
+    findPortConflict: watchMailPorts(Object.values(MAIL_PORTS), host.sites, clock),
+  };
+  const part = new MailPart(options);
+  return {
+    load: () => part.load(),
+    parts: [part],
+    roleDrivers: { mail: part.driver },
+    commands: mailCommands(part, options),
+    programs: () => part.programs(),
+    packages: ({ mail }) => (mail === undefined ? {} : listMailNeeds(mail)),
+    unwantedUnits: { 'dovecot-imapd': ['dovecot.service'], postfix: ['postfix.service'], rspamd: ['rspamd.service'] },
+    report: () => part.report(),
+    exports: part,
+  } satisfies Feature;
+}

@@ -1,0 +1,87 @@
+import type { MachineReport, ManagerEndpoints } from '#libs/contracts';
+import { BackgroundProcesses, LinuxLayout } from '#libs/host';
+import type { DesiredNetwork } from '#libs/net';
+import type { FeatureContext } from '../context.js';
+import type { Feature } from '../feature.js';
+import { NETWORK_CHECK_MS } from '../machine-state/pace.js';
+import { trackPrivateDevice } from '../machine/machine-facts.js';
+import { StateDirectory } from '../shared/state-directory.js';
+import { AddressWatch, type AddressWatchOptions } from './address-watch.js';
+import { NetworkPart } from './network.part.js';
+import { Segment } from './segment.js';
+import { NetworkChanges } from './settings/network-changes.js';
+import { SettingsFiles } from './settings/settings-files.js';
+
+interface NetworkDependencies {
+  /** The addresses of the writer roles that this node holds. */
+  readonly roleAddresses: AddressWatchOptions['roleAddresses'];
+  readonly isClusterAddress: (device: string, address: string) => boolean;
+  readonly onAddressLost: () => void;
+}
+
+/** The node's addresses, routes and bonds. */
+export function networkFeature(
+  context: FeatureContext,
+  { roleAddresses, isClusterAddress, onAddressLost }: NetworkDependencies,
+) {
+  const { config, host, directory, documents, device, ownAddresses, outbox, clock, log } = context;
+  const segment = new Segment({ network: host.network, device });
+  const networkPart = new NetworkPart({
+    network: host.network,
+    folder: directory,
+    device,
+    privateDevice: trackPrivateDevice(() => documents.current()?.privateIp),
+    manager: () => waysToManager(context.member()?.endpoints, config.port),
+    clock,
+    checkIntervalMs: NETWORK_CHECK_MS,
+  });
+  const addressWatch = new AddressWatch({
+    probeNeighbour: (address, at) => host.network.probeNeighbour(address, at),
+    document: context.document,
+    roleAddresses,
+    ownAddresses,
+    clock,
+    log,
+    onChange: context.wakeReporter,
+  });
+  const networkChanges = new NetworkChanges({
+    files: new SettingsFiles(new StateDirectory(directory.pathOf('network')), new BackgroundProcesses()),
+    layout: new LinuxLayout(host.commands),
+    network: host.network,
+    bootId: context.bootId,
+    configuredDevice: config.device,
+    document: context.document,
+    ownAddresses,
+    isClusterAddress,
+    isCopy: context.isCopy,
+    clock,
+    log,
+    outbox,
+    onChange: context.wakeReporter,
+    onAddressLost,
+  });
+  return {
+    load: () => networkPart.load(),
+    start: { beforeApply: () => networkChanges.start(), afterApply: () => addressWatch.start() },
+    stop: { loops: () => addressWatch.stop(), afterCommands: () => networkChanges.stop() },
+    parts: [networkPart],
+    commands: {
+      'addresses.ask': async ({ addresses }) => ({ answers: await segment.probeAddresses(addresses) }),
+      'network.change': (order, { commandId }) => networkChanges.change(order, commandId),
+      'network.confirm': () => networkChanges.confirm(),
+      'network.undo': () => networkChanges.undo(),
+    },
+    report: ({ acceptsNewFields }): Pick<MachineReport, 'networkSettings'> =>
+      acceptsNewFields ? { networkSettings: networkChanges.report() } : {},
+    failures: () => [...addressWatch.failures(), ...networkChanges.failures()],
+    managesAddress: (at, address) => networkPart.isManaged(at, address),
+    exports: { isSettled: () => networkPart.isSettled() },
+  } satisfies Feature;
+}
+
+function waysToManager(endpoints: ManagerEndpoints | undefined, agentPort: number): DesiredNetwork['manager'] {
+  if (endpoints === undefined) return undefined;
+  const { addresses, redisPort, apiPort } = endpoints;
+  const ports = [redisPort, apiPort];
+  return { agentPort, endpoints: addresses.flatMap((address) => ports.map((port) => ({ address, port }))) };
+}

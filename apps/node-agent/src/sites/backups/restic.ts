@@ -1,0 +1,243 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { uptime } from 'node:os';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import { z } from 'zod';
+import type { StoreBackupConfig } from '#libs/config';
+import { DomainError, messageOf } from '#libs/errors';
+import { guardAgainstLinks, pipeProgram, wrapCommand, type PipedProgram } from '#libs/host';
+import type { Clock } from '../../shared/clock.js';
+import { canUnlockAfter, explainResticError, renderExclusions } from './restic-text.js';
+import type { Snapshot } from './snapshots.js';
+import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
+
+const TAG = 'directorate';
+const WITHOUT_TAG = 'without:';
+const BACKUP_TAG = 'backup:';
+const OCCASION_TAG = 'occasion:';
+const DATABASE_TAG = 'database:';
+/** restic's error message for a repository that does not exist yet. */
+const NO_REPOSITORY = /(does not exist|no such file or directory)\s+Is there a repository at/;
+/**
+ * Exit status 3 means that some files could not be read and all others were saved. Files often vanish on a store that
+ * is in use.
+ */
+const SOME_UNREAD = /exit 3:/;
+/**
+ * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
+ * itself out of the message.
+ */
+const STACK_FRAME = /^\S+\n\t\S+:\d+\n/gm;
+/** The time limit for commands that transfer no file contents. */
+const QUERY_MS = HOUR_MS / 4;
+const PRUNE_MS = 12 * HOUR_MS;
+
+const summary = z.object({
+  message_type: z.literal('summary'),
+  total_files_processed: z.number(),
+  total_bytes_processed: z.number(),
+});
+const snapshots = z
+  .array(z.object({ id: z.string(), time: z.string(), paths: z.array(z.string()), tags: z.array(z.string()) }))
+  .nullable();
+const repositoryConfig = z.object({ id: z.string() });
+
+export interface NewSnapshot extends Pick<Snapshot, 'path' | 'without' | 'backupName' | 'occasion' | 'databaseIds'> {
+  /** Where the store is mounted, if `path` has files of sites. restic cannot follow a link there. */
+  readonly storeRoot?: string;
+  /** Absolute paths of files to leave out. */
+  readonly skipped: readonly Buffer[];
+  /** Files that have not changed since this snapshot are not read again. */
+  readonly parentId: string | undefined;
+  readonly limitMs: number;
+}
+export interface SavedFiles {
+  readonly files: number;
+  readonly bytes: number;
+  readonly isWhole: boolean;
+}
+
+type Access = Pick<StoreBackupConfig, 'to' | 'passwordFile' | 'sshKeyFile'>;
+
+type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'occasion' | 'databaseIds'>;
+
+const renderTags = ({ without, backupName, occasion, databaseIds = [] }: Tagged): string[] => [
+  TAG,
+  ...without.map((name) => WITHOUT_TAG + encodeURIComponent(name)),
+  ...(backupName === undefined ? [] : [BACKUP_TAG + backupName]),
+  ...(occasion === undefined ? [] : [OCCASION_TAG + occasion]),
+  ...databaseIds.map((id) => DATABASE_TAG + id),
+];
+
+function parseTags(tags: readonly string[]): Tagged {
+  const valuesOf = (prefix: string): string[] =>
+    tags.filter((tag) => tag.startsWith(prefix)).map((tag) => decodeURIComponent(tag.slice(prefix.length)));
+  return {
+    without: valuesOf(WITHOUT_TAG),
+    backupName: valuesOf(BACKUP_TAG)[0],
+    occasion: valuesOf(OCCASION_TAG)[0],
+    databaseIds: valuesOf(DATABASE_TAG),
+  };
+}
+
+/** Runs restic(1), which encrypts and deduplicates the files. Every store and database service has its own repository. */
+export class Restic {
+  /** Where the repositories are, for messages. */
+  readonly place: string;
+
+  constructor(
+    private readonly access: Access,
+    /** The directory for restic's cache and for SSH host keys. */
+    private readonly folder: string,
+    private readonly clock: Clock,
+  ) {
+    const { to } = access;
+    this.place = to.kind === 'folder' ? to.path : `${to.user}@${to.host}:${to.path}`;
+  }
+
+  /** Returns null if the store has no repository yet. */
+  async readRepositoryId(store: string): Promise<string | null> {
+    try {
+      return repositoryConfig.parse(await this.query(store, ['cat', 'config'])).id;
+    } catch (error) {
+      if (NO_REPOSITORY.test(messageOf(error))) return null;
+      throw error;
+    }
+  }
+
+  async createRepository(store: string): Promise<void> {
+    const { to } = this.access;
+    if (to.kind === 'folder' && (await stat(to.path).catch(() => null))?.isDirectory() !== true) {
+      const message = `There is no directory ${to.path} for backups. Mount its disk, or create the directory.`;
+      throw new DomainError('not-found', message);
+    }
+    await this.run(store, ['init'], QUERY_MS);
+  }
+
+  async save(store: string, snapshot: NewSnapshot): Promise<SavedFiles> {
+    const { path, without, skipped, parentId, limitMs } = snapshot;
+    let result: z.infer<typeof summary> | undefined;
+    const onLine = (line: string): void => {
+      const parsed = line.includes('"summary"') ? summary.safeParse(JSON.parse(line)) : undefined;
+      if (parsed?.success === true) result = parsed.data;
+    };
+    const guard = snapshot.storeRoot === undefined ? [] : await guardAgainstLinks([snapshot.storeRoot]);
+    const exclusions = `${this.folder}/exclusions-${randomUUID()}`;
+    const tags = renderTags(snapshot);
+    const args = ['backup', path, '--tag', tags.join(), '--host', store, '--json', '--quiet', '--one-file-system'];
+    args.push('--exclude-file', exclusions, ...(parentId === undefined ? [] : ['--parent', parentId]));
+    let isWhole = true;
+    try {
+      const excluded = [...without.map((name) => Buffer.from(`${path}/${name}`)), ...skipped];
+      await writeFile(exclusions, renderExclusions(excluded));
+      await this.run(store, args, limitMs, onLine, guard);
+    } catch (error) {
+      if (!SOME_UNREAD.test(messageOf(error))) throw error;
+      isWhole = false;
+    } finally {
+      await rm(exclusions, { force: true });
+    }
+    if (result === undefined) throw new Error('restic did not report what it saved');
+    return { files: result.total_files_processed, bytes: result.total_bytes_processed, isWhole };
+  }
+
+  /** Removes snapshots and their data. */
+  async forget(store: string, ids: readonly string[], isDiskFull: boolean): Promise<void> {
+    if (ids.length > 0)
+      await this.run(store, ['forget', '--quiet', ...(isDiskFull ? [] : ['--prune']), ...ids], PRUNE_MS);
+    if (!isDiskFull) return;
+    // First prune only the repository files that are wholly unused, because rewriting partly used files needs free
+    // space.
+    await this.run(store, ['prune', '--quiet', '--max-repack-size', '1'], PRUNE_MS);
+    await this.run(store, ['prune', '--quiet'], PRUNE_MS);
+  }
+
+  /** Lists a store's snapshots, newest first. */
+  async snapshots(store: string): Promise<Snapshot[]> {
+    const listed = snapshots.parse(await this.query(store, ['snapshots', '--tag', TAG, '--json'])) ?? [];
+    const found = listed.map(({ id, time, paths: [path = ''], tags }): Snapshot => {
+      return { id, at: new Date(time), path, ...parseTags(tags) };
+    });
+    return found.sort((one, other) => other.at.getTime() - one.at.getTime());
+  }
+
+  /** Streams one file of a snapshot, or one directory as a tar archive whose entries have their full paths. */
+  async dump(store: string, id: string, path: string, to: (archive: Readable) => Promise<void>): Promise<void> {
+    await this.pipe(store, ['dump', '--no-lock', id, path], { output: to });
+  }
+
+  /** Takes no lock, so that reading works on a full or read-only disk and despite the lock of a crashed run. */
+  private async query(store: string, args: readonly string[]): Promise<unknown> {
+    let text = '';
+    await this.run(store, [...args, '--no-lock'], QUERY_MS, (line) => (text += line));
+    return JSON.parse(text);
+  }
+
+  private async run(
+    store: string,
+    args: readonly string[],
+    limitMs: number,
+    onLine?: (line: string) => void,
+    guard: readonly string[] = [],
+  ): Promise<void> {
+    const output = async (from: Readable): Promise<void> => {
+      for await (const line of createInterface({ input: from })) onLine?.(line);
+    };
+    const attempt = (words: readonly string[]): Promise<void> =>
+      withTimeLimit(this.clock, limitMs, `restic ${words[0]} on ${this.place}`, (signal) =>
+        this.pipe(store, words, { output, signal }, guard),
+      );
+    try {
+      await attempt(args).catch(async (error: unknown) => {
+        const now = new Date();
+        if (!canUnlockAfter(error, now, new Date(now.getTime() - uptime() * 1000))) throw error;
+        // `restic unlock` removes only the locks of runs that were killed.
+        await attempt(['unlock']);
+        await attempt(args);
+      });
+    } catch (error) {
+      // With exit status 3, the snapshot was saved despite the warnings, so pass the error on unchanged.
+      if (SOME_UNREAD.test(messageOf(error))) throw error;
+      throw explainResticError(error, this.place, this.access.passwordFile);
+    }
+  }
+
+  private async pipe(
+    store: string,
+    args: readonly string[],
+    io: Pick<PipedProgram, 'output' | 'signal'>,
+    guard: readonly string[] = [],
+  ): Promise<void> {
+    await mkdir(this.folder, { recursive: true, mode: 0o700 });
+    const command = wrapCommand(
+      { program: 'restic', args: [...this.repository(store), ...args] },
+      // Run restic at a low priority, so that it does not slow down the sites.
+      { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
+    );
+    const environment = {
+      RESTIC_PASSWORD_FILE: this.access.passwordFile,
+      RESTIC_CACHE_DIR: `${this.folder}/cache`,
+      RESTIC_PROGRESS_FPS: '0.01',
+      HOME: '/root',
+    };
+    await pipeProgram({ ...command, environment, errorNoise: STACK_FRAME, ...io });
+  }
+
+  private repository(store: string): string[] {
+    const { to, sshKeyFile } = this.access;
+    if (to.kind === 'folder') return ['-r', `${to.path}/${store}`];
+    const { user, host, port, path } = to;
+    const key = sshKeyFile === null ? '' : ` -i '${sshKeyFile}' -o IdentitiesOnly=yes`;
+    const options = ['BatchMode=yes', 'ConnectTimeout=20', 'ServerAliveInterval=15', 'ServerAliveCountMax=4'];
+    const known = ['StrictHostKeyChecking=accept-new', `UserKnownHostsFile=${this.folder}/known-hosts`];
+    const words = [...options, ...known].map((option) => ` -o ${option}`).join('');
+    const ssh = `ssh -p ${port}${key}${words} ${user}@${host} -s sftp`;
+    return [
+      '-o',
+      `sftp.command=${ssh}`,
+      '-r',
+      `sftp:${user}@${host.includes(':') ? `[${host}]` : host}:${path}/${store}`,
+    ];
+  }
+}

@@ -1,0 +1,244 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import {
+  chmod,
+  chown,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  rm,
+  stat,
+  symlink,
+  truncate,
+  writeFile,
+} from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { StoreDirectory } from '#libs/contracts';
+import { pipeProgram } from '#libs/host';
+import { Log } from '../../shared/log.js';
+import { Mutex } from '../../shared/mutex.js';
+import { StateDirectory } from '../../shared/state-directory.js';
+import { FakeClock } from '../../testing/fake-clock.js';
+import { ensurePassword } from './password-file.js';
+import { Restic } from './restic.js';
+import { restoreSite, type SiteRestore } from './restore-site.js';
+import { saveStore, type StoreToSave } from './save-store.js';
+import { StoreBackups, type StoreBackupsOptions } from './store-backups.js';
+import { HOUR_MS } from '../../shared/time-limit.js';
+
+const quiet = new Log('error', () => undefined, () => new Date()); // prettier-ignore
+const UID = 30_080;
+const chownAll = async (path: string): Promise<void> => {
+  for (const one of [path, join(path, 'html'), join(path, 'html/index.html')]) await chown(one, UID, UID);
+};
+const STORE = { id: 'S', name: 'main', folders: [] };
+let base: string;
+let root: string;
+let home: string;
+
+beforeEach(async () => {
+  base = await mkdtemp(join(tmpdir(), 'directorate-backups-'));
+  root = join(base, 'main');
+  home = join(root, 'shop');
+  await mkdir(join(home, 'html'), { recursive: true });
+  await writeFile(join(home, 'html/index.html'), 'first');
+  await chmod(base, 0o755);
+  if (process.getuid?.() === 0) await chownAll(home);
+});
+afterEach(() => rm(base, { recursive: true }));
+
+/** These tests use the restic from Debian's package. */
+describe('time limits', { timeout: 300_000 }, () => {
+  let clock: FakeClock;
+  let restic: Restic;
+
+  beforeEach(async () => {
+    clock = new FakeClock();
+    const passwordFile = join(base, 'secret/password');
+    const to = { kind: 'folder', path: join(base, 'disk') } as const;
+    restic = new Restic({ to, passwordFile, sshKeyFile: null }, join(base, 'state'), clock);
+    expect([await ensurePassword(passwordFile), await ensurePassword(passwordFile)]).toEqual([true, false]);
+    await expect(restic.createRepository('main')).rejects.toThrow('There is no directory');
+    await mkdir(to.path);
+    await restic.createRepository('main');
+  }, 120_000);
+
+  it('stop a restic that hangs on its disk', async () => {
+    const keys = join(base, 'disk/main/keys');
+    const [key = ''] = await readdir(keys);
+    await rm(join(keys, key));
+    execFileSync('mkfifo', [join(keys, key)]);
+    const reading = restic.readRepositoryId('main');
+    await vi.waitUntil(() => clock.sleeping > 0, { timeout: 60_000 });
+    clock.pass(HOUR_MS);
+    await expect(reading).rejects.toThrow('did not finish within 15 minutes');
+  });
+
+  it('fail only the site that creates a huge sparse file after each scan', async () => {
+    await mkdir(join(root, 'blog'));
+    await writeFile(join(root, 'blog/page'), 'blog');
+    const locks = join(base, 'disk/main/locks');
+    const save: StoreToSave['restic']['save'] = async (store, snapshot) => {
+      if (snapshot.path.endsWith('/blog')) return restic.save(store, snapshot);
+      const hole = join(home, `hole-${snapshot.skipped.length}`);
+      await writeFile(hole, '');
+      await truncate(hole, 1024 ** 4);
+      const before = await readdir(locks);
+      const saving = restic.save(store, snapshot);
+      const isNewLock = (name: string): boolean => /^\w{64}$/.test(name) && !before.includes(name);
+      await vi.waitUntil(async () => (await readdir(locks)).some(isNewLock), { timeout: 120_000 });
+      clock.pass(2 * HOUR_MS);
+      return saving;
+    };
+    const racing = { save, snapshots: (store: string) => restic.snapshots(store) };
+    const { failures } = await saveStore({ restic: racing, clock, store: STORE, root, resume: false });
+    expect(failures).toEqual([{ name: 'shop', reason: expect.stringContaining('within 60 minutes') as string }]);
+    expect((await restic.snapshots('main')).map(({ path }) => path)).toEqual([join(root, 'blog')]);
+  });
+});
+
+/** The restore runs as the site's user, which needs root. */
+describe.runIf(process.getuid?.() === 0)(restoreSite.name, () => {
+  /** There are backups from two days. The older backup does not contain the site. */
+  const days = ['2026-12-20', '2026-12-18'];
+  const restic: SiteRestore['restic'] = {
+    dump: async (_store, id, path, to) => {
+      if (id === '2026-12-18') throw new Error(`path "${path}" not found in snapshot`);
+      await pipeProgram({ program: 'tar', args: ['-c', '-C', '/', path.slice(1)], output: to });
+    },
+  };
+  const restore = (day?: string) => {
+    const snapshots = days.map((id) => ({ id, at: new Date(`${id}T02:30:00`), path: root, without: [] }));
+    return restoreSite({ restic, snapshots, store: 'main', root, site: 'shop', uid: UID, day, replaces: 'nothing' });
+  };
+
+  it('restores the files next to the existing ones', async () => {
+    const { folder, replaced } = await restore('2026-12-21');
+    expect(await readFile(`${folder}/html/index.html`, 'utf8')).toBe('first');
+    expect((await stat(`${folder}/html/index.html`)).uid).toBe(UID);
+    expect([replaced, await readFile(join(home, 'html/index.html'), 'utf8')]).toEqual([null, 'first']);
+  });
+
+  it.each([
+    ['pages', 'has no html directory'],
+    ['mail', 'false'],
+  ] as const)('does not look into another site if its directory becomes a link (%s)', async (replaces, outcome) => {
+    for (const name of ['html', 'mail']) await mkdir(join(root, 'other', name), { recursive: true, mode: 0o700 });
+    const dump = async (): Promise<void> => {
+      const restored = join(home, (await readdir(home)).find((name) => name.startsWith('restored-')) ?? '');
+      await rm(restored, { recursive: true });
+      await symlink('../other', restored);
+    };
+    const snapshots = [{ id: 'one', at: new Date(), path: root, without: [] }];
+    const wanted = { snapshots, store: 'main', root, site: 'shop', uid: UID, day: undefined, replaces };
+    const restoring = restoreSite({ ...wanted, restic: { dump } });
+    expect(await restoring.then(({ hasMail }) => String(hasMail), String)).toContain(outcome);
+  });
+
+  it('names backups by the local day, which is the day that selects them', async () => {
+    vi.stubEnv('TZ', 'Asia/Tokyo');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(new Date('2026-12-20T02:30:00').getUTCDate()).toBe(19);
+    expect((await restore('2026-12-20')).folder).toContain('restored-2026-12-20-');
+    await expect(restore('2026-12-18')).rejects.toThrow('The backup of 2026-12-18 has no site');
+    await expect(restore('2026-12-17')).rejects.toMatchObject({ hint: 'The oldest backup is from 2026-12-18.' });
+  });
+
+  it.each([
+    ['2026-12-17', 'There is no backup of shop on main from 2026-12-17 or earlier.'],
+    ['2026-12-19', 'The backup of 2026-12-18 has no site shop.'],
+    ['monday', 'monday is not a valid date.'],
+    ['2026-02-31', '2026-02-31 is not a valid date.'],
+    ['2027-02-29', '2027-02-29 is not a valid date.'],
+  ])('changes nothing with %s', async (day, said) => {
+    await expect(restore(day)).rejects.toThrow(said);
+    expect(await readdir(home)).toEqual(['html']);
+  });
+});
+
+describe(StoreBackups.name, () => {
+  const clock = new FakeClock();
+  const make = async (
+    restic: Partial<StoreBackupsOptions['restic']>,
+    store: ReturnType<StoreBackupsOptions['stores']>[number] = STORE,
+  ): Promise<StoreBackups> => {
+    const backups = new StoreBackups({
+      restic: {
+        place: '/mnt/disk',
+        readRepositoryId: () => Promise.resolve('id'),
+        createRepository: () => Promise.resolve(),
+        snapshots: () => Promise.resolve([]),
+        save: () => Promise.resolve({ files: 3, bytes: 4_000_000, isWhole: true }),
+        forget: () => Promise.resolve(),
+        dump: () => Promise.resolve(),
+        ...restic,
+      },
+      prepare: () => Promise.resolve(),
+      preparing: new Mutex(),
+      schedule: () => ({ atMinute: 150, keptDays: 30 }),
+      folder: new StateDirectory(base),
+      clock,
+      log: quiet,
+      stores: () => [store],
+      rootOf: () => root,
+      onChange: () => undefined,
+    });
+    await backups.load();
+    return backups;
+  };
+
+  it('reports the result and the time of the last successful backup, also after a restart', async () => {
+    const good = await make({});
+    expect(good.statusOf(STORE.id)).toMatchObject({ state: 'waiting', at: null });
+    await good.make(STORE);
+    const at = clock.now().toISOString();
+    expect(good.statusOf(STORE.id)).toEqual({ state: 'done', detail: 'Backed up 3 files (4 MiB) to /mnt/disk.', at });
+    clock.pass(86_400_000);
+    const bad = await make({ save: () => Promise.reject(new Error('/usr/bin/nice: exit 1: Fatal: no space')) });
+    await bad.make(STORE);
+    expect(bad.statusOf(STORE.id)).toEqual({ state: 'failed', detail: 'Fatal: no space', at });
+  });
+
+  it('notices a backup that was made from the command line in the meantime', async () => {
+    const agent = await make({ save: () => Promise.reject(new Error('the disk is not mounted')) });
+    agent.start();
+    await vi.waitFor(() => expect(agent.statusOf(STORE.id).state).toBe('failed'), { timeout: 30_000 });
+    await (await make({})).make(STORE);
+    clock.pass(60_000);
+    await vi.waitFor(() => expect(agent.statusOf(STORE.id).state).toBe('done'), { timeout: 30_000 });
+    await agent.stop();
+  });
+
+  it.runIf(process.getuid?.() === 0)(
+    "deletes the half-restored copy of a killed agent, which fills the site's quota",
+    async () => {
+      const store = { ...STORE, folders: [{ name: 'shop', uid: UID, state: 'present' } as StoreDirectory] };
+      const snapshots = () =>
+        Promise.resolve([{ id: '1', at: new Date(), path: root, without: [], backupName: '2026-12-20' }]);
+      const killed = await make({ snapshots, dump: () => new Promise(() => undefined) }, store);
+      void killed.restoreFiles('main', 'shop', '2026-12-20', 'pages');
+      const copy = await vi.waitUntil(async () => (await readdir(home)).find((name) => name !== 'html'), {
+        timeout: 30_000,
+      });
+      const next = await make({}, store);
+      next.start();
+      onTestFinished(() => next.stop());
+      await vi.waitUntil(() => !existsSync(join(home, copy)) && next.statusOf(STORE.id).state === 'done', {
+        timeout: 20_000,
+      });
+      expect(await readdir(home)).toEqual(['html']);
+    },
+  );
+
+  it('reports a backup as successful even if older backups could not be pruned', async () => {
+    const backups = await make({ forget: () => Promise.reject(new Error('locked')) });
+    await backups.make(STORE);
+    expect(backups.statusOf(STORE.id)).toMatchObject({
+      state: 'done',
+      detail: expect.stringContaining('not removed: locked') as string,
+    });
+  });
+});

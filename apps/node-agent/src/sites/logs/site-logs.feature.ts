@@ -1,0 +1,18 @@
+import type { FeatureContext } from '../../context.js';
+import type { Feature } from '../../feature.js';
+import { SiteLogs } from './site-logs.js';
+
+export function siteLogsFeature({ directory, documents, clock, log }: FeatureContext) {
+  const siteLogs = new SiteLogs({
+    directory: directory.pathOf('web/log'),
+    sites: () => documents.current()?.sections?.sites?.served,
+    clock,
+    log,
+  });
+  return {
+    load: () => siteLogs.load(),
+    start: { afterApply: () => siteLogs.start() },
+    stop: { afterRoles: () => siteLogs.stop() },
+    exports: siteLogs,
+  } satisfies Feature;
+}

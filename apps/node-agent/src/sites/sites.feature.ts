@@ -1,0 +1,84 @@
+import { BackgroundProcesses } from '#libs/host';
+import { createSelfSigned } from '#libs/pki';
+import { poolsDirectoryOf, SITES_FOLDER, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
+import type { FeatureContext } from '../context.js';
+import type { Feature } from '../feature.js';
+import type { StoreStates } from '../storage/store-states.js';
+import { listNeedsOfSites, listUsualNeeds } from './site-packages.js';
+import { SiteRecords } from './site-records.js';
+import { SitesPart } from './sites.part.js';
+import { WaitingRoom } from './waiting-room.js';
+import { WebServers } from './web-servers.js';
+
+const OWN_CERTIFICATE_DAYS = 3650;
+
+/**
+ * Serves the cluster's sites on this node. It declares no `programs`, because its part restarts an updated nginx or
+ * PHP-FPM while it applies the configuration.
+ */
+export async function sitesFeature(context: FeatureContext, stores: StoreStates) {
+  const part = await createSitesPart(context, stores);
+  const findNewestPhp = async (): Promise<string | undefined> =>
+    [...(await context.host.sites.programs()).phpFpm.keys()].at(-1);
+  let stopping: Promise<void> | undefined;
+  const stopServersOnce = (): Promise<void> => (stopping ??= part.stopServers());
+  return {
+    load: () => part.load(),
+    shutdown: {
+      drain: [{ name: 'drain the sites', run: () => part.drain() }],
+      stopServers: [{ name: 'stop nginx and PHP-FPM', run: stopServersOnce }],
+    },
+    parts: [part],
+    commands: { 'htaccess.examine': ({ siteId }) => part.examineHtaccess(siteId) },
+    packages: async ({ sites }) => (sites === undefined ? {} : listNeedsOfSites(sites, await findNewestPhp())),
+    packageSets: { sites: async () => listUsualNeeds(await findNewestPhp()) },
+    report: ({ document }): Partial<ReturnType<SitesPart['report']>> =>
+      document?.sections?.sites === undefined ? {} : part.report(),
+    exports: {
+      cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
+      restartPhp: () => part.restartPhp(),
+      drainAfterStoreMove: () => part.drainAfterStoreMove(),
+      stopServersOnce,
+    },
+  } satisfies Feature;
+}
+
+async function createSitesPart(context: FeatureContext, stores: StoreStates): Promise<SitesPart> {
+  const { host, directory, machine, clock, log, random } = context;
+  const hasIpv6 = (await host.files.read('/proc/net/if_inet6')) !== null;
+  const listen = (port: number): string[] => [String(port), ...(hasIpv6 ? [`[::]:${port}`] : [])];
+  const places: WebPlaces = {
+    state: directory.pathOf('web'),
+    run: WEB_RUN_DIRECTORY,
+    www: SITES_FOLDER,
+    http: listen(80),
+    https: listen(443),
+  };
+  return new SitesPart({
+    port: host.sites,
+    stores,
+    places,
+    storesFolder: '/srv/stores',
+    clock,
+    log,
+    waitingRoom: new WaitingRoom(`${places.run}/waiting`, poolsDirectoryOf(places)),
+    records: new SiteRecords(directory),
+    servers: new WebServers({
+      port: host.sites,
+      processes: new BackgroundProcesses(),
+      clock,
+      random,
+      bootId: machine.bootId,
+      path: places.state,
+      onChange: context.onService,
+    }),
+    ownCertificate: async () => {
+      const own = await createSelfSigned({
+        commonName: machine.hostname,
+        now: clock.now(),
+        days: OWN_CERTIFICATE_DAYS,
+      });
+      return `${own.certificatePem}\n${own.keyPem}`;
+    },
+  });
+}
