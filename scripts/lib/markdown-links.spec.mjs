@@ -67,7 +67,7 @@ describe("the project's Markdown files", () => {
     expect(findBrokenLinks(pages, (path) => existsSync(join(PROJECT, path)))).toEqual([]);
   });
 
-  it.each(['docs', 'docs/adr'])('in %s are all listed in its README.md', (directory) => {
+  it.each(['docs', 'docs/adr', 'docs/development'])('in %s are all listed in its README.md', (directory) => {
     expect(findUnlistedPages(pages, directory)).toEqual([]);
   });
 });

@@ -3,8 +3,8 @@ import type { Command } from '../scenarios/support/guides.js';
 interface Exception {
   /** Matches `PAGE: COMMAND`. */
   readonly pattern: RegExp;
-  /** Limits the exception to the commands under this heading. */
-  readonly section?: string;
+  /** Limits the exception to the commands under these headings. */
+  readonly sections?: readonly string[];
   /** How many commands this is the first exception for. It keeps a new command from being left out unnoticed. */
   readonly count: number;
   /** What the hosts of a tour lack. */
@@ -17,20 +17,27 @@ interface Exception {
 export const EXCEPTIONS: readonly Exception[] = [
   {
     pattern: /^deployment\.md: /,
-    section: 'Two servers that do everything',
+    sections: ['Two servers that do everything'],
     count: 6,
     needs: 'systemd and DRBD',
     runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
+    pattern: /^wordpress\.md: (apt install \.\/directorate-\*\.deb|directorate-setup --hosting 10\.0\.0\.80)$/,
+    count: 2,
+    needs: 'systemd and apt',
+    runBy: 'whole-cluster/guide/two-servers.ts',
+  },
+  {
     pattern: /^two-servers\.md: /,
+    sections: ['Add the second server', 'If the run stops', 'Replace a dead server'],
     count: 7,
     needs: 'systemd and DRBD',
     runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
     pattern: /^installation\.md: /,
-    section: 'Install without packages',
+    sections: ['Install without packages'],
     count: 3,
     needs: 'the npm registry',
     runBy: 'install/chapters/checkout.ts',
@@ -42,8 +49,15 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/demonstration/demonstration.ts',
   },
   {
-    pattern: /^(installation|packages|backup)\.md: /,
-    count: 20,
+    pattern: /^(installation|upgrade)\.md: /,
+    count: 9,
+    needs: 'systemd and apt',
+    runBy: 'install/chapters.ts',
+  },
+  {
+    pattern: /^backup\.md: /,
+    sections: ['The manager', 'Nightly backups', 'Restore the manager'],
+    count: 9,
     needs: 'systemd and apt',
     runBy: 'install/chapters.ts',
   },
@@ -59,12 +73,29 @@ export const EXCEPTIONS: readonly Exception[] = [
     needs: 'systemd and apt',
     runBy: 'install/chapters/guides.ts',
   },
-  { pattern: /^rolling\.md: /, count: 5, needs: 'reboots and apt', runBy: 'install/chapters/rolling.ts' },
+  {
+    pattern: /^maintenance\.md: directorate rolling /,
+    count: 5,
+    needs: 'reboots and apt',
+    runBy: 'install/chapters/rolling.ts',
+  },
   { pattern: /^uploads\.md: sftp /, count: 1, needs: 'IPVS', runBy: 'install/chapters/hosting.ts' },
   { pattern: /^user-guide\.md: curl /, count: 1, needs: 'IPVS', runBy: 'scenarios/scenarios/site.ts' },
   {
-    pattern: /^replicated-stores\.md: |^deployment\.md: directorate stores (replicate|list)/,
-    count: 14,
+    pattern: /^storage\.md: /,
+    sections: [
+      'Replicated stores',
+      'Serve sites on the same two nodes',
+      'Failover and switchover',
+      'Remove the replica',
+    ],
+    count: 10,
+    needs: 'DRBD',
+    runBy: 'scenarios/replicated-store/serving-suite.ts',
+  },
+  {
+    pattern: /^deployment\.md: directorate stores (replicate|list)/,
+    count: 4,
     needs: 'DRBD',
     runBy: 'scenarios/storage/replica/serving-suite.ts',
   },
@@ -77,4 +108,4 @@ export const EXCEPTIONS: readonly Exception[] = [
 ];
 
 export const findException = ({ page, section, command }: Command): Exception | undefined =>
-  EXCEPTIONS.find((one) => one.pattern.test(`${page}: ${command}`) && (one.section ?? section) === section);
+  EXCEPTIONS.find((one) => one.pattern.test(`${page}: ${command}`) && (one.sections?.includes(section) ?? true));

@@ -48,7 +48,7 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directora
   directorate-agent prepare-shutdown    drain this server and hand its work over; systemd runs this at shutdown
 
 Settings come from the environment: DIRECTORATE_AGENT_DIR, _ADDRESSES, _PORT, _PAGE_PORT, _DEVICE, _ROLES,
-_SERVICES_DIR, _HOSTED_DATA, _SOCKET, _BACKUP_TO and others in docs/site-backups.md, and DIRECTORATE_LOG_LEVEL.
+_SERVICES_DIR, _HOSTED_DATA, _SOCKET, _BACKUP_TO and others in docs/backup.md, and DIRECTORATE_LOG_LEVEL.
 `;
 
 /** How many positional arguments each command accepts. Commands that are not listed accept none. */

@@ -5,7 +5,7 @@ export type ScopeArea = 'addresses' | 'cluster' | 'services' | 'sites' | 'sms' |
 
 /**
  * Describes one kind of configuration object. It is plain data, so that the manager, the command line and the panel can
- * all read it. See docs/adding-a-kind.md.
+ * all read it. See docs/development/adding-a-kind.md.
  */
 export interface Kind {
   /** The name in documents for `apply`, change sets, revisions and events. It can never change once it is released. */

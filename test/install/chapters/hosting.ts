@@ -50,8 +50,8 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(node, 'user-guide.md', 'apt install nginx-light');
   await follow(node, 'databases.md', 'apt install mariadb-server');
   await follow(node, 'databases.md', 'apt install socat');
-  await follow(node, 'outgoing-mail.md', 'apt install');
-  await follow(node, 'site-backups.md', 'apt install');
+  await follow(node, 'mail.md', 'apt install msmtp');
+  await follow(node, 'backup.md', 'apt install');
   await node.run('mkdir /backups && echo DIRECTORATE_AGENT_BACKUP_TO=/backups >>/etc/default/directorate-agent');
   await node.installKernel(QEMU);
   await until('the node is back', () => node.run('directorate-agent status | grep "connected to"'));
@@ -101,15 +101,14 @@ async function limitPhp({ manager, nodes: [node] }: Installation): Promise<void>
 }
 
 async function runCronJob({ manager }: Installation): Promise<void> {
-  for (const verb of ['add', 'run ', 'runs'])
-    await follow(manager, 'cron-jobs.md', `directorate sites cron-jobs ${verb}`);
-  const output = await follow(manager, 'cron-jobs.md', 'directorate sites cron-jobs output');
+  for (const verb of ['add', 'run ', 'runs']) await follow(manager, 'sites.md', `directorate sites cron-jobs ${verb}`);
+  const output = await follow(manager, 'sites.md', 'directorate sites cron-jobs output');
   expect(output.includes('"visits"') && output.includes(String(2 ** 30)), `the job's output: ${output}`);
   await manager.run('directorate sites cron-jobs remove shop wp-cron --wait');
-  const log = await follow(manager, 'site-logs.md', 'directorate sites logs shop');
+  const log = await follow(manager, 'sites.md', 'directorate sites logs shop');
   expect(log.includes('/wp-cron.php'), `the access log: ${log}`);
-  await follow(manager, 'site-logs.md', 'directorate sites traffic shop');
-  await follow(manager, 'applications.md', 'directorate sites htaccess');
+  await follow(manager, 'sites.md', 'directorate sites traffic shop');
+  await follow(manager, 'php.md', 'directorate sites htaccess');
 }
 
 async function dumpAndImport({ manager, nodes: [node] }: Installation): Promise<void> {
@@ -122,24 +121,24 @@ async function dumpAndImport({ manager, nodes: [node] }: Installation): Promise<
 }
 
 async function backUpAndRestore({ manager, nodes: [node] }: Installation): Promise<void> {
-  await follow(manager, 'site-backups.md', 'directorate sites backup-schedules add');
+  await follow(manager, 'backup.md', 'directorate sites backup-schedules add');
   const { visits } = await visit();
-  const made = await follow(node, 'site-backups.md', 'directorate-agent backup');
+  const made = await follow(node, 'backup.md', 'directorate-agent backup');
   expect(made.includes('Backed up 1 database'), `the nightly backup: ${made}`);
   await visit();
-  await follow(manager, 'site-backups.md', 'directorate sites backups create');
-  const listed = await follow(manager, 'site-backups.md', 'directorate sites backups list');
+  await follow(manager, 'backup.md', 'directorate sites backups create');
+  const listed = await follow(manager, 'backup.md', 'directorate sites backups list');
   const day = /^([\d-]{10}) +yes +shop_wp/m.exec(listed)?.[1];
   expect(day !== undefined && /Z +yes +shop_wp/.test(listed), `the backups: ${listed}`);
   await node.run('rm -r /srv/www/shop/html');
-  await manager.run(guideCommand('site-backups.md', 'directorate sites backups restore').replace('2026-12-20', day));
+  await manager.run(guideCommand('backup.md', 'directorate sites backups restore').replace('2026-12-20', day));
   expectEqual((await visit()).visits, visits + 1, 'the visits after the restore');
 }
 
 async function useApache({ manager, nodes: [node] }: Installation): Promise<void> {
   await manager.run('directorate sites update shop --apache');
   await installMissing(manager, 'apache2-bin');
-  await follow(manager, 'applications.md', 'directorate sites update shop --apache');
+  await follow(manager, 'php.md', 'directorate sites update shop --apache');
   await node.run('echo Redirect 307 /old /new >/srv/www/shop/html/.htaccess');
   await untilRedirected();
 }

@@ -17,7 +17,7 @@ const SETTINGS = '/etc/default/directorate-agent';
 type Admin = (line: string) => Promise<string>;
 
 const fromGuide = (words: string): string =>
-  guideCommand('rolling.md', `directorate rolling ${words}`, { 'web-1': 'node-1', 'web-2': 'node-2' });
+  guideCommand('maintenance.md', `directorate rolling ${words}`, { 'web-1': 'node-1', 'web-2': 'node-2' });
 
 async function logInAdmin({ manager }: Installation): Promise<Admin> {
   const [token = ''] = /dt_[\w-]+/.exec(await manager.run('directorate-manager token rolling')) ?? [];

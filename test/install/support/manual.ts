@@ -5,12 +5,14 @@ import { PROJECT } from './wishes.js';
 /** The manuals from which the test takes its commands, so that the manuals and the test cannot diverge. */
 export const PAGES = [
   'installation.md',
-  'packages.md',
+  'upgrade.md',
   'configuration.md',
   'network.md',
   'backup.md',
   'troubleshooting.md',
 ];
+/** The tier `manual` runs the commands under this heading. */
+const SITES_SECTION = /^## Sites$.*?(?=^## )/ms;
 const BLOCK = /^```\n(.*?)\n```$/gms;
 const TYPED =
   /^directorate-setup$|^(directorate|directorate-[a-z]+|apt|systemctl|journalctl|ufw|npm|node|redis-server) /;
@@ -28,7 +30,9 @@ const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] =
   { command: 'systemctl edit', why: 'opens an editor' },
 ];
 
-const commands = new Set(PAGES.flatMap((page) => commandsIn(readFileSync(join(PROJECT, 'docs', page), 'utf8'))));
+const commands = new Set(
+  PAGES.flatMap((page) => commandsIn(readFileSync(join(PROJECT, 'docs', page), 'utf8').replace(SITES_SECTION, ''))),
+);
 const used = new Set<string>();
 
 /** Extracts code blocks, and commands that appear in running text and tables. */

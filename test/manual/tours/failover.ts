@@ -31,6 +31,7 @@ export const FAILOVER: Tour = {
   pages: [
     {
       page: 'redundancy.md',
+      sections: ['During an incident', 'Director failover', 'How connections survive'],
       before: 'directorate addresses add 192.0.2.80; directorate services add shop tcp/192.0.2.80:80',
     },
     {
@@ -41,7 +42,8 @@ export const FAILOVER: Tour = {
         'directorate redundancy-groups sync': { isRepeated: true, shows: /spare-1 +current/ },
       },
     },
-    { page: 'sms-pairs.md' },
+    { page: 'redundancy.md', sections: ['Outage tolerance'] },
+    { page: 'sms.md', sections: ['Pairs'] },
   ],
 };
 
@@ -58,7 +60,7 @@ export const TWO_NODES: Tour = {
   bundledAgents: ['mail-1', 'spare-1'],
   pages: [
     {
-      page: 'two-machines.md',
+      page: 'two-servers.md',
       before: `directorate redundancy-groups add office --identity mail --node mail-1 \\
         --addresses 192.0.2.25 --services postfix --standbys spare-1`,
       steps: {

@@ -12,6 +12,16 @@ export const SITES: Tour = {
   pages: [
     {
       page: 'sites.md',
+      sections: [
+        'Add a site',
+        'Test a site',
+        'Change a site',
+        'Rolling apply',
+        'Keeping files open',
+        'Import from another panel',
+        'cPanel accounts',
+        'Who may manage a site',
+      ],
       before: `directorate addresses add 10.0.0.80 --wait
         directorate stores add main --node node-1 --size 100G --wait
         directorate database-services add main --node node-2 --wait`,
@@ -38,10 +48,11 @@ export const SITES: Tour = {
       },
     },
     {
-      page: 'applications.md',
+      page: 'wordpress.md',
       before: `directorate cluster rolling-apply --min-healthy half
         directorate sites update blog --domains former-blog.example --wait`,
     },
+    { page: 'php.md', sections: ['What .htaccess denies', 'Use Apache'] },
   ],
 };
 
@@ -85,6 +96,13 @@ export const MAIL: Tour = {
   pages: [
     {
       page: 'mail.md',
+      sections: [
+        'Set up the mail service',
+        'Give a site mail',
+        'DNS records',
+        'When mail does not arrive',
+        'Import from cPanel',
+      ],
       before: `${TOLERATE_SLOW_NODES}
         directorate addresses add 192.0.2.80 --wait
         directorate stores add main --node node-3 --size 100G --wait

@@ -10,12 +10,22 @@ export const BALANCING: Tour = {
   network: '192.0.2',
   hosts: { 'lb-1': ['director'], 'node-1': ['app-server'], 'node-2': ['app-server'] },
   pages: [
-    { page: 'services.md' },
-    { page: 'pools.md' },
-    { page: 'drains-and-maintenance.md' },
-    { page: 'statistics.md' },
+    {
+      page: 'services.md',
+      sections: [
+        'Add a service',
+        'Forwarding methods',
+        'Several ports and addresses as one service',
+        'Policies and templates',
+        'Idle connections',
+      ],
+    },
+    { page: 'services.md', sections: ['Pools'] },
+    { page: 'maintenance.md' },
+    { page: 'monitoring.md', sections: ['Statistics', 'Prometheus'] },
     {
       page: 'changes.md',
+      sections: ['Confirm or roll back', 'Undo and restore', 'Change sets'],
       before: 'directorate services remove site --wait; directorate addresses remove 192.0.2.81 --wait',
       steps: {
         'directorate revisions confirm': { fill: { 42: REVISION } },
@@ -26,11 +36,13 @@ export const BALANCING: Tour = {
       },
     },
     {
-      page: 'apply.md',
+      page: 'changes.md',
+      sections: ['Configuration as code', 'Delete objects'],
       steps: { 'directorate apply -f cluster/': { before: 'mkdir cluster; cp cluster.yaml cluster' } },
     },
     {
-      page: 'health-checks.md',
+      page: 'services.md',
+      sections: ['Health checks'],
       steps: {
         'directorate services update': { before: ['node-1', 'node-2'].map(startWebServer).join('\n') },
         'directorate services try-check': { isRepeated: true },
@@ -67,12 +79,18 @@ export const OPERATION: Tour = {
       },
     },
     { page: 'access.md' },
-    { page: 'php.md' },
-    { page: 'outgoing-mail.md' },
+    { page: 'php.md', sections: ['PHP settings', 'Document root'] },
+    { page: 'mail.md', sections: ['Send through a relay', 'The limit'] },
     { page: 'uploads.md', before: `ssh-keygen -q -t ed25519 -N '' -f id_ed25519`, steps: VERIFY_SITE },
-    { page: 'site-logs.md', steps: { 'directorate sites logs shop --log php --follow': { isEndless: true } } },
+    { page: 'troubleshooting.md', steps: VERIFY_SITE },
     {
-      page: 'cron-jobs.md',
+      page: 'sites.md',
+      sections: ['Logs and traffic'],
+      steps: { 'directorate sites logs shop --log php --follow': { isEndless: true } },
+    },
+    {
+      page: 'sites.md',
+      sections: ['Cron jobs'],
       before: `echo '<?php echo 1;' >/srv/exported-stores/main/shop/html/wp-cron.php`,
       steps: { 'directorate sites cron-jobs run ': { isRepeated: true } },
     },

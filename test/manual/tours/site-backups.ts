@@ -13,7 +13,7 @@ const BACKUP_HOST = `install -d -o backup /srv/backup-home /srv/sites
 
 /** It needs a virtual IP, an app server, and the nodes `storage-1` and `storage-2`. */
 export const SITE_BACKUPS: PageFixture = {
-  page: 'site-backups.md',
+  page: 'backup.md',
   before: (hosts) => hosts.mustRun(OUTSIDE, BACKUP_HOST),
   steps: {
     'test -f': ON_FIRST_NODE,

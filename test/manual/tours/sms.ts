@@ -16,6 +16,14 @@ export const SMS: Tour = {
   pages: [
     {
       page: 'sms.md',
+      sections: [
+        'Send your first message',
+        'Send from an application',
+        'Balance the gateways',
+        'Enable TLS',
+        'Receive messages',
+        'Block numbers',
+      ],
       before: `printf 'number\\n+447700900123\\n' >export.csv; cp ${CERTIFICATE} fullchain.pem; cp ${KEY} privkey.pem`,
       steps: {
         ...PROVIDER,
@@ -29,8 +37,12 @@ export const SMS: Tour = {
         'directorate sms messages list': { isRepeated: true, shows: /\bdelivered\b/ },
       },
     },
-    { page: 'sms-campaigns.md', before: `printf 'Phone,Order\\n+447700900125,17\\n' >orders.csv` },
-    { page: 'sms-migration.md' },
+    {
+      page: 'sms.md',
+      sections: ['Campaigns', 'Watch a host'],
+      before: `printf 'Phone,Order\\n+447700900125,17\\n' >orders.csv`,
+    },
+    { page: 'sms-reference.md' },
     {
       page: 'sms-links.md',
       before: 'directorate sms routes remove all; directorate sms links remove provider',
@@ -46,10 +58,11 @@ export const SMS: Tour = {
         },
       },
     },
-    { page: 'sms-outages.md' },
+    { page: 'sms.md', sections: ['Two locations'] },
     {
       // The providers and the modems of the pages above do not exist, so there are alarms.
-      page: 'alarms.md',
+      page: 'monitoring.md',
+      sections: ['Alarms', 'Notifications', 'SNMP', 'Repeat, escalate and mute'],
       before: (hosts) => hosts.mustRun(OUTSIDE, startServer(25, 'aiosmtpd --nosetuid --listen 0.0.0.0:25')),
       steps: {
         'directorate alarms show': ALARM,
@@ -58,7 +71,8 @@ export const SMS: Tour = {
       },
     },
     {
-      page: 'events-and-webhooks.md',
+      page: 'monitoring.md',
+      sections: ['Events', 'Webhooks'],
       before: (hosts) => hosts.mustRun(OUTSIDE, startServer(443, WEBHOOK_RECEIVER)),
       steps: {
         'directorate events follow': { isEndless: true },

@@ -173,7 +173,7 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
 
     it('works with the restic command of the manual', async () => {
       await rig.backUp();
-      const manual = await readFile('docs/site-backups.md', 'utf8');
+      const manual = await readFile('docs/backup.md', 'utf8');
       const [, words = ''] = /restic -r \S+ (restore [^`\n]*)/.exec(manual) ?? [];
       const target = join(rig.base, 'target');
       await rig.restic(

@@ -4,7 +4,7 @@ import { CLIENT, MANAGER } from '../../support/machines.js';
 import { PATIENCE_MS } from '../../support/scenario.js';
 import { ADDRESS, FIRST, SECOND, type StoreCluster } from './store-cluster.js';
 
-const PAGE = 'replicated-stores.md';
+const PAGE = 'storage.md';
 const EXAMPLES = {
   'storage-1': FIRST.name,
   'storage-2': SECOND.name,
