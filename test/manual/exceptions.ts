@@ -80,7 +80,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'install/chapters/rolling.ts',
   },
   { pattern: /^uploads\.md: sftp /, count: 1, needs: 'IPVS', runBy: 'install/chapters/hosting.ts' },
-  { pattern: /^user-guide\.md: curl /, count: 1, needs: 'IPVS', runBy: 'scenarios/scenarios/site.ts' },
+  { pattern: /^user-guide\.md: curl /, count: 1, needs: 'IPVS', runBy: 'scenarios/sites/site.ts' },
   {
     pattern: /^storage\.md: /,
     sections: [
@@ -91,7 +91,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     ],
     count: 10,
     needs: 'DRBD',
-    runBy: 'scenarios/replicated-store/serving-suite.ts',
+    runBy: 'scenarios/storage/replica/serving-suite.ts',
   },
   {
     pattern: /^deployment\.md: directorate stores (replicate|list)/,
@@ -103,7 +103,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     pattern: /^storage\.md: directorate stores examine /,
     count: 1,
     needs: 'an NFS server',
-    runBy: 'scenarios/scenarios/storage-external.ts',
+    runBy: 'scenarios/storage/storage-external.ts',
   },
 ];
 
