@@ -1,5 +1,6 @@
 import type { DatabaseServer } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { Backoff, type BackoffOptions } from '../../shared/backoff.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import type { Sql } from '../server/sql.js';
 import { fetchCopy } from './data-copy.js';
@@ -29,7 +30,8 @@ const UNKNOWN_POSITION = '1236';
 const MOST_STARTS = 3;
 /** InnoDB extends its files by up to this much, so a statement can fail although some space is left. */
 const FULL_BELOW_BYTES = 64 * 2 ** 20;
-const RETRY_MS = { first: 2000, longest: 300_000 };
+/** A writer has only one standby, so its pauses need no random part. */
+const PAUSES: BackoffOptions = { firstMs: 2000, maxMs: 300_000, random: () => 0 };
 
 /** Null if replication has not been set up since the server started. */
 export async function readReplicaStatus(sql: Sql): Promise<ReplicaStatus | null> {
@@ -56,10 +58,12 @@ export class Follower {
   private needsCopy = false;
   private starts = 0;
   private needsRestart = false;
-  private lastRestart = { atMs: -Infinity, pauseMs: RETRY_MS.first };
+  private readonly restartPauses = new Backoff(PAUSES);
+  private lastRestart = { atMs: -Infinity, pauseMs: 0 };
   /** The GTID position at which replication last stopped with an error. */
   private failedPosition: string | null = null;
-  private retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
+  private readonly copyPauses = new Backoff(PAUSES);
+  private nextCopy = { failure: '', atMs: -Infinity };
 
   constructor(private readonly server: MariadbServer) {}
 
@@ -95,7 +99,8 @@ export class Follower {
   /** Call this when the node is a current standby. */
   resetRetries(): void {
     this.needsRestart = false;
-    this.retry = { failure: '', atMs: -Infinity, pauseMs: RETRY_MS.first };
+    this.copyPauses.reset();
+    this.nextCopy = { failure: '', atMs: -Infinity };
   }
 
   /** Cancels a running copy. The previous data stays in place unless the copy was already complete. */
@@ -122,8 +127,9 @@ export class Follower {
     this.needsRestart = true;
     if (nowMs < atMs + pauseMs)
       return 'Replication has stopped again, and resumes after a pause. Check its free space.';
-    const isRecent = nowMs < atMs + 2 * RETRY_MS.longest;
-    this.lastRestart = { atMs: nowMs, pauseMs: isRecent ? Math.min(RETRY_MS.longest, 2 * pauseMs) : RETRY_MS.first };
+    const isRecent = nowMs < atMs + 2 * PAUSES.maxMs;
+    if (!isRecent) this.restartPauses.reset();
+    this.lastRestart = { atMs: nowMs, pauseMs: this.restartPauses.next() };
     // Without a checkpoint, crash recovery brings back the file of a table that could not be created, and that file
     // makes the statement fail again. Older versions of MariaDB lack this setting, and then need a new copy.
     await server.query((sql) => sql('SET GLOBAL innodb_log_checkpoint_now = ON')).catch(() => undefined);
@@ -169,7 +175,7 @@ export class Follower {
     const { clock } = server.context;
     const progress = `It is copying the data from ${name}.`;
     if (this.copying !== null) return progress;
-    if (clock.monotonicMs() < this.retry.atMs) return this.retry.failure;
+    if (clock.monotonicMs() < this.nextCopy.atMs) return this.nextCopy.failure;
     this.copying = new AbortController();
     const source = { port, secret, signal: this.copying.signal };
     const replaceData = async (): Promise<string> => {
@@ -182,8 +188,7 @@ export class Follower {
     this.copied = replaceData()
       .catch((error: unknown) => `The data could not be copied from ${name}: ${messageOf(error)}`)
       .then((failure) => {
-        const { pauseMs } = this.retry;
-        this.retry = { failure, atMs: clock.monotonicMs() + pauseMs, pauseMs: Math.min(RETRY_MS.longest, 2 * pauseMs) };
+        this.nextCopy = { failure, atMs: clock.monotonicMs() + this.copyPauses.next() };
         this.copying = null;
       });
     return progress;
