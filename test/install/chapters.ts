@@ -44,7 +44,10 @@ export const CHAPTERS: readonly Chapter[] = [
   rolling,
 ];
 
-/** Selects the default chapters, and the check that they have run every command of the manuals. */
+/**
+ * A name that can be given in place of a chapter. It runs all default chapters, and then checks that they have run
+ * every command of the manuals.
+ */
 export const MANUALS = 'manuals';
 
 export const checksManuals = (names: readonly string[]): boolean => names.length === 0 || names.includes(MANUALS);

@@ -8,7 +8,7 @@ export class NameBudget {
   private names = 0;
   private characters = 0;
 
-  /** `subject` says in the plural what the names stand for. */
+  /** `subject` completes the error "The source has too many …", such as `settings files`. */
   constructor(private readonly subject: string) {}
 
   get isHalfSpent(): boolean {
