@@ -85,7 +85,7 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     const { nameServer } = await first.apply({ sections: { dns: { zones: [], transfers: null } } });
     expect(nameServer?.fault).toContain(`port ${first.port} is in use by`);
     await promisify(other.close.bind(other))();
-    first.passedMs += 60_000;
+    first.clock.skip(60_000);
     await serve(first, []);
     expect(await first.dig(DNS_HEALTH.name, 'TXT')).toBe('"serving"');
   });
@@ -174,7 +174,7 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     for (const name of await readdir(keys)) await truncate(join(keys, name));
     await first.restartAgent();
     const failedAfterOneMinute = async () => {
-      first.passedMs += 61_000;
+      first.clock.skip(61_000);
       const { nameServer } = await first.reconcile();
       return nameServer?.isServing === true && nameServer.failedZones;
     };
@@ -186,12 +186,12 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     const pid = await first.findPid();
     await suspend(pid);
     await first.reconcile();
-    first.passedMs += 20_000;
+    first.clock.skip(20_000);
     expect((await first.reconcile()).nameServer).toMatchObject({
       isServing: false,
       fault: 'Knot runs, but does not answer',
     });
-    first.passedMs += 120_000;
+    first.clock.skip(120_000);
     await expect.poll(async () => (await first.reconcile()).nameServer?.isServing, SOON).toBe(true);
     expect(await first.findPid()).not.toBe(pid);
   });

@@ -81,7 +81,7 @@ async function startCluster() {
   };
   const passOneMinute = async (node: NameServerRig): Promise<void> => {
     await waitForNextSecond();
-    node.passedMs += 60_000;
+    node.clock.skip(60_000);
     await waitUntilServing(node);
   };
   const reboot = async (node: NameServerRig): Promise<void> => {

@@ -5,8 +5,8 @@ import type { MachineState } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner } from '#libs/host';
 import { DnsPart } from '../dns/dns.part.js';
-import { systemClock } from '../shared/clock.js';
 import { documentOf } from './machine-rig.js';
+import { createSkippingClock } from './skipping-clock.js';
 
 type Report = ReturnType<DnsPart['report']>;
 
@@ -17,8 +17,7 @@ const NO_REPLY = 9;
 export class NameServerRig {
   readonly directory: string;
   part: DnsPart;
-  /** How far the agent's clock is ahead. */
-  passedMs = 0;
+  readonly clock = createSkippingClock();
   private document = documentOf(0);
 
   private constructor(
@@ -81,7 +80,7 @@ export class NameServerRig {
       host: new LinuxSites(runner),
       runner,
       processes: new BackgroundProcesses(null),
-      clock: { ...systemClock, monotonicMs: () => performance.now() + this.passedMs },
+      clock: this.clock,
       random: () => 0,
       bootId: 'boot',
       onChange: () => undefined,

@@ -11,8 +11,8 @@ import { findUser, readPostmasterFile } from '#libs/host';
 import { createCa, createKeyAndCsr, signCsr } from '#libs/pki';
 import type { ArbiterView, Term } from '#libs/redundancy';
 import { EmbeddedPostgres, EmbeddedRedis, suspend } from '#libs/testing';
-import { type Clock, systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
+import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { connectionTo } from './database-settings.js';
 import { ManagerDriver } from './manager-driver.js';
 import { type Pair, PairMachine } from './pair-machine.js';
@@ -34,12 +34,7 @@ interface Side {
 const ROLE = { id: 'pair' };
 const ADDRESSES = { a: '127.0.0.2', b: '127.0.0.3' };
 const WAIT = { timeout: 150_000, interval: 250 };
-let skippedMs = 0;
-const clock: Clock = {
-  now: () => systemClock.now(),
-  monotonicMs: () => systemClock.monotonicMs() + skippedMs,
-  sleep: (ms, signal) => systemClock.sleep(ms, signal),
-};
+const clock = createSkippingClock();
 const UNREAD = new Log(
   'error',
   () => undefined,
@@ -277,7 +272,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     expect(await a.driver.serve(ROLE, term)).toBeNull();
     expect(view.record).toBe(record);
     now.mockRestore();
-    skippedMs += 11_000;
+    clock.skip(11_000);
     await a.driver.serve(ROLE, term);
     expect(parseRecord(view.record)?.standbyName).toBeNull();
     await inSync(a, b);
@@ -316,7 +311,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
   it('reports a dead Redis on the holder, and on a standby that would be no better', async () => {
     a.readiness['queue'] = 'unreachable';
     await b.redis.kill({ stayDown: true });
-    skippedMs += 31_000;
+    clock.skip(31_000);
     expect(await a.driver.serve(ROLE, term)).toContain('Its Redis does not answer');
     expect(await b.driver.standBy(ROLE, view)).toContain('Its Redis does not answer');
     expect(await b.driver.standBy(ROLE, { ...view, holderId: null })).toBeNull();
@@ -331,7 +326,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
   it('stands down on a full disk, but only for a standby that has free space', async () => {
     const [freeA, freeB] = [await fillDisk(a), await fillDisk(b)];
     Object.assign(a.readiness, { status: 'not-ready', writes: 'failing' });
-    skippedMs += 31_000;
+    clock.skip(31_000);
     expect(await a.driver.serve(ROLE, term)).toContain(`The disk of ${a.machine.state.dir} is full`);
     expect(await b.driver.standBy(ROLE, view)).toContain(`The disk of ${b.machine.state.dir} is full`);
     freeB();
@@ -351,7 +346,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     const pid = (await server.pid()) ?? NaN;
     await suspend(pid);
     await a.driver.standBy(ROLE, view);
-    skippedMs += 6000;
+    clock.skip(6000);
     await a.driver.standBy(ROLE, view);
     expect(await server.pid()).not.toBe(pid);
     await inSync(b, a);
@@ -384,7 +379,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
       if (/^[0-9A-F]{24}$/.test(name) && name.slice(8) < current.slice(8)) await rm(join(walDir, name));
     }
     await vi.waitFor(async () => {
-      skippedMs += 20_000;
+      clock.skip(20_000);
       await b.driver.standBy(ROLE, view);
       expect(b.logged.slice(-2)).toEqual([expect.stringContaining('was rewound'), expect.stringContaining('cloning')]);
     }, WAIT);

@@ -12,7 +12,7 @@ import type { MachineState, ServedSite, ServedUploadAccount, UploadProtocol, Upl
 import { BackgroundProcesses, LinuxSites, listProftpdSessions, SpawnRunner } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, hashPassword, keyBlobOf, readPublicKeys } from '#libs/uploads';
-import { systemClock } from '../../shared/clock.js';
+import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { UploadsPart } from './uploads.part.js';
 
 const run = promisify(execFile);
@@ -46,7 +46,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
   let ada: ServedUploadAccount;
   let bob: ServedUploadAccount;
   let document: MachineState;
-  let passedMs = 0;
+  const clock = createSkippingClock();
   const clients: ChildProcess[] = [];
   const path = (...names: string[]): string => join(root, ...names);
   const shop = (...names: string[]): string => path('stores/main/shop', ...names);
@@ -61,7 +61,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
       ports,
       host: new LinuxSites(new SpawnRunner()),
       processes,
-      clock: { ...systemClock, monotonicMs: () => performance.now() + passedMs },
+      clock,
       log: { warn: () => undefined },
       random: () => 0,
       bootId: 'boot',
@@ -235,7 +235,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     expect(part.report().uploadServers?.[0]?.fault).toContain(`port ${ports.sftp} is in use by`);
 
     await promisify(other.close.bind(other))();
-    passedMs += MINUTE_MS;
+    clock.skip(MINUTE_MS);
     await serve([ada]);
     expect(part.report()).toEqual({ uploadServers: [{ protocol: 'sftp', fault: null }] });
     expect(await canLogIn()).toBe(true);
@@ -377,7 +377,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     await expect.poll(() => reconcile().then(() => readFileSync(path('run/blocked'), 'utf8'))).toContain('127.0.0.2');
     expect(await canLogIn({ ...guess, password: PASSWORD })).toBe(false);
     expect(await canLogIn({ ...manyKeys, password: PASSWORD })).toBe(true);
-    passedMs += 10 * MINUTE_MS;
+    clock.skip(10 * MINUTE_MS);
     await reconcile();
     expect(await canLogIn({ ...guess, password: PASSWORD })).toBe(true);
   });
