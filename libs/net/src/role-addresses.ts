@@ -3,6 +3,7 @@ import { findAheadOfOwn, isSameSubnet } from './address-order.js';
 import type { DeviceAddress, MachineNetwork } from './network.js';
 
 type RoleAddress = Pick<DeviceAddress, 'address' | 'prefixLength'>;
+type Network = Pick<MachineNetwork, 'links' | 'addresses'>;
 
 export interface DesiredRoleAddresses {
   /** All addresses of roles. Every other address is the node's own. */
@@ -25,49 +26,64 @@ export interface RoleAddressPlan {
   readonly promoteOn: readonly string[];
 }
 
+/** The addresses that the node has now, in the kernel's order and without those on `lo`. */
+interface PresentAddresses {
+  readonly own: readonly DeviceAddress[];
+  readonly ofRoles: readonly DeviceAddress[];
+  /** The addresses of roles that come before the node's own address in their subnet. */
+  readonly aheadOfOwn: readonly DeviceAddress[];
+}
+
 /**
  * Plans where the addresses of roles go: on a device with one of the node's own addresses in their network, and after
  * that address. The first IPv4 address of a subnet is the source of the node's connections, which a closed gate would
  * block. An address is not added while the node has none in its network, as during a restart of networking.
  */
-export function planRoleAddresses(
-  { guarded, carried, device }: DesiredRoleAddresses,
-  { links, addresses }: Pick<MachineNetwork, 'links' | 'addresses'>,
-): RoleAddressPlan {
-  const all = addresses.filter((one) => one.device !== 'lo');
-  const own = all.filter(({ address }) => !guarded.has(address));
-  const present = all.filter(({ address }) => guarded.has(address));
-  const devicesFor = (address: string): string[] => {
-    const near = own.filter((one) => isInNetwork(address, one.address, one.prefixLength)).map((one) => one.device);
-    const up = near.filter((name) => links.some((link) => link.name === name && link.isUp));
-    return up.length > 0 ? up : near;
-  };
-  const aheadOfOwn = findAheadOfOwn(
-    all,
-    ({ address }) => guarded.has(address),
-    ({ address }) => !guarded.has(address),
-  );
-  const isPrimary = (one: DeviceAddress): boolean =>
-    aheadOfOwn.includes(one) || !own.some((other) => isSameSubnet(one, other));
+export function planRoleAddresses(desired: DesiredRoleAddresses, network: Network): RoleAddressPlan {
+  const present = classifyAddresses(network.addresses, desired.guarded);
   const keep: DeviceAddress[] = [];
   const add: DeviceAddress[] = [];
-  for (const { address, prefixLength } of carried) {
-    const devices = devicesFor(address);
-    const kept = present.find(
-      (one) =>
-        one.address === address && (devices.length === 0 || devices.includes(one.device)) && !aheadOfOwn.includes(one),
-    );
-    const target = devices.includes(device) ? device : devices[0];
+  for (const { address, prefixLength } of desired.carried) {
+    const devices = listSuitableDevices(address, present.own, network.links);
+    const kept = present.ofRoles.find((one) => one.address === address && mayStay(one, devices, present));
+    const device = devices.includes(desired.device) ? desired.device : devices[0];
     if (kept !== undefined) keep.push(kept);
-    else if (target !== undefined) add.push({ device: target, address, prefixLength });
+    else if (device !== undefined) add.push({ device, address, prefixLength });
   }
-  const primaries = [...present, ...add].filter(
-    (one) => !one.address.includes(':') && one.prefixLength < 32 && isPrimary(one),
-  );
+  const primaries = [...present.ofRoles, ...add].filter((one) => isPrimaryOfSubnet(one, present));
   return {
     keep,
-    remove: present.filter((one) => !keep.includes(one)).reverse(),
+    remove: present.ofRoles.filter((one) => !keep.includes(one)).reverse(),
     add,
-    promoteOn: [...new Set(primaries.map((one) => one.device))],
+    promoteOn: [...new Set(primaries.map(({ device }) => device))],
   };
+}
+
+function classifyAddresses(addresses: readonly DeviceAddress[], guarded: ReadonlySet<string>): PresentAddresses {
+  const all = addresses.filter(({ device }) => device !== 'lo');
+  const isOfRole = ({ address }: DeviceAddress): boolean => guarded.has(address);
+  const isOwn = (one: DeviceAddress): boolean => !isOfRole(one);
+  return { own: all.filter(isOwn), ofRoles: all.filter(isOfRole), aheadOfOwn: findAheadOfOwn(all, isOfRole, isOwn) };
+}
+
+/** Lists the devices with an own address in the network of `address`. Those that are down count only if all are down. */
+function listSuitableDevices(address: string, own: readonly DeviceAddress[], links: Network['links']): string[] {
+  const inNetwork = own
+    .filter((one) => isInNetwork(address, one.address, one.prefixLength))
+    .map(({ device }) => device);
+  const up = inNetwork.filter((device) => links.some(({ name, isUp }) => name === device && isUp));
+  return up.length > 0 ? up : inNetwork;
+}
+
+function mayStay(roleAddress: DeviceAddress, suitableDevices: readonly string[], present: PresentAddresses): boolean {
+  // Removing and adding it again puts it behind the node's own address.
+  if (present.aheadOfOwn.includes(roleAddress)) return false;
+  return suitableDevices.length === 0 || suitableDevices.includes(roleAddress.device);
+}
+
+/** Whether none of the node's own addresses comes before this one in its IPv4 subnet. */
+function isPrimaryOfSubnet(roleAddress: DeviceAddress, { own, aheadOfOwn }: PresentAddresses): boolean {
+  const hasIpv4Subnet = !roleAddress.address.includes(':') && roleAddress.prefixLength < 32;
+  if (!hasIpv4Subnet) return false;
+  return aheadOfOwn.includes(roleAddress) || !own.some((one) => isSameSubnet(roleAddress, one));
 }
