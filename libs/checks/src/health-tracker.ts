@@ -27,7 +27,7 @@ export interface HealthStatus {
   /** The number of consecutive equal results, including the newest. */
   readonly consecutive: number;
   readonly lastLatencyMs: number | null;
-  /** The state is `down`, and the newest probe did not reach the server. */
+  /** The state is `down`, and the server refused the newest probe's TCP connection or did not answer it. */
   readonly isUnreachable: boolean;
 }
 

@@ -11,7 +11,7 @@ export interface ServerHealth {
   readonly since: string;
   /** The results of the individual checks. Empty if there are none. */
   readonly checks: readonly ObservedCheck[];
-  /** No check passes, and one of them cannot even open its TCP connection. */
+  /** No check passes, and the server refuses the TCP connection of one of them or does not answer it. */
   readonly isUnreachable?: boolean;
 }
 

@@ -18,8 +18,9 @@ export class ProbeRun {
   private after = '';
   private timeoutReason: (() => string) | null = null;
   private isClosed = false;
-  /** The outcome of the probe's first TCP connection. One that is still being opened counts as not accepted. */
-  private firstConnection: 'untried' | 'not-accepted' | 'accepted' | 'own-fault' = 'untried';
+  private hasDialed = false;
+  /** Also true while the first connection is being opened, because the probe can time out before that ends. */
+  private isUnaccepted = false;
   private settled: { readonly result: string; readonly afterMs: number } | null = null;
 
   constructor(
@@ -46,9 +47,9 @@ export class ProbeRun {
     return Math.max(1, this.timeoutMs - this.elapsedMs);
   }
 
-  /** Whether the probe has tried to open a TCP connection, and the server has not accepted it. */
+  /** Whether the server has refused the probe's first TCP connection, or has not answered the attempt to open it. */
   get isUnreachable(): boolean {
-    return this.firstConnection === 'not-accepted';
+    return this.isUnaccepted;
   }
 
   /** Marks the probe as passed. Nothing that happens later, not even a timeout, changes that result. */
@@ -91,13 +92,15 @@ export class ProbeRun {
 
   /** `port` overrides the target's port, for example after a redirect. */
   async dialTcp(port = this.target.port): Promise<Socket> {
-    const isFirst = this.firstConnection === 'untried';
-    if (isFirst) this.firstConnection = 'not-accepted';
+    const isFirst = !this.hasDialed;
+    this.hasDialed = true;
+    if (isFirst) this.isUnaccepted = true;
     const socket = await this.tools.dialer.tcp({ ...this.dialTarget, port }).catch((error: unknown) => {
-      if (isFirst && !isNotAccepted(error)) this.firstConnection = 'own-fault';
+      // A local error, such as a missing source address, says nothing about the server.
+      if (isFirst && !isNotAccepted(error)) this.isUnaccepted = false;
       throw error;
     });
-    this.firstConnection = 'accepted';
+    this.isUnaccepted = false;
     // A socket that connects after the deadline is closed immediately.
     this.onEnd(() => destroy(socket));
     socket.on('error', () => undefined);
