@@ -177,7 +177,7 @@ export class LinuxSites implements SitePort {
       const uid = Number(/^Uid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? Number.NaN);
       if (!uids.has(uid) || /^State:\t[ZX]/m.test(status)) continue;
       // Dovecot keeps delivering mail to a suspended site. Before a move, the mail service ends these processes itself.
-      if (/^Name:\t(lmtp|quota-status)$/m.test(status) && /^Uid:\t0\t/m.test(status)) continue;
+      if (isMailDelivery(status)) continue;
       found.push({
         pid: Number(pid),
         uid,
@@ -314,4 +314,9 @@ function targetOf(link: string): string | null {
   } catch {
     return null;
   }
+}
+
+/** Recognises Dovecot's delivery processes. A site can give a process such a name, but not the real uid of root. */
+function isMailDelivery(status: string): boolean {
+  return /^Name:\t(lmtp|quota-status)$/m.test(status) && /^Uid:\t0\t/m.test(status);
 }
