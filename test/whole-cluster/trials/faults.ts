@@ -3,6 +3,7 @@ import type { Machine } from '../../install/support/machine.js';
 import { sleep } from '../../scenarios/support/scenario.js';
 import { outside, type WholeCluster } from '../cluster/cluster.js';
 import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
+import { NOTICE_MS } from './experiment.js';
 
 /** Returns one of the items. The same seed gives the same choices. */
 export type Pick = <T>(items: readonly T[]) => T;
@@ -43,9 +44,13 @@ export function cutOffDuring(machine: Machine, lost: readonly Machine[], during:
 }
 
 /** A container shares its clock and its free space with the host, so these faults must never be caused in one. */
+function assertOwnKernel({ name, hasOwnKernel }: Machine): void {
+  if (!hasOwnKernel) throw new Error(`${name} is a container, and shares its clock and its disk with the host.`);
+}
+
 function pickServer({ servers }: WholeCluster, pick: Pick): Machine {
   const server = pick(servers);
-  if (!server.hasOwnKernel) throw new Error(`${server.name} is a container.`);
+  assertOwnKernel(server);
   return server;
 }
 
@@ -56,7 +61,7 @@ export async function cutPowerFor(machine: Machine, seconds: number): Promise<vo
 }
 
 export async function fillDiskDuring(server: Machine, during: () => Promise<void>): Promise<void> {
-  if (!server.hasOwnKernel) throw new Error(`${server.name} is a container, and shares its disk with the host.`);
+  assertOwnKernel(server);
   // fallocate keeps what it got when it fails, and cat takes the last blocks.
   await server.run(`fallocate --length 100G ${FILLER}; ! cat /dev/zero >${FILLER}-rest`);
   await during().finally(() => server.run(`rm ${FILLER} ${FILLER}-rest`));
@@ -112,7 +117,7 @@ export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick)
     return {
       title: `${unit} is killed on ${machine.name}`,
       // The wait lets the cluster notice, so that its health is not read from before the fault.
-      inject: () => machine.run(`systemctl kill --signal KILL '${unit}'; sleep 12`),
+      inject: () => machine.run(`systemctl kill --signal KILL '${unit}'; sleep ${NOTICE_MS / 1000}`),
     };
   },
 
@@ -141,7 +146,7 @@ export const FAULTS: Readonly<Record<string, (cluster: WholeCluster, pick: Pick)
     return {
       title: `The firewall of ${machine.name} is reloaded`,
       // Debian's default rules begin with "flush ruleset".
-      inject: () => machine.run('systemctl restart nftables && sleep 12'),
+      inject: () => machine.run(`systemctl restart nftables && sleep ${NOTICE_MS / 1000}`),
     };
   },
 };

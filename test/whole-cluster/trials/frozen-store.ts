@@ -4,6 +4,7 @@ import { expect, sleep } from '../../scenarios/support/scenario.js';
 import { compareStored } from '../checks/observations.js';
 import { SITE } from '../cluster/layout.js';
 import type { Experiment, Trial } from './experiment.js';
+import { DEFINE_AS_SITE } from './site-user.js';
 
 const STORE = keptAt('main');
 const DATA = `${SITE.name}/data`;
@@ -29,8 +30,8 @@ const splitLines = (text: string): string[] => text.split('\n').filter((line) =>
 /** Runs the writers of one server as the site's user, and returns the lines that they saw confirmed. */
 async function runWriters(server: Machine, prefix: string): Promise<string[]> {
   const data = `${usedAt('main')}/${DATA}`;
-  const php = `setpriv --reuid $uid --regid $uid --clear-groups php -n -r '${WRITER}'`;
-  const output = await server.run(`uid=$(stat -c %u ${usedAt('main')}/${SITE.name})
+  const php = `as_site php -n -r '${WRITER}'`;
+  const output = await server.run(`${DEFINE_AS_SITE}
     for file in $(seq ${FILES}); do for writer in $(seq ${WRITERS_PER_FILE}); do
       ${php} ${data}/${prefix}.$file ${server.name}-$file-$writer &
     done; done; wait`);

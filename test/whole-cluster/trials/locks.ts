@@ -1,10 +1,9 @@
-import { usedAt } from '#libs/storage';
 import type { Machine } from '../../install/support/machine.js';
 import { expect, sleep } from '../../scenarios/support/scenario.js';
-import { OUTAGE_TOLERANCE_SECONDS, SITE } from '../cluster/layout.js';
+import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
 import type { Trial } from './experiment.js';
+import { DEFINE_AS_SITE, SITE_DIRECTORY } from './site-user.js';
 
-const SITE_DIRECTORY = `${usedAt('main')}/${SITE.name}`;
 const HOLD_SECONDS = 4;
 /** If the server's notice of a free lock is lost, the waiting program retries after 30 seconds. Stay below that. */
 const LONGEST_WAIT_MS = 20_000;
@@ -12,8 +11,8 @@ const LONGEST_WAIT_MS = 20_000;
 const ROUNDS = 3;
 
 const holdLock = (server: Machine, seconds: number): Promise<string> =>
-  server.run(`uid=$(stat -c %u ${SITE_DIRECTORY})
-    setpriv --reuid $uid --regid $uid --clear-groups flock ${SITE_DIRECTORY}/data/lock sleep ${seconds}`);
+  server.run(`${DEFINE_AS_SITE}
+    as_site flock ${SITE_DIRECTORY}/data/lock sleep ${seconds}`);
 
 async function measureWaitMs(first: Machine, waiter: Machine): Promise<number> {
   const holding = holdLock(first, HOLD_SECONDS);

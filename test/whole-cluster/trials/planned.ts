@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { makeNewer } from '../../install/support/grounds.js';
 import type { Machine } from '../../install/support/machine.js';
 import { expect, sleep } from '../../scenarios/support/scenario.js';
-import type { Experiment, Impact, Trial } from './experiment.js';
+import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experiment.js';
 import { recordFigure } from './figures.js';
 
 /** The site's database is left out, because its handover ends the open sessions. */
@@ -33,8 +33,7 @@ export const reboots: Trial = {
 async function upgrade(machine: Machine, packages: readonly string[]): Promise<void> {
   await machine.receive(packages);
   await machine.run(`apt install --only-upgrade ${packages.map((file) => `./${basename(file)}`).join(' ')}`);
-  // The wait lets the cluster notice the restarts, so that its health is not read from before them.
-  await sleep(12_000);
+  await sleep(NOTICE_MS);
 }
 
 export const upgrades: Trial = {
