@@ -1,5 +1,6 @@
 import type { CommandOutcome } from '#libs/contracts';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
+import { isSecretResult } from '../../records/operations/operation.js';
 
 /** A result that arrives after its request has given up stays in the database, so a secret one must not be readable. */
 export async function withEncryptedResult(cipher: SecretCipher, outcome: CommandOutcome): Promise<CommandOutcome> {
@@ -7,6 +8,6 @@ export async function withEncryptedResult(cipher: SecretCipher, outcome: Command
 }
 
 export async function decryptResult(cipher: SecretCipher, stored: object | null): Promise<unknown> {
-  const text = stored !== null && 'encrypted' in stored ? await cipher.decrypt(String(stored.encrypted)) : null;
+  const text = isSecretResult(stored) ? await cipher.decrypt(String(stored.encrypted)) : null;
   return text === null ? null : JSON.parse(text);
 }

@@ -3,7 +3,14 @@ import { IsIn, Matches } from 'class-validator';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, Optional } from '../../platform/http/bodies/text.js';
-import { OPERATION_STATES, type Operation, type OperationState, STEP_STATES, type StepState } from './operation.js';
+import {
+  isSecretResult,
+  type Operation,
+  OPERATION_STATES,
+  type OperationState,
+  STEP_STATES,
+  type StepState,
+} from './operation.js';
 
 export class ActorView {
   userId!: string;
@@ -115,14 +122,11 @@ export class OperationsQuery extends ListQuery {
   subjectId?: string;
 }
 
-/** The results of these kinds quote a site's files, so only the request that started the operation gets them. */
-const PRIVATE_KINDS: readonly string[] = ['site.examine-htaccess', 'site.examine-cpanel'];
-
 export function toOperationView(operation: Operation): OperationView {
   const { error } = operation;
   return {
     ...operation,
-    result: PRIVATE_KINDS.includes(operation.kind) ? null : operation.result,
+    result: isSecretResult(operation.result) ? null : operation.result,
     steps: operation.steps.map(({ name, title, state, detail, startedAt, finishedAt }) => ({
       name,
       title,

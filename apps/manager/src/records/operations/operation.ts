@@ -67,6 +67,10 @@ export interface NewOperation {
 const MEASURED: ReadonlySet<string> = new Set(['site.move', 'store.move']);
 export const isMeasured = ({ kind }: Pick<Operation, 'kind'>): boolean => MEASURED.has(kind);
 
+/** A secret result is stored encrypted, and only the request that started the operation gets it. */
+export const isSecretResult = (result: object | null): result is { readonly encrypted: unknown } =>
+  result !== null && 'encrypted' in result;
+
 export const isFinished = (state: OperationState): boolean => state !== 'running';
 
 /** Computes progress in whole percent. All steps have the same weight, and a running step counts as half done. */
