@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type CpanelAccount, cpanelAccount } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import type { Change } from '../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
@@ -9,7 +8,6 @@ import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
@@ -17,6 +15,7 @@ import { assertNoTransfer } from '../../databases/objects/database-transfers.js'
 import { findOnlyService } from '../../databases/objects/databases.service.js';
 import { readClaims } from '../../databases/model/claims.js';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
+import { applyImport } from './apply-import.js';
 import type { ImportCpanelAccount } from './cpanel-import.dto.js';
 import { CpanelObjects } from './cpanel-objects.js';
 
@@ -43,36 +42,19 @@ export class CpanelImports {
     const account = selectDatabases(await this.examine(actor, site, node, source), input.databases);
     const { changes, notes } = await this.objects.plan(actor, siteId, serviceId, account);
     const payload = { serviceId, source, databases: account.databases };
-    const [action, subject] = ['site.import-cpanel', { type: 'site', id: siteId, name: site.name }];
-    // A repeated import creates no object, but replaces data, so it needs an audit entry of its own.
-    const audit: Change<unknown>['work'] = () =>
-      Promise.resolve({ subject, before: null, after: payload, object: site });
-    const result = await this.changes.applyAll({
+    const services = { changes: this.changes, operations: this.operations, outbox: this.outbox };
+    return applyImport(services, {
       actor,
-      action,
+      action: 'site.import-cpanel',
       title: `Import the databases and cron jobs of ${source} into ${site.name}`,
-      dryRun: false,
-      subject,
-      prepare: async (tx) => {
-        await lockUntilCommit(tx, 'hosting');
-        await assertNoTransfer(tx, node);
-      },
-      changes: [...changes, { action, work: audit }],
-      announce: async (tx, operationId) => {
-        for (const note of notes) await this.operations.log(operationId, note, tx);
-        const step = { name: `import:${node.name}`, title: `Load the databases on ${node.name}` };
-        await this.outbox.add(tx, {
-          machineId: node.id,
-          machineName: node.name,
-          operationId,
-          step,
-          type: 'cpanel.import',
-          payload,
-        });
-        return 1;
-      },
+      site,
+      node,
+      changes,
+      notes,
+      audited: payload,
+      check: (tx) => assertNoTransfer(tx, node),
+      command: { type: 'cpanel.import', payload, title: `Load the databases on ${node.name}` },
     });
-    return { ...result, object: site };
   }
 
   private async findWriter(

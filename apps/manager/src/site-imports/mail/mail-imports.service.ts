@@ -9,7 +9,6 @@ import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { MailDomains } from '../../mail/objects/mail-domains.service.js';
@@ -17,6 +16,7 @@ import { MailForwarders } from '../../mail/objects/mail-forwarders.service.js';
 import { Mailboxes } from '../../mail/objects/mailboxes.service.js';
 import { MailTools } from '../../mail/service/mail-tools.js';
 import { MailConditions } from '../../mail/status/mail-conditions.js';
+import { applyImport } from '../cpanel/apply-import.js';
 
 /** Imports the mail of a cPanel account into a site, as one change. What the site has is kept, so it can be repeated. */
 @Injectable()
@@ -46,34 +46,19 @@ export class MailImports {
     const mail = cpanelMail.parse(await this.tools.ask(actor, node, question));
     const { changes, notes } = await this.plan(actor, siteId, mail);
     const payload = { source, siteId, addresses: mail.mailboxes.map(({ address }) => address) };
-    const [action, subject] = ['site.import-mail', { type: 'site', id: siteId, name: site.name }];
-    // A repeated import creates no object, but adds messages, so it needs an audit entry of its own.
-    const audit: Change<unknown>['work'] = () =>
-      Promise.resolve({ subject, before: null, after: { source }, object: site });
-    const result = await this.changes.applyAll({
+    const command = { type: 'mail.import-cpanel', payload, title: `Copy the messages on ${node.name}` } as const;
+    const services = { changes: this.changes, operations: this.operations, outbox: this.outbox };
+    return applyImport(services, {
       actor,
-      action,
+      action: 'site.import-mail',
       title: `Import the mail of a cPanel account into ${site.name}`,
-      dryRun: false,
-      subject,
-      prepare: (tx) => lockUntilCommit(tx, 'hosting'),
-      changes: [...changes, { action, work: audit }],
-      announce: async (tx, operationId) => {
-        for (const note of notes) await this.operations.log(operationId, note, tx);
-        if (payload.addresses.length === 0) return 0;
-        const step = { name: `import:${node.name}`, title: `Copy the messages on ${node.name}` };
-        await this.outbox.add(tx, {
-          machineId: node.id,
-          machineName: node.name,
-          operationId,
-          step,
-          type: 'mail.import-cpanel',
-          payload,
-        });
-        return 1;
-      },
+      site,
+      node,
+      changes,
+      notes,
+      audited: { source },
+      command: payload.addresses.length === 0 ? null : command,
     });
-    return { ...result, object: site };
   }
 
   private async plan(
