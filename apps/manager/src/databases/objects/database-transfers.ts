@@ -5,13 +5,14 @@ import { type ChangeResult, ChangesService } from '../../changes/changes.service
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { readOwningSites } from '../../sites/objects/owning-site.js';
-import { type Actor, recordedActor } from '../../platform/actor/actor.js';
+import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { type Database, Databases } from './databases.service.js';
+import { describeTransfer, nameTransfer } from './transfer-operation.js';
 
 /** Starts dumps and imports on the node that serves a database. */
 @Injectable()
@@ -27,11 +28,9 @@ export class DatabaseTransfers {
   /** Imports `file`, or writes a dump if it is null. */
   async begin(actor: Actor, id: string, file: string | null): Promise<ChangeResult<Database>> {
     const services = await this.conditions.read();
-    const action = file === null ? 'database.dump' : 'database.import';
     const result = await this.changes.store({
       actor,
-      action,
-      title: file === null ? 'Dump a database' : 'Import a dump',
+      ...nameTransfer(file),
       dryRun: false,
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
@@ -45,15 +44,9 @@ export class DatabaseTransfers {
         await assertNoTransfer(tx, writer.node);
         await assertDatabaseIsIdle(tx, database);
         const site = (await readOwningSites(tx, [database]))(database);
-        const subject = { type: 'database', id, name: `${site.name}/${name}` };
-        const title = file === null ? `Dump the database ${name}` : `Import ${file} into the database ${name}`;
-        const operation = await this.operations.create(tx, {
-          kind: action,
-          title,
-          steps: [],
-          subject,
-          actor: recordedActor(actor),
-        });
+        const transfer = describeTransfer(actor, site.name, database, file);
+        const { subject, title } = transfer;
+        const operation = await this.operations.create(tx, transfer);
         const step = { name: `transfer:${name}`, title: `${title} on ${machineName}` };
         const command = { machineId, machineName, operationId: operation.id, step };
         const payload = { serviceId: spec.service, database: name };

@@ -10,7 +10,7 @@ import { assertSiteIsIdle, openImports } from '../../site-imports/model/open-imp
 import { type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
-import { type Actor, recordedActor } from '../../platform/actor/actor.js';
+import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
@@ -18,6 +18,7 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { assertDatabaseIsIdle } from '../objects/database-transfers.js';
 import { type Database, Databases } from '../objects/databases.service.js';
 import { readClaims } from '../model/claims.js';
+import { describeTransfer, nameTransfer } from '../objects/transfer-operation.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import type { CreateSiteDump } from './site-dump.dto.js';
 
@@ -43,14 +44,11 @@ export class SiteDumps {
     const { user } = login;
     const nodes = await this.reports.readAll();
     const writer = (await this.conditions.read()).get(spec.service)?.writer?.node;
-    const action = file === null ? 'database.dump' : 'database.import';
-    const title = file === null ? `Dump the database ${name}` : `Import ${file} into the database ${name}`;
     const password = await this.services.encryptSecret(login.password);
     const until = new Date(this.services.clock.now().getTime() + BEGINS_WITHIN_MS).toISOString();
     const result = await this.services.changes.store({
       actor,
-      action,
-      title,
+      ...nameTransfer(file),
       dryRun: false,
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
@@ -62,14 +60,9 @@ export class SiteDumps {
         const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });
         const node = await chooseAppServer(tx, nodes, store.id);
         const guard = file === null ? null : await planGuard(tx, database, writer, node);
-        const subject = { type: 'database', id, name: `${site.name}/${name}` };
-        const operation = await this.operations.create(tx, {
-          kind: action,
-          title,
-          steps: [],
-          subject,
-          actor: recordedActor(actor),
-        });
+        const transfer = describeTransfer(actor, site.name, database, file);
+        const { subject, title } = transfer;
+        const operation = await this.operations.create(tx, transfer);
         const place = { site: site.name, store: store.name, serviceId: spec.service, database: name };
         // The guard is first, so that its reason is reported if it stops the import.
         if (guard !== null && file !== null) {
