@@ -1,6 +1,9 @@
 import { Injectable } from '@nestjs/common';
 
-/** Knows for how long the transactions of changes have been running. Changes share locks, so one can hold up all. */
+/**
+ * Measures how long the oldest unfinished change has been running, so that the cluster's health can report a stall.
+ * Changes wait for the same locks, so one that hangs blocks all others.
+ */
 @Injectable()
 export class RunningChanges {
   /** Oldest first. */

@@ -29,7 +29,10 @@ const overlaps = (one: Claim, other: Claim): boolean =>
   one.routerId === other.routerId &&
   Math.min(one.untilMs, other.untilMs) - Math.max(one.fromMs, other.fromMs) >= OVERLAP_MS;
 
-/** While a change is being applied, two directors can use one router id for different groups. */
+/**
+ * Whether the directors hold an address in common. An equal router id does not prove that, because two directors
+ * can use it for different groups while a change is being applied.
+ */
 function shareAddress(one: Observation | null, other: Observation | null): boolean {
   if (one === null || other === null) return false;
   const held = new Set(listHeldAddresses(one));
@@ -39,8 +42,9 @@ function shareAddress(one: Observation | null, other: Observation | null): boole
 /** Returns the name of another director that keeps holding the same virtual IPs (split brain), or null. */
 export function findRivalDirector(own: Observation | null, others: readonly Director[], now: Date): string | null {
   const ownClaims = listClaims(own, now);
+  if (ownClaims.length === 0) return null;
   const isRival = ({ observation }: Director): boolean =>
-    ownClaims.some((claim) => listClaims(observation, now).some((other) => overlaps(claim, other))) &&
+    listClaims(observation, now).some((other) => ownClaims.some((claim) => overlaps(claim, other))) &&
     shareAddress(own, observation);
   return others.find(isRival)?.name ?? null;
 }

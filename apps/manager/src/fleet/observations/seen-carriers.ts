@@ -1,7 +1,7 @@
 import { isTunnelDevice } from '#libs/net';
 import { isFresh, type Observation } from './freshness.js';
 
-/** Leaves out the virtual IPs that the node has only as a real server. */
+/** Lists the cluster's addresses that the node holds, without the virtual IPs that it has only as a real server. */
 export const listHeldAddresses = ({ report }: Observation): string[] =>
   report.addresses
     .filter(({ managed, device }) => managed && device !== 'lo' && !isTunnelDevice(device))
