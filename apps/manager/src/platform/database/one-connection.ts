@@ -13,7 +13,6 @@ export async function withConnection<T>(
 ): Promise<T> {
   const client = await retryDuringStart(async () => {
     const fresh = new (databaseClient(database))({ application_name: name, query_timeout: PATIENCE_MS });
-    fresh.on('error', () => undefined);
     try {
       return await fresh.connect();
     } catch (error) {
