@@ -2,6 +2,7 @@ import type { DirectorVirtualService, MachineReport, ObservedPool, ObservedVirtu
 import type { VirtualServiceConfig } from '#libs/domain';
 import { formatKey } from '#libs/ipvs';
 import { counted } from '#libs/pool';
+import { endSentence } from '../../platform/common/end-sentence.js';
 import type { Condition } from './machine-condition.js';
 import { addressFailure, type NodeTrouble, waitText } from './node-part.js';
 import { serversIn } from './report-index.js';
@@ -98,7 +99,7 @@ type Judged = Pick<ServerCondition, 'standing' | 'reason'>;
  */
 function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool | null): Condition {
   if (pool?.state === 'sorry') {
-    return { state: 'degraded', reason: `Visitors get a sorry server, not the service. ${sentence(pool.reason)}` };
+    return { state: 'degraded', reason: `Visitors get a sorry server, not the service. ${endSentence(pool.reason)}` };
   }
   if (expected.length === 0) return { state: 'down', reason: 'No real server is set to accept new connections.' };
   const filterByStanding = (...standings: Standing[]): readonly Judged[] =>
@@ -117,7 +118,7 @@ function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool
   const counts =
     resting === 0 ? inUse : withResting(expected.length, resting, inUse, filterByStanding('answers').length);
   const first = filterByStanding('failing')[0]?.reason ?? bad[0]?.reason ?? '';
-  const why = pool?.state === 'panic' ? `${sentence(first)} ${PANIC}` : first;
+  const why = pool?.state === 'panic' ? `${endSentence(first)} ${PANIC}` : first;
   if (serving.length === 0) {
     const undecided = awaited[0] ?? filterByStanding('unknown')[0];
     if (undecided !== undefined) return { state: 'unknown', reason: undecided.reason };
@@ -147,5 +148,3 @@ function withResting(expected: number, resting: number, inUse: string, answering
   if (answering < expected) return `${inUse} ${others}`;
   return `${counted(answering, 'real server')} ${answering === 1 ? 'answers' : 'answer'}. ${others}`;
 }
-
-const sentence = (text: string): string => (text === '' || /[.!?…]$/.test(text) ? text : `${text}.`);

@@ -1,5 +1,6 @@
 import type { ObservedState } from '#libs/domain';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
+import { endSentence } from '../../platform/common/end-sentence.js';
 import { PAUSE_MS } from '../../platform/redis/answer-record.js';
 import { isOutage, OUTAGE_PARTS, type Alarm } from '../../records/alarms/alarm.js';
 import type { HealthView, PartView } from './health.dto.js';
@@ -35,7 +36,7 @@ export function worstOf(conditions: readonly Condition[]): Condition {
   const more = problems.length > REASONS_MAX ? ` And ${problems.length - REASONS_MAX} more.` : '';
   return {
     state: worst.state,
-    reason: reasons.map((text) => (/[.!?]$/.test(text) ? text : `${text}.`)).join(' ') + more,
+    reason: reasons.map(endSentence).join(' ') + more,
   };
 }
 

@@ -1,5 +1,6 @@
 import type { MachineReport, SmsSettings } from '#libs/contracts';
 import { durationText } from '#libs/domain';
+import { endSentence } from '../../platform/common/end-sentence.js';
 import { statusOfCertificate } from '../../sites/core/certificate.js';
 import { endOfCertificate } from '../../storage/watch/storage-alarms.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
@@ -62,14 +63,13 @@ export function spoolAtRisk({ id, name, outageWarning }: SmsStatusView['gateways
 /** Returns an alarm if a link is down or degraded. `hasOther` says whether another link is working. */
 export function linkDown({ id, name, state, reason, queued }: SmsLinkStatusView, hasOther: boolean): NewAlarm | null {
   if (state !== 'down' && state !== 'degraded') return null;
-  const fullStop = reason.endsWith('.') ? '' : '.';
-  const waiting =
-    queued === 0 ? '' : `${fullStop} ${queued === 1 ? '1 message is' : `${queued} messages are`} waiting for it.`;
+  const waiting = `${queued === 1 ? '1 message is' : `${queued} messages are`} waiting for it.`;
+  const detail = queued === 0 ? reason : `${endSentence(reason)} ${waiting}`;
   return {
     code: 'sms-link',
     severity: state === 'down' && !hasOther ? 'error' : 'warning',
     subject: { type: 'sms-link', id, name },
-    message: `The SMS link ${name} ${state === 'down' ? 'is down' : 'refuses many messages'}: ${reason}${waiting}`,
+    message: `The SMS link ${name} ${state === 'down' ? 'is down' : 'refuses many messages'}: ${detail}`,
     hint: 'Contact the provider, or add another link to the affected routes.',
   };
 }

@@ -1,18 +1,11 @@
 import type { RoleCandidate, WriterRole } from '#libs/contracts';
 import { whatIf } from '#libs/redundancy';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
+import { endSentence } from '../../../platform/common/end-sentence.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce, NO_ORDERS } from '../../model/orders.js';
 import { continuesWithout, lacksWitness } from './partnership-views.js';
-import {
-  decisiveReport,
-  minuteText,
-  nodeIn,
-  reportIn,
-  type RolesSnapshot,
-  sentence,
-  roleReportIn,
-} from './roles-snapshot.js';
+import { decisiveReport, minuteText, nodeIn, reportIn, type RolesSnapshot, roleReportIn } from './roles-snapshot.js';
 import { voterViews } from './voter-views.js';
 
 type BaseRoleView = Omit<WriterRoleView, 'isProtected' | 'unprotectedReasons'>;
@@ -77,13 +70,13 @@ export function fatesWithout(
 
 export function lockText({ name, lock }: BaseRoleView): string[] {
   if (lock === null) return [];
-  return [sentence(`${lock.by} has locked ${name} to ${lock.name} until ${minuteText(lock.until)}: ${lock.reason}`)];
+  return [endSentence(`${lock.by} has locked ${name} to ${lock.name} until ${minuteText(lock.until)}: ${lock.reason}`)];
 }
 
 export function disabledText({ settings, now }: Pick<RolesSnapshot, 'settings' | 'now'>): string[] {
   const order = inForce(settings.disabled, now);
   if (order === null) return [];
-  return [sentence(`${order.by} has disabled failover until ${minuteText(order.until)}: ${order.reason}`)];
+  return [endSentence(`${order.by} has disabled failover until ${minuteText(order.until)}: ${order.reason}`)];
 }
 
 function whyUnprotected(snapshot: RolesSnapshot, role: BaseRoleView, fates: Fates): string[] {
@@ -98,7 +91,7 @@ function whyUnprotected(snapshot: RolesSnapshot, role: BaseRoleView, fates: Fate
   ]);
   return reasons.size > 0
     ? [...reasons]
-    : [sentence(`${role.name} would be lost with its holder: ${fate?.reason ?? ''}`)];
+    : [endSentence(`${role.name} would be lost with its holder: ${fate?.reason ?? ''}`)];
 }
 
 function baseViewOf(snapshot: RolesSnapshot, role: WriterRole): BaseRoleView {
@@ -131,7 +124,7 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
   const roleReport = decisiveReport(snapshot, role);
   if (roleReport === undefined) return { state: 'unknown', reason: `No candidate reports the state of ${role.name}.` };
   if (roleReport.holderId === null)
-    return { state: 'vacant', reason: sentence(`Nobody holds ${role.name}: ${roleReport.reason}`) };
+    return { state: 'vacant', reason: endSentence(`Nobody holds ${role.name}: ${roleReport.reason}`) };
   const { name } = nodeIn(snapshot, roleReport.holderId);
   const own = roleReportIn(snapshot, roleReport.holderId, role.id);
   if (own === undefined)
@@ -155,7 +148,7 @@ function isOnPartnerDisk(snapshot: RolesSnapshot, holderId: string, roleId: stri
 }
 
 const troubleText = (node: string, { name }: WriterRole, trouble: string): string =>
-  sentence(`${node} cannot serve ${name}: ${trouble}`);
+  endSentence(`${node} cannot serve ${name}: ${trouble}`);
 
 function candidateView(snapshot: RolesSnapshot, role: WriterRole, candidate: RoleCandidate): RoleCandidateView {
   const { machineId, name, rank } = candidate;

@@ -67,9 +67,6 @@ export function decisiveReport(
     ?.roleReport;
 }
 
-/** Adds a full stop if it is missing; messages from nodes come with or without one. */
-export const sentence = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
-
 /** Formats a time like `2026-03-01 04:30 UTC`. */
 export const minuteText = (instant: string): string =>
   `${new Date(instant).toISOString().slice(0, 16).replace('T', ' ')} UTC`;

@@ -1,9 +1,10 @@
 import { VOTERS_NEEDED } from '#libs/contracts';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
+import { endSentence } from '../../../platform/common/end-sentence.js';
 import type { VoterView } from '../api/redundancy.dto.js';
 import { etcdVersionOf } from './etcd-versions.js';
 import { fenceTexts, lacksWitness, loneTexts, tieBreakerTroubles } from './partnership-views.js';
-import { nodeIn, reportIn, type RolesSnapshot, sentence } from './roles-snapshot.js';
+import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 
 export const hasQuorum = (snapshot: RolesSnapshot): boolean =>
   [...snapshot.machines.keys()].some((id) => reportIn(snapshot, id)?.arbiter?.hasQuorum === true);
@@ -20,7 +21,7 @@ export function voterViews(snapshot: RolesSnapshot): VoterView[] {
     const isRunning = state === 'leader' || state === 'follower';
     if (isRunning && report.arbiter?.hasQuorum === true) return { ...node, state, reason: null };
     const trouble = report.arbiter?.trouble ?? (isRunning ? 'it cannot reach a majority' : 'its etcd is not running');
-    return { ...node, state, reason: sentence(`${node.name} does not vote: ${trouble}`) };
+    return { ...node, state, reason: endSentence(`${node.name} does not vote: ${trouble}`) };
   });
 }
 

@@ -1,8 +1,8 @@
 import type { MachineReport } from '#libs/contracts';
 import type { RealServerStatus } from '../../../fleet/observations/observed-status.js';
+import { endSentence } from '../../../platform/common/end-sentence.js';
 import type { VoterView } from '../../roles/api/redundancy.dto.js';
 import type { WriterRoleView } from '../../roles/api/writer-role.dto.js';
-import { sentence } from '../../roles/status/roles-snapshot.js';
 import type { Trouble } from './facts.js';
 
 export interface NodeEvidence {
@@ -15,8 +15,8 @@ export interface NodeEvidence {
   readonly servers: readonly { readonly service: string; readonly status: RealServerStatus }[];
 }
 
-const tolerable = (key: string, text: string): Trouble => ({ key, text: sentence(text), isTolerable: true });
-const intolerable = (key: string, text: string): Trouble => ({ key, text: sentence(text), isTolerable: false });
+const tolerable = (key: string, text: string): Trouble => ({ key, text: endSentence(text), isTolerable: true });
+const intolerable = (key: string, text: string): Trouble => ({ key, text: endSentence(text), isTolerable: false });
 
 /** Lists every way in which a reporting node does not do its job. */
 export function findTroubles(evidence: NodeEvidence): Trouble[] {
