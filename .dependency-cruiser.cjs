@@ -1,23 +1,40 @@
 /** Imports point one way: apps → libs/host → pure libs → libs/domain. */
-/** The manager's layers. Each may import only those listed before it. */
-const wings = [
-  'platform',
-  'records',
-  'fleet',
-  'changes',
+const manager = '^apps/manager/src/';
+const lowestLayers = ['platform', 'records', 'changes/model', 'fleet', 'changes'];
+/**
+ * The manager's layers. Each may import only those listed before it. A subdirectory that is listed has its own place,
+ * apart from the rest of its feature.
+ */
+const layers = [
+  ...lowestLayers,
   'load-balancing',
-  'hosting',
-  'membership',
+  'storage/stores',
+  'sites',
+  'storage',
+  'dns',
+  'https',
+  'nodes',
   'access',
   'sms',
   'redundancy',
   'databases',
+  'sites/wordpress',
   'mail',
+  'site-imports',
   'high-availability',
-  'site-backups',
+  'sites/backups',
   'monitoring',
   'administration',
 ];
+/** The entities of features and their readers. They are in no layer, so that every feature may import them. */
+const models = `${manager}(?!(${lowestLayers.join('|')})/)[^/]+/model/`;
+
+/** The pattern for the files of a layer. */
+function matchLayer(layer) {
+  const apart = layers.filter((other) => other.startsWith(`${layer}/`)).map((other) => `(?!${other}/)`);
+  return `${manager}${apart.join('')}${layer}/`;
+}
+
 const pure =
   '^libs/(domain|ipvs|net|checks|pool|join-key|contracts|errors|kinds|adopt|keepalived|smpp|sms|storage|redundancy)/';
 module.exports = {
@@ -29,13 +46,23 @@ module.exports = {
       from: {},
       to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
     },
-    ...wings.slice(0, -1).map((wing, place) => ({
-      name: `${wing}-knows-no-wing-above`,
-      comment: `The manager's layers may import only lower layers: ${wings.join(', ')}.`,
+    ...layers.slice(0, -1).map((layer, place) => ({
+      name: `${layer}-knows-no-layer-above`,
+      comment: `The manager's layers may import only lower layers: ${layers.join(', ')}.`,
       severity: 'error',
-      from: { path: `^apps/manager/src/${wing}/` },
-      to: { path: `^apps/manager/src/(${wings.slice(place + 1).join('|')})/` },
+      from: { path: matchLayer(layer) },
+      to: {
+        path: layers.slice(place + 1).map(matchLayer),
+        ...(lowestLayers.includes(layer) ? {} : { pathNot: models }),
+      },
     })),
+    {
+      name: 'models-know-no-feature',
+      comment: 'Every feature may import a model, so a model may import only the lowest layers and other models.',
+      severity: 'error',
+      from: { path: models },
+      to: { path: manager, pathNot: [...lowestLayers.map(matchLayer), models] },
+    },
     {
       name: 'apps-are-islands',
       comment: 'Apps communicate through libs/contracts and the public API, and never import each other.',

@@ -11,7 +11,7 @@ import { newId } from '../../../apps/manager/src/platform/common/new-id.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { CopyWatch } from '../../../apps/manager/src/redundancy/groups/copy-watch.js';
 import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redundancy/model/switches.js';
-import { RoleSwitchView } from '../../../apps/manager/src/redundancy/roles/api/writer-role.dto.js';
+import { RoleSwitchView } from '../../../apps/manager/src/redundancy/model/role-records.dto.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { eventually } from '../harness/hand-machine.js';

@@ -6,7 +6,7 @@ import { IdempotencyModule } from '../platform/idempotency/idempotency.module.js
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
-import { RevisionRecordModule } from './model/revision-record.module.js';
+import { RevisionModelModule } from './model/revision-model.module.js';
 import { ChangeAnswers } from './change-answers.js';
 import { ChangePropagator } from './change-propagator.js';
 import { ChangesService } from './changes.service.js';
@@ -26,7 +26,7 @@ import { RunningChanges } from './running-changes.js';
     IdempotencyModule,
     MachineStatesModule,
     ObservationsModule,
-    RevisionRecordModule,
+    RevisionModelModule,
     SegmentModule,
   ],
   controllers: [ChangeControlController],

@@ -5,24 +5,20 @@ import { ClusterModule } from '../fleet/cluster/cluster.module.js';
 import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
-import { CronModule } from '../sites/cron/cron.module.js';
-import { DnsModule } from '../dns/dns.module.js';
-import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
-import { HostingModule } from '../sites/sites.module.js';
-import { siteObjectsController } from '../sites/objects/site-objects.js';
-import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
 import { RedisModule } from '../platform/redis/redis.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
 import { RoleSources } from '../redundancy/sources/role-sources.js';
 import { RoleSourcesModule } from '../redundancy/sources/role-sources.module.js';
+import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
+import { siteObjectsController } from '../sites/objects/site-objects.js';
+import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
+import { SitesModule } from '../sites/sites.module.js';
 import { readDatabaseSections, readSiteServices } from './documents/database-sections.js';
 import { DATABASE_STEPS } from './documents/database-steps.js';
 import { SiteAccounts } from './documents/site-accounts.js';
-import { CpanelImportsController } from '../site-imports/cpanel/cpanel-imports.controller.js';
-import { CpanelImports } from '../site-imports/cpanel/cpanel-imports.service.js';
-import { CpanelObjects } from '../site-imports/cpanel/cpanel-objects.js';
+import { DatabaseServiceEntity } from './model/database-service.entity.js';
 import { DatabaseTransfersController } from './objects/database-transfers.controller.js';
 import { DatabaseTransfers } from './objects/database-transfers.js';
 import { DatabaseUsers } from './objects/database-users.service.js';
@@ -30,7 +26,6 @@ import { databaseApi, databaseUserApi } from './objects/database.dto.js';
 import { Databases } from './objects/databases.service.js';
 import { RemovedDatabasesController } from './objects/removed-databases.controller.js';
 import { RemovedDatabases } from './objects/removed-databases.js';
-import { DatabaseServiceEntity } from './model/database-service.entity.js';
 import { databaseServiceApi } from './services/database-service.dto.js';
 import { DatabaseServices } from './services/database-services.service.js';
 import { readServiceRoles } from './services/service-roles.js';
@@ -39,17 +34,12 @@ import { SiteDumps } from './site-dumps/site-dumps.service.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
-import { FailedInstallations } from '../sites/wordpress/failed-installations.js';
-import { WordpressController } from '../sites/wordpress/wordpress.controller.js';
-import { WordpressInstallations } from '../sites/wordpress/wordpress.service.js';
 
 /** MariaDB for sites: the database services, and the databases and users that sites own. */
 @Module({
   imports: [
     SiteObjectsModule,
-    HostingModule,
-    CronModule,
-    DnsModule,
+    SitesModule,
     ClusterModule,
     MachineStatesModule,
     OutboxModule,
@@ -67,8 +57,6 @@ import { WordpressInstallations } from '../sites/wordpress/wordpress.service.js'
     DatabaseTransfersController,
     SiteDumpsController,
     RemovedDatabasesController,
-    CpanelImportsController,
-    WordpressController,
   ],
   providers: [
     DatabaseServices,
@@ -77,16 +65,12 @@ import { WordpressInstallations } from '../sites/wordpress/wordpress.service.js'
     DatabaseTransfers,
     SiteDumps,
     RemovedDatabases,
-    CpanelImports,
-    CpanelObjects,
-    WordpressInstallations,
-    FailedInstallations,
     ServiceConditions,
     SiteAccounts,
     DatabaseMeasures,
     DatabaseWatch,
   ],
-  exports: [DatabaseMeasures, DatabaseServices, ServiceConditions],
+  exports: [DatabaseMeasures, Databases, DatabaseServices, DatabaseUsers, ServiceConditions],
 })
 export class SiteDatabasesModule {
   constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, accounts: SiteAccounts) {

@@ -8,7 +8,7 @@ import { ObservationsModule } from '../fleet/observations/observations.module.js
 import { StoredDocumentsModule } from '../fleet/stored-documents/stored-documents.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
-import { HostingModule } from '../sites/sites.module.js';
+import { SitesModule } from '../sites/sites.module.js';
 import { siteObjectsController } from '../sites/objects/site-objects.js';
 import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
 import { DnsBalancing } from './dns-balancing.js';
@@ -27,7 +27,7 @@ import { ZoneStatuses } from './zone-statuses.js';
 @Module({
   imports: [
     AlarmsModule,
-    HostingModule,
+    SitesModule,
     LoadBalancingModule,
     MachinesModule,
     MachineStatesModule,

@@ -4,7 +4,7 @@ import { SiteDatabasesModule } from '../databases/databases.module.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { SegmentModule } from '../fleet/segment/segment.module.js';
-import { HostingModule } from '../sites/sites.module.js';
+import { SitesModule } from '../sites/sites.module.js';
 import { DirectorSettingsModule } from '../load-balancing/director-settings/director-settings.module.js';
 import { FailoverModule } from '../load-balancing/failover/failover.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
@@ -32,7 +32,7 @@ import { HighAvailabilityController } from './high-availability.controller.js';
     MachineStatesModule,
     ObservationsModule,
     SegmentModule,
-    HostingModule,
+    SitesModule,
     DirectorSettingsModule,
     FailoverModule,
     LoadBalancingModule,

@@ -2,24 +2,24 @@ import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { kindController } from '../changes/kinds/kind-api.js';
 import { KindsModule } from '../changes/kinds/kinds.module.js';
+import { DnsChallenges } from '../dns/dns-challenges.js';
+import { NameServers } from '../dns/name-servers.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { MachinesModule } from '../fleet/machines/machines.module.js';
+import { Reports } from '../fleet/node-reports/reports.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { StoredDocumentsModule } from '../fleet/stored-documents/stored-documents.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
-import { DnsChallenges } from '../dns/dns-challenges.js';
-import { NameServers } from '../dns/name-servers.js';
-import { Reports } from '../fleet/node-reports/reports.js';
 import { SiteServices } from '../sites/core/site-services.js';
 import { AcmeAccount } from './acme-account.js';
 import { Authorities } from './authorities.service.js';
+import { AuthoritySessions } from './authority-sessions.js';
 import { authorityApi } from './authority.dto.js';
 import { AuthorityEntity } from './authority.js';
-import { AuthoritySessions } from './authority-sessions.js';
 import { CertificateQueue } from './certificate-queue.js';
 import { CertificateStore } from './certificate-store.js';
 import { CHALLENGE_STEPS, readChallengeSections } from './challenge-sections.js';
@@ -27,6 +27,7 @@ import { HttpsChecksController } from './https-checks.controller.js';
 import { HttpsWatch } from './https-watch.js';
 import { NameChecks } from './name-checks.js';
 import { serviceDomainApi, ServiceDomainEntity, ServiceDomains } from './service-domains.service.js';
+import { SiteCertificateWatch } from './site-certificates.js';
 
 /** Automatic HTTPS: the certificate authorities, and the orders and renewals of certificates. */
 @Module({
@@ -59,6 +60,7 @@ import { serviceDomainApi, ServiceDomainEntity, ServiceDomains } from './service
     NameServers,
     Reports,
     ServiceDomains,
+    SiteCertificateWatch,
     SiteServices,
   ],
 })

@@ -7,7 +7,7 @@ import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { statusOfCertificate } from '../sites/core/certificate.js';
 import { SiteEntity } from '../sites/model/site.entity.js';
-import { certificateEnding } from '../storage/watch/storage-alarms.js';
+import { certificateEnding } from './expiry-alarms.js';
 import { raiseOrUpdateAlarm } from '../records/alarms/raise-or-update-alarm.js';
 
 const INTERVAL_MS = 60_000;

@@ -5,25 +5,24 @@ import { ClusterModule } from '../fleet/cluster/cluster.module.js';
 import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
-import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
-import { HostingModule } from '../sites/sites.module.js';
-import { MailServiceEntity } from './model/mail-service.entity.js';
-import { siteObjectsController } from '../sites/objects/site-objects.js';
-import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
-import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { RedisModule } from '../platform/redis/redis.module.js';
+import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
 import { RoleSources } from '../redundancy/sources/role-sources.js';
 import { RoleSourcesModule } from '../redundancy/sources/role-sources.module.js';
+import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
+import { siteObjectsController } from '../sites/objects/site-objects.js';
+import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
+import { SitesModule } from '../sites/sites.module.js';
 import { MailSections, readSiteMailDomains } from './documents/mail-sections.js';
 import { MAIL_STEPS } from './documents/mail-steps.js';
-import { MailImportsController } from '../site-imports/mail/mail-imports.controller.js';
-import { MailImports } from '../site-imports/mail/mail-imports.service.js';
+import { MailServiceEntity } from './model/mail-service.entity.js';
 import { MailDomains } from './objects/mail-domains.service.js';
 import { MailForwarders } from './objects/mail-forwarders.service.js';
 import { mailboxApi, mailDomainApi, mailForwarderApi } from './objects/mail-objects.dto.js';
+import { MailStatuses } from './objects/mail-statuses.js';
 import { MailTestsController } from './objects/mail-tests.controller.js';
 import { Mailboxes } from './objects/mailboxes.service.js';
 import { readMailRoles } from './service/mail-nodes.js';
@@ -33,13 +32,12 @@ import { MailToolsController } from './service/mail-tools.controller.js';
 import { MailTools } from './service/mail-tools.js';
 import { MailConditions } from './status/mail-conditions.js';
 import { MailServiceWatch } from './status/mail-service-watch.js';
-import { MailStatuses } from './objects/mail-statuses.js';
 
 /** The mail service, and the mail domains, mailboxes and forwarders that sites own. */
 @Module({
   imports: [
     SiteObjectsModule,
-    HostingModule,
+    SitesModule,
     ClusterModule,
     MachineStatesModule,
     OutboxModule,
@@ -58,7 +56,6 @@ import { MailStatuses } from './objects/mail-statuses.js';
     siteObjectsController(mailForwarderApi, MailForwarders),
     MailToolsController,
     MailTestsController,
-    MailImportsController,
   ],
   providers: [
     MailServices,
@@ -66,13 +63,12 @@ import { MailStatuses } from './objects/mail-statuses.js';
     Mailboxes,
     MailForwarders,
     MailTools,
-    MailImports,
     MailSections,
     MailConditions,
     MailStatuses,
     MailServiceWatch,
   ],
-  exports: [MailConditions, MailDomains, Mailboxes, MailForwarders],
+  exports: [MailConditions, MailDomains, Mailboxes, MailForwarders, MailTools],
 })
 export class SiteMailModule {
   constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, sections: MailSections) {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import type { MachineReport, MachineState, ServedSite } from '#libs/contracts';
 import { run } from '../../../../apps/cli/src/run.js';
-import { MailWatch } from '../../../../apps/manager/src/mail/relays/relay-watch.js';
+import { MailRelayWatch } from '../../../../apps/manager/src/mail/relays/relay-watch.js';
 import { LimitWatch } from '../../../../apps/manager/src/sites/php/limit-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { HandMachine } from '../../harness/hand-machine.js';
@@ -253,7 +253,7 @@ describe('the mail relay', () => {
 
   it('raises an alarm while a node cannot use it', async () => {
     const readAlarms = async (): Promise<string[]> => {
-      await manager.app.get(MailWatch, { strict: false }).work();
+      await manager.app.get(MailRelayWatch, { strict: false }).work();
       const { items } = (await admin.get('/alarms')).body as { items: Schemas['AlarmView'][] };
       return items
         .filter(({ code, clearedAt }) => code === 'mail-relay' && clearedAt === null)

@@ -10,11 +10,11 @@ import { RollBack } from './confirmation/roll-back.js';
 import { EventsModule } from '../../records/events/events.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
-import { RevisionRecordModule } from '../model/revision-record.module.js';
+import { RevisionModelModule } from '../model/revision-model.module.js';
 import { RevisionsController } from './revisions.controller.js';
 
 @Module({
-  imports: [DatabaseModule, ChangesModule, RevisionRecordModule, ObservationsModule, EventsModule, MachineStatesModule],
+  imports: [DatabaseModule, ChangesModule, RevisionModelModule, ObservationsModule, EventsModule, MachineStatesModule],
   controllers: [RevisionsController, ConfirmationsController],
   providers: [Announcements, ConfigurationWriter, Restorations, RollBack, ConfirmationWatch],
   exports: [ConfigurationWriter, Restorations],

@@ -2,7 +2,7 @@ import { Module } from '@nestjs/common';
 import { OutboxModule } from '../commands/outbox.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { MachinesModule } from '../machines/machines.module.js';
-import { RevisionRecordModule } from '../../changes/model/revision-record.module.js';
+import { RevisionModelModule } from '../../changes/model/revision-model.module.js';
 import { StoredDocumentsModule } from '../stored-documents/stored-documents.module.js';
 import { ClusterViewReader } from './cluster-view.reader.js';
 import { DocumentUpkeep } from './document-upkeep.js';
@@ -12,7 +12,7 @@ import { PreparationChangeRepository } from './order/preparation-change.reposito
 import { MachineStatesService } from './machine-states.service.js';
 
 @Module({
-  imports: [DatabaseModule, MachinesModule, OutboxModule, RevisionRecordModule, StoredDocumentsModule],
+  imports: [DatabaseModule, MachinesModule, OutboxModule, RevisionModelModule, StoredDocumentsModule],
   providers: [
     ClusterViewReader,
     DocumentUpkeep,

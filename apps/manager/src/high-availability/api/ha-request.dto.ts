@@ -2,11 +2,11 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, IsObject, Matches, ValidateNested } from 'class-validator';
 import { DEVICE } from '../../storage/stores/store.dto.js';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { IsJoinKey } from '../../nodes/joining/joining.dto.js';
 import { IsName, Optional } from '../../platform/http/bodies/text.js';
-import { Between, IsId } from '../../redundancy/roles/api/fields.js';
-import { TieBreakerSpec } from '../../redundancy/roles/api/redundancy.dto.js';
+import { Between, IsId } from '../../redundancy/model/fields.js';
+import { TieBreakerSpec } from '../../redundancy/model/settings.dto.js';
 
 /** One each for the manager and the store, and for as many database services as a cluster can have. */
 const MOST_ADDRESSES = 66;

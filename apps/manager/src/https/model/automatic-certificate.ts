@@ -1,6 +1,4 @@
-/** `redirect` is like `enabled`, and also redirects HTTP to HTTPS for the names that have a certificate. */
-export const HTTPS_MODES = ['enabled', 'redirect', 'disabled'] as const;
-export type HttpsMode = (typeof HTTPS_MODES)[number];
+import type { HttpsMode } from '../../sites/model/site.js';
 
 interface SiteSettings {
   readonly automaticHttps: HttpsMode;

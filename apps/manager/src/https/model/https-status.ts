@@ -1,11 +1,6 @@
 import { servedNames, shownDomain } from '#libs/sites';
-import {
-  type CertificateRecord,
-  type HttpsMode,
-  type Issued,
-  NO_PROGRESS,
-  type Progress,
-} from './automatic-certificate.js';
+import { type CertificateRecord, type Issued, NO_PROGRESS, type Progress } from './automatic-certificate.js';
+import type { HttpsMode } from '../../sites/model/site.js';
 import type { HttpsStatusView } from './https-status.dto.js';
 
 const DAY_MS = 86_400_000;

@@ -2,7 +2,8 @@ import type { EntityManager } from 'typeorm';
 import type { ServedSite } from '#libs/contracts';
 import { servedNames } from '#libs/sites';
 import { preparedRows } from '../../platform/database/prepared.js';
-import { type CertificateRecord, type HttpsMode, type Issued, USES_AUTOMATIC_HTTPS } from './automatic-certificate.js';
+import { type CertificateRecord, type Issued, USES_AUTOMATIC_HTTPS } from './automatic-certificate.js';
+import type { HttpsMode } from '../../sites/model/site.js';
 
 const ENABLED_AUTHORITY = `SELECT FROM certificate_authority WHERE (spec ->> 'enabled')::boolean`;
 

@@ -6,7 +6,7 @@ import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, IsTags, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { ADDRESS_PURPOSES, ADDRESS_STATES, type AddressPurpose, type AddressState } from './address.js';
-import { IsAddress, IsAddressOfNetwork } from './is-address.js';
+import { IsAddress, IsAddressOfNetwork } from '../../platform/http/bodies/is-address.js';
 
 export class AddressSpec {
   /** An IPv4 or IPv6 address. It may include the prefix length, as in `192.0.2.80/24`. */

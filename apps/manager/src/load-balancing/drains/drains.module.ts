@@ -7,7 +7,7 @@ import { MachineStatesModule } from '../../fleet/machine-documents/machine-state
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
-import { RevisionRecordModule } from '../../changes/model/revision-record.module.js';
+import { RevisionModelModule } from '../../changes/model/revision-model.module.js';
 import { CapacityGuard } from './capacity-guard.js';
 import { DrainBatches } from './drain-batches.js';
 import { DrainRepository } from './drain.repository.js';
@@ -33,7 +33,7 @@ import { ObservedServers } from './observed-servers.js';
     ObservationsModule,
     OperationsModule,
     AlarmsModule,
-    RevisionRecordModule,
+    RevisionModelModule,
     LoadBalancingModule,
   ],
   controllers: [DrainsController],

@@ -7,11 +7,11 @@ import { LoadBalancingModule } from '../services/load-balancing.module.js';
 import { Followers } from './followers.js';
 import { PoliciesController } from './policies.controller.js';
 import { PoliciesService } from './policies.service.js';
-import { PolicyStoreModule } from '../model/policy-store.module.js';
+import { PolicyModelModule } from '../model/policy-model.module.js';
 import { PolicyViews } from './policy-views.js';
 
 @Module({
-  imports: [DatabaseModule, ChangesModule, LoadBalancingModule, PolicyStoreModule],
+  imports: [DatabaseModule, ChangesModule, LoadBalancingModule, PolicyModelModule],
   controllers: [PoliciesController],
   providers: [PoliciesService, Followers, PolicyViews],
   exports: [PoliciesService],

@@ -18,7 +18,7 @@ import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { StatisticsModule } from '../../fleet/statistics/statistics.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
-import { PolicyStoreModule } from '../model/policy-store.module.js';
+import { PolicyModelModule } from '../model/policy-model.module.js';
 import { ActionsController } from './actions/actions.controller.js';
 import { ServiceActions } from './actions/actions.service.js';
 import { DirectorChoice } from './actions/director-choice.js';
@@ -63,7 +63,7 @@ import { VirtualServicesService } from './virtual-services.service.js';
     AuditModule,
     IdempotencyModule,
     OperationsModule,
-    PolicyStoreModule,
+    PolicyModelModule,
     SecretsModule,
     TypeOrmModule.forFeature([VirtualServiceEntity, RealServerEntity]),
   ],

@@ -16,7 +16,7 @@ import {
   SCHEDULER_FLAGS,
   SCHEDULERS,
 } from '#libs/domain';
-import { IsAddress } from '../addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { Name, Optional } from '../../platform/http/bodies/text.js';

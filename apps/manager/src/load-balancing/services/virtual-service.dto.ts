@@ -33,7 +33,7 @@ import {
   SCHEDULERS,
   ULID,
 } from '#libs/domain';
-import { IsAddress } from '../addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { IsName, IsTags, Name, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { FollowsSchema } from '../../platform/schemas/follows-schema.js';
 import { type WrittenHealth, writtenHealth, type WrittenPool, writtenPool } from './health/health.schemas.js';

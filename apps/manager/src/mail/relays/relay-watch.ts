@@ -16,7 +16,7 @@ const CODE = 'mail-relay';
 
 /** Keeps an alarm raised while an app server cannot pass the sites' mail to the relay. */
 @Injectable()
-export class MailWatch extends BackgroundLoop {
+export class MailRelayWatch extends BackgroundLoop {
   constructor(
     private readonly alarms: AlarmsService,
     private readonly reports: Reports,

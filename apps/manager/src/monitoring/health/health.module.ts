@@ -7,7 +7,7 @@ import { DatabaseModule } from '../../platform/database/database.module.js';
 import { RedisModule } from '../../platform/redis/redis.module.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
-import { HostingModule } from '../../sites/sites.module.js';
+import { SitesModule } from '../../sites/sites.module.js';
 import { RoleStatusModule } from '../../redundancy/roles/status/role-status.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
 import { ProbesModule } from '../probes/probes.module.js';
@@ -22,7 +22,7 @@ import { WatchGaps } from './watch-gaps.js';
     MachinesModule,
     AlarmsModule,
     RedisModule,
-    HostingModule,
+    SitesModule,
     SiteDatabasesModule,
     SiteMailModule,
     SmsModule,

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../../access/authentication/auth.module.js';
-import { HostingModule } from '../../sites/sites.module.js';
+import { SitesModule } from '../../sites/sites.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
@@ -30,7 +30,7 @@ import { ProcessMetrics } from './process-metrics.js';
     DatabaseModule,
     FailoverModule,
     HealthModule,
-    HostingModule,
+    SitesModule,
     MachinesModule,
     ObservationsModule,
     RedisModule,

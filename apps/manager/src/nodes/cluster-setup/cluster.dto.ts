@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { IsDefined, IsIn, IsInt, IsObject, Max, Min, ValidateNested } from 'class-validator';
 import { ADDRESS_FAMILIES, type AddressFamily } from '#libs/domain';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { Name, Nullable } from '../../platform/http/bodies/text.js';
 import { TOPOLOGIES, type Topology } from '../../fleet/cluster/cluster.js';

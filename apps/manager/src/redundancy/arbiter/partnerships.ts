@@ -1,9 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { type FenceDevice, type PartnershipSection, VOTERS_NEEDED } from '#libs/contracts';
 import { preparedRows } from '../../platform/database/prepared.js';
-
-/** Fence devices, by the id of the node that each one powers off. */
-export type FenceDevices = Readonly<Record<string, FenceDevice>>;
+import type { FenceDevices } from '../model/settings.entity.js';
 
 interface Agent {
   readonly sections?: readonly string[] | undefined;

@@ -19,7 +19,7 @@ import { COPY_STATES, FALLBACKS, IDENTITY_DIRECTORIES_MAX, type IdentityHealth, 
 import { ULID } from '#libs/domain';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../changes/kinds/kind-api.js';
-import { IsAddress, IsAddressOfNetwork } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress, IsAddressOfNetwork } from '../../platform/http/bodies/is-address.js';
 import {
   type WrittenIdentityHealth,
   writtenIdentityHealth,

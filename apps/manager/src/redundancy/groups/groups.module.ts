@@ -6,7 +6,7 @@ import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
-import { HostingModule } from '../../sites/sites.module.js';
+import { SitesModule } from '../../sites/sites.module.js';
 import { StoreUsers } from '../../storage/stores/store-users.js';
 import { EncryptedChecks } from '../../load-balancing/services/health/encrypted-checks.js';
 import { NodesModule } from '../../nodes/core/nodes.module.js';
@@ -43,7 +43,7 @@ import { RedundancyGroups } from './groups.service.js';
     ObservationsModule,
     RoleSourcesModule,
     ArbiterModule,
-    HostingModule,
+    SitesModule,
     SecretsModule,
     OutboxModule,
     AlarmsModule,

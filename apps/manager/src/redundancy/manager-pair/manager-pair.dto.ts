@@ -3,7 +3,7 @@ import { Type } from 'class-transformer';
 import { IsDefined, IsIn, IsInt, IsObject, Matches, Max, Min, ValidateNested } from 'class-validator';
 import { FALLBACKS } from '#libs/contracts';
 import { ULID } from '#libs/domain';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { Optional } from '../../platform/http/bodies/text.js';
 
 const PAIR_STATES = ['standalone', 'starting', 'protected', 'unprotected', 'ending'] as const;

@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { preparedRows } from '../../platform/database/prepared.js';
-import type { RoleDrillView, RoleLockView, RoleNodeView } from '../roles/api/writer-role.dto.js';
+import type { RoleDrillView, RoleLockView, RoleNodeView } from './role-records.dto.js';
 
 /** A handover in progress. A drill consists of two handovers. */
 export interface Move {

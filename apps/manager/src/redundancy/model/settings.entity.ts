@@ -1,8 +1,11 @@
 import { Column, Entity, type EntityManager } from 'typeorm';
+import type { FenceDevice } from '#libs/contracts';
 import { readEntities } from '../../platform/database/prepared.js';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
-import type { FenceDevices } from '../arbiter/partnerships.js';
-import type { RedundancyDisabledView, RedundancySpecView } from '../roles/api/redundancy.dto.js';
+import type { RedundancyDisabledView, RedundancySpecView } from './settings.dto.js';
+
+/** Fence devices, by the id of the node that each one powers off. */
+export type FenceDevices = Readonly<Record<string, FenceDevice>>;
 
 /** The subject of events, alarms and operations that concern all roles. */
 export const REDUNDANCY = { type: 'redundancy', id: '000000000000000000000000HA', name: 'Redundancy' } as const;

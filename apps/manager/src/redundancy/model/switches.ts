@@ -3,7 +3,7 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Page } from '../../platform/http/lists/paginate.js';
 import { Timeline } from '../../platform/http/lists/timeline.js';
-import type { RoleSwitchesQuery, RoleSwitchView } from '../roles/api/writer-role.dto.js';
+import type { RoleSwitchesQuery, RoleSwitchView } from './role-records.dto.js';
 
 const KEPT_PER_ROLE = 1000;
 const MOVED_AT = `(certificate->>'at')::timestamptz`;

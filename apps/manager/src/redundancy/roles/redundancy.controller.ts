@@ -15,7 +15,7 @@ import { Changes, Creates, Lists, Refuses, Shows } from '../../platform/http/ope
 import { FenceDeviceView, SetFenceDevice, VoteAlone } from './api/partnership.dto.js';
 import { DisableRedundancy, PatchRedundancy, RedundancyView } from './api/redundancy.dto.js';
 import { WhatIfNodesView, WhatIfQuery, WhatIfView } from './api/what-if.dto.js';
-import { RoleSwitchesQuery, RoleSwitchView } from './api/writer-role.dto.js';
+import { RoleSwitchesQuery, RoleSwitchView } from '../model/role-records.dto.js';
 import { PartnerOrders } from './orders/partner-orders.js';
 import { RedundancySettings } from './orders/redundancy-settings.js';
 import { RoleStatus } from './status/role-status.js';

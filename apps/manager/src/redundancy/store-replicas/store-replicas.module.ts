@@ -2,11 +2,12 @@ import { Module } from '@nestjs/common';
 import { ChangesModule } from '../../changes/changes.module.js';
 import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
+import { ReportsModule } from '../../fleet/node-reports/reports.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
-import { HostingModule } from '../../sites/sites.module.js';
-import type { StoreEntity } from '../../storage/model/store.entity.js';
-import { StoresService } from '../../storage/stores/stores.service.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
+import type { StoreEntity } from '../../storage/model/store.entity.js';
+import { StoresModule } from '../../storage/stores/stores.module.js';
+import { StoresService } from '../../storage/stores/stores.service.js';
 import { ArbiterModule } from '../arbiter/arbiter.module.js';
 import { type RoleDefinition, RoleSources } from '../sources/role-sources.js';
 import { RoleSourcesModule } from '../sources/role-sources.module.js';
@@ -46,7 +47,8 @@ function rolesOf({ name, replica }: StoreEntity): RoleDefinition[] {
     ClusterModule,
     MachineStatesModule,
     ObservationsModule,
-    HostingModule,
+    ReportsModule,
+    StoresModule,
     RoleSourcesModule,
     ArbiterModule,
   ],

@@ -7,7 +7,7 @@ import { OutboxModule } from '../../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { DnsModule } from '../../dns/dns.module.js';
-import { HostingModule } from '../sites.module.js';
+import { SitesModule } from '../sites.module.js';
 import { SiteObjectsModule } from '../objects/site-objects.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
@@ -24,7 +24,7 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
 @Module({
   imports: [
     SiteObjectsModule,
-    HostingModule,
+    SitesModule,
     SiteDatabasesModule,
     SiteMailModule,
     DnsModule,

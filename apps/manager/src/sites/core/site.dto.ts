@@ -19,19 +19,18 @@ import {
 } from 'class-validator';
 import { OBSERVED_STATES, type ObservedState } from '#libs/domain';
 import { ImpactView, MachinePlanView } from '../../changes/change.dto.js';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { IsTruth } from '../../platform/http/bodies/change.dto.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, IsTags, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { OperationView } from '../../records/operations/operation.dto.js';
 import { DirectoryName, IsDirectoryName } from '../../storage/stores/directory-name.js';
-import { HTTPS_MODES, type HttpsMode } from '../../https/model/automatic-certificate.js';
+import { HTTPS_MODES, type HttpsMode, SITE_STATES, type SiteState } from '../model/site.js';
 import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
-import { SITE_STATES, type SiteState } from '../model/site.js';
 
 const DOMAINS_MAX = 100;
 const BULK_MAX = 1000;

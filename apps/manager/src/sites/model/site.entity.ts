@@ -1,8 +1,7 @@
 import { Column, Entity } from 'typeorm';
 import type { PhpSettings, SiteLimits } from '#libs/contracts';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
-import type { HttpsMode } from '../../https/model/automatic-certificate.js';
-import type { SiteState } from './site.js';
+import type { HttpsMode, SiteState } from './site.js';
 
 @Entity('site')
 export class SiteEntity extends TaggedEntity {

@@ -4,3 +4,8 @@
  */
 export const SITE_STATES = ['active', 'suspended', 'archived'] as const;
 export type SiteState = (typeof SITE_STATES)[number];
+
+/** `redirect` is like `enabled`, and also redirects HTTP to HTTPS for the names that have a certificate. */
+export const HTTPS_MODES = ['enabled', 'redirect', 'disabled'] as const;
+
+export type HttpsMode = (typeof HTTPS_MODES)[number];

@@ -5,7 +5,7 @@ import { LoadBalancingModule } from '../../load-balancing/services/load-balancin
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
 import { SiteSnapshots } from '../documents/site-snapshots.js';
-import { HostingModule } from '../sites.module.js';
+import { SitesModule } from '../sites.module.js';
 import { siteObjectsController } from '../objects/site-objects.js';
 import { SiteObjectsModule } from '../objects/site-objects.module.js';
 import { SiteServices } from '../core/site-services.js';
@@ -20,7 +20,7 @@ import { UploadWatch } from './upload-watch.js';
 
 /** The accounts with which the owners of sites upload files by SFTP and FTPS. */
 @Module({
-  imports: [SiteObjectsModule, HostingModule, MachineStatesModule, LoadBalancingModule, SecretsModule, AlarmsModule],
+  imports: [SiteObjectsModule, SitesModule, MachineStatesModule, LoadBalancingModule, SecretsModule, AlarmsModule],
   controllers: [siteObjectsController(uploadAccountApi, UploadAccounts)],
   providers: [UploadAccounts, UploadIdentity, UploadServices, UploadStatuses, UploadWatch],
 })

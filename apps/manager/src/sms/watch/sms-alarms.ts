@@ -2,7 +2,7 @@ import type { MachineReport, SmsSettings } from '#libs/contracts';
 import { durationText } from '#libs/domain';
 import { endSentence } from '../../platform/common/end-sentence.js';
 import { statusOfCertificate } from '../../sites/core/certificate.js';
-import { endOfCertificate } from '../../storage/watch/storage-alarms.js';
+import { endOfCertificate } from '../../https/expiry-alarms.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { SMS_SETTINGS_ID } from '../configuration/settings/settings.entity.js';
 import type { SmsLinkStatusView, SmsQueueView, SmsStatusView } from '../status/status.dto.js';

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsInt, Matches, Max, Min } from 'class-validator';
 import { FILER_VERDICTS, type FilerVerdict } from '#libs/contracts';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { Nullable } from '../../platform/http/bodies/text.js';
 import { EXPORT_PATH, FSID_MAX } from '../stores/store.dto.js';
 

@@ -16,7 +16,7 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { ULID } from '#libs/domain';
-import { IsAddress } from '../../load-balancing/addresses/is-address.js';
+import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, IsTags, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';

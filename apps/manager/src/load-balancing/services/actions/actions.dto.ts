@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import { ULID } from '#libs/domain';
-import { IsAddress } from '../../addresses/is-address.js';
+import { IsAddress } from '../../../platform/http/bodies/is-address.js';
 import { IsName, Optional } from '../../../platform/http/bodies/text.js';
 
 export class RunProbe {

@@ -31,7 +31,7 @@ import {
   WEIGHT_MAX,
 } from '#libs/domain';
 import { listOf, oneOrNull } from '../../../fleet/observations/observed.schemas.js';
-import { IsAddress } from '../../addresses/is-address.js';
+import { IsAddress } from '../../../platform/http/bodies/is-address.js';
 import { ListQuery } from '../../../platform/http/lists/list.dto.js';
 import { TaggedObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { IsTags, Nullable, Optional } from '../../../platform/http/bodies/text.js';

@@ -2,7 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsInt, IsObject, Max, Min, ValidateNested } from 'class-validator';
 import { type Protocol, PROTOCOLS } from '#libs/domain';
-import { IsAddress } from '../../addresses/is-address.js';
+import { IsAddress } from '../../../platform/http/bodies/is-address.js';
 import { IsTags, Name, Optional } from '../../../platform/http/bodies/text.js';
 import { CreateRealServer } from '../real-servers/real-server.dto.js';
 import { VirtualServiceSettings } from '../virtual-service.dto.js';

@@ -2,8 +2,8 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Equals, IsBoolean, IsIn, IsNotEmpty, Matches, ValidateIf } from 'class-validator';
 import { FENCE_KINDS, type FenceDevice } from '#libs/contracts';
 import { IsLine, Optional } from '../../../platform/http/bodies/text.js';
-import { Between, IsId } from './fields.js';
-import { RoleNodeView } from './writer-role.dto.js';
+import { Between, IsId } from '../../model/fields.js';
+import { RoleNodeView } from '../../model/role-records.dto.js';
 
 const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]{0,252}|([0-9A-Fa-f]{0,4}:){2,7}[0-9A-Fa-f]{0,4})$/;
 

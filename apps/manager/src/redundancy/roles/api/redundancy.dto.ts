@@ -1,43 +1,18 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { Equals, IsBoolean, IsIn, IsObject, ValidateNested } from 'class-validator';
+import { IsBoolean, IsObject, ValidateNested } from 'class-validator';
 import { HEARTBEAT_KINDS } from '#libs/contracts';
-import { IsAddress } from '../../../load-balancing/addresses/is-address.js';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { Nullable, Optional } from '../../../platform/http/bodies/text.js';
-import { Between, IsReason } from './fields.js';
+import { Between, IsReason } from '../../model/fields.js';
 import { FenceDeviceView } from './partnership.dto.js';
 import { FailoverResourceView } from './resource.dto.js';
-import { RoleNodeView } from './writer-role.dto.js';
+import { RoleNodeView } from '../../model/role-records.dto.js';
+import { DrillSchedule, TieBreakerSpec, RedundancySpecView, RedundancyDisabledView } from '../../model/settings.dto.js';
 
-/** The weekdays, in the order in which `Date.getUTCDay` numbers them. */
-export const WEEKDAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'] as const;
 const VOTER_STATES = ['starting', 'follower', 'leader', 'failed', 'unknown'] as const;
 const VERDICTS = ['well', 'path-cut', 'service-down', 'peer-gone', 'cut-apart', 'isolated'] as const;
 const ADDRESS_STATES = ['answering', 'blocked', 'absent', 'unknown'] as const;
-
-/** The hour of the week in which all roles and directors get a failover drill, one after another. */
-export class DrillSchedule {
-  @ApiProperty({ enum: WEEKDAYS })
-  @IsIn(WEEKDAYS)
-  weekday!: (typeof WEEKDAYS)[number];
-
-  @Between(0, 23)
-  hourUtc!: number;
-}
-
-/** Lets the one of two voters that still reaches a router take over. It is not used while there is a witness. */
-export class TieBreakerSpec {
-  /** A router that answers the pings of both voters. */
-  @ApiProperty({ type: 'string', example: '192.0.2.1' })
-  @IsAddress()
-  routerAddress!: string;
-
-  /** Must be true. If both voters reach the router but not each other, both write, and the writes of one are lost. */
-  @ApiProperty({ type: 'boolean' })
-  @Equals(true, { message: 'must be true: if both nodes reach the router but not each other, both will write' })
-  acceptsSplitBrain!: boolean;
-}
 
 export class RedundancySpecPatch {
   /**
@@ -87,18 +62,6 @@ export class DisableRedundancy {
   includesVirtualIps?: boolean;
 }
 
-export class RedundancySpecView {
-  @ApiProperty({ type: 'integer', example: 5 })
-  outageToleranceSeconds!: number;
-
-  @ApiProperty({ type: DrillSchedule, nullable: true })
-  drill!: DrillSchedule | null;
-
-  /** Absent while the tie-breaker is off. */
-  @ApiPropertyOptional({ type: TieBreakerSpec })
-  tieBreaker?: TieBreakerSpec;
-}
-
 /**
  * The failover times that result from the outage tolerance. They do not include the time that a role's services need to
  * start.
@@ -117,26 +80,6 @@ export class TakeoverTimeView {
    */
   @ApiProperty({ type: 'integer' })
   worstSeconds!: number;
-}
-
-/** Virtual IPs, and the only director that may hold them. */
-export class PinnedVirtualIpsView extends RoleNodeView {
-  @ApiProperty({ type: [String] })
-  addresses!: string[];
-}
-
-export class RedundancyDisabledView {
-  @ApiProperty({ type: 'string', format: 'date-time' })
-  until!: string;
-
-  reason!: string;
-
-  /** The user who disabled failover. */
-  by!: string;
-
-  /** The virtual IPs that are pinned to a director. If absent, virtual IPs still fail over. */
-  @ApiPropertyOptional({ type: [PinnedVirtualIpsView] })
-  virtualIps?: PinnedVirtualIpsView[];
 }
 
 export class VoterView extends RoleNodeView {

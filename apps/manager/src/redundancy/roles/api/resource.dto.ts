@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { RoleNodeView } from './writer-role.dto.js';
+import { RoleNodeView } from '../../model/role-records.dto.js';
 
 const KINDS = ['manager', 'writer-role', 'virtual-ip'] as const;
 const STATES = ['protected', 'unprotected', 'single', 'moving', 'down', 'unknown'] as const;

@@ -1,7 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
-import { IsId } from './fields.js';
-import { RoleNodeView } from './writer-role.dto.js';
+import { IsId } from '../../model/fields.js';
+import { RoleNodeView } from '../../model/role-records.dto.js';
 
 export class WhatIfQuery {
   /** The node whose failure is simulated. */

@@ -12,7 +12,7 @@ import { Clock } from '../../../platform/config/clock.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
-import { WEEKDAYS } from '../api/redundancy.dto.js';
+import { WEEKDAYS } from '../../model/settings.dto.js';
 import { inForce } from '../../model/orders.js';
 import { readSettings, REDUNDANCY } from '../../model/settings.entity.js';
 import { RoleStatus } from '../status/role-status.js';

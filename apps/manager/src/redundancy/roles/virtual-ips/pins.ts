@@ -1,6 +1,6 @@
 import { DomainError } from '#libs/errors';
 import type { FailoverView } from '../../../load-balancing/failover/failover.dto.js';
-import type { PinnedVirtualIpsView } from '../api/redundancy.dto.js';
+import type { PinnedVirtualIpsView } from '../../model/settings.dto.js';
 
 /**
  * Returns the current director of each group of shared virtual IPs. Throws if a group's director is unclear, because

@@ -1,4 +1,4 @@
-import { WEEKDAYS } from '../api/redundancy.dto.js';
+import { WEEKDAYS } from '../../model/settings.dto.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { obstaclesOf } from '../orders/pre-check.js';
 import type { RolesSnapshot } from '../status/roles-snapshot.js';

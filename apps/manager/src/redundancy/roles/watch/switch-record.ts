@@ -7,7 +7,7 @@ import { Transactor } from '../../../platform/database/transactor.js';
 import type { Page } from '../../../platform/http/lists/paginate.js';
 import type { NewEvent } from '../../../records/events/event.js';
 import { EventsService } from '../../../records/events/events.service.js';
-import type { RoleSwitchesQuery, RoleSwitchView } from '../api/writer-role.dto.js';
+import type { RoleSwitchesQuery, RoleSwitchView } from '../../model/role-records.dto.js';
 import { NO_ORDERS } from '../../model/orders.js';
 import { fingerprintOf, insertSwitch, OF_A_ROLE, pageOfSwitches } from '../../model/switches.js';
 import { groundOf } from '../status/partnership-views.js';

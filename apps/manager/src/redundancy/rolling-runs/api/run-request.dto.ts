@@ -3,7 +3,7 @@ import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsBoolean, IsIn, Matc
 import { RELEASE_VERSION } from '#libs/contracts';
 import { ULID } from '#libs/domain';
 import { Optional } from '../../../platform/http/bodies/text.js';
-import { Between } from '../../roles/api/fields.js';
+import { Between } from '../../model/fields.js';
 import { RUN_KINDS, type RunKind } from '../rules/run.js';
 
 const MOST_NODES = 1000;

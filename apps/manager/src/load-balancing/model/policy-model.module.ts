@@ -10,4 +10,4 @@ import { PolicyRepository } from './policy.repository.js';
   providers: [PolicyRepository],
   exports: [PolicyRepository],
 })
-export class PolicyStoreModule {}
+export class PolicyModelModule {}

@@ -2,7 +2,7 @@ import { applyDecorators } from '@nestjs/common';
 import { ApiProperty } from '@nestjs/swagger';
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import { ULID } from '#libs/domain';
-import { IsLine } from '../../../platform/http/bodies/text.js';
+import { IsLine } from '../../platform/http/bodies/text.js';
 
 export const IsId = (): PropertyDecorator => Matches(ULID, { message: 'must be an id' });
 

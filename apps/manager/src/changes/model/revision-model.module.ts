@@ -11,4 +11,4 @@ import { RevisionRepository } from './revision.repository.js';
   providers: [ConfigurationHistory, ConfigurationTables, RevisionRecorder, RevisionRepository],
   exports: [ConfigurationHistory, ConfigurationTables, RevisionRecorder, RevisionRepository],
 })
-export class RevisionRecordModule {}
+export class RevisionModelModule {}

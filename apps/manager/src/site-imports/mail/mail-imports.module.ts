@@ -1,0 +1,16 @@
+import { Module } from '@nestjs/common';
+import { ChangesModule } from '../../changes/changes.module.js';
+import { OutboxModule } from '../../fleet/commands/outbox.module.js';
+import { SiteMailModule } from '../../mail/mail.module.js';
+import { OperationsModule } from '../../records/operations/operations.module.js';
+import { SitesModule } from '../../sites/sites.module.js';
+import { MailImportsController } from './mail-imports.controller.js';
+import { MailImports } from './mail-imports.service.js';
+
+/** Imports the mail of a cPanel backup. */
+@Module({
+  imports: [ChangesModule, OperationsModule, OutboxModule, SiteMailModule, SitesModule],
+  controllers: [MailImportsController],
+  providers: [MailImports],
+})
+export class MailImportsModule {}
