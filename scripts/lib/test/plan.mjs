@@ -1,8 +1,9 @@
 // @ts-check
 import { Refusal } from '../project.mjs';
 import { GATE_UNITS } from './gate.mjs';
+import { ImportGraph } from './import-graph.mjs';
 import { rankByAge } from './rank-by-age.mjs';
-import { findRelatedSpecs, rankByChange } from './rank-by-change.mjs';
+import { findRelatedSpecs, indexImporters, rankByChange } from './rank-by-change.mjs';
 import { findTier, PURE_SPECS, QUICK_TIERS } from './tiers.mjs';
 import { isNamedBy, listPureSpecs } from './units.mjs';
 
@@ -25,12 +26,13 @@ import { isNamedBy, listPureSpecs } from './units.mjs';
 /**
  * @param {Options} options
  * @param {Past | undefined} past
+ * @param {ImportGraph} graph
  * @returns {readonly Tier[]}
  */
-function selectQuickTiers({ scope, only }, past) {
+function selectQuickTiers({ scope, only }, past, graph) {
   if (only !== undefined) return QUICK_TIERS.filter(({ name }) => only.includes(name));
   if (past === undefined) return QUICK_TIERS;
-  const specs = scope === 'changed' ? findRelatedSpecs(listPureSpecs(), past.changedFiles) : [];
+  const specs = scope === 'changed' ? findRelatedSpecs(listPureSpecs(), past.changedFiles, graph) : [];
   const what = `${specs.length} files of pure specs that are changed or import changed code`;
   return specs.length === 0 ? [] : [{ ...PURE_SPECS, what, command: [...PURE_SPECS.command, ...specs] }];
 }
@@ -39,15 +41,19 @@ function selectQuickTiers({ scope, only }, past) {
  * @param {Options} options
  * @param {readonly Unit[]} units
  * @param {Past | undefined} past
+ * @param {ImportGraph} graph
  * @returns {Candidate[]}
  */
-function selectUnits({ scope, only, repeatsPassed }, units, past) {
+function selectUnits({ scope, only, repeatsPassed }, units, past, graph) {
   if (past === undefined) {
     const fixed = scope === 'gate' ? units.filter(({ id }) => GATE_UNITS.includes(id)) : [];
     return (only === undefined ? fixed : units).map((unit) => ({ unit, isUrgent: false }));
   }
   const { ledger, history, changedFiles } = past;
-  const ranked = scope === 'all' ? rankByAge(units, ledger, history) : rankByChange(units, changedFiles);
+  const ranked =
+    scope === 'all'
+      ? rankByAge(units, ledger, history)
+      : rankByChange(units, changedFiles, indexImporters(units, graph));
   /** @type {(candidate: Candidate) => boolean} */
   const isDone = ({ unit: { id } }) => ledger[id]?.result === 'passed' && history.isCurrent(ledger[id].commit);
   return ranked.filter((candidate) => repeatsPassed || !isDone(candidate));
@@ -71,12 +77,13 @@ export function planTests(options, { units, isRoot, past }) {
       `There is no tier or unit "${unknown}". \`npm run test:all -- --again --dry-run\` lists the units.`,
     );
   }
-  const wanted = selectUnits(options, units, past).filter(
+  const graph = new ImportGraph();
+  const wanted = selectUnits(options, units, past, graph).filter(
     ({ unit }) => (only?.some((word) => isNamedBy(word, unit)) ?? true) && !skip.some((word) => isNamedBy(word, unit)),
   );
   const impossible = wanted.filter(({ unit }) => !isRoot && findTier(unit).needsRoot === true);
   return {
-    tiers: selectQuickTiers(options, past).filter(({ name }) => !skip.includes(name)),
+    tiers: selectQuickTiers(options, past, graph).filter(({ name }) => !skip.includes(name)),
     candidates: wanted.filter((candidate) => !impossible.includes(candidate)),
     skipped: [
       ...skip.map((name) => ({ name, reason: 'left out by --skip' })),

@@ -1,15 +1,16 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { listProgramUnits } from '../../../test/units/catalogue.ts';
 import { PROJECT } from '../project.mjs';
 import { E2E_COVERS } from './covers.mjs';
 import { GATE_UNITS } from './gate.mjs';
+import { ImportGraph } from './import-graph.mjs';
 import { indexImporters, rankByChange } from './rank-by-change.mjs';
 import { listSpecUnits } from './units.mjs';
 
 const units = [...listSpecUnits(), ...listProgramUnits()];
-const listImporters = indexImporters(units);
+const listImporters = indexImporters(units, new ImportGraph());
 const rank = (...files) => rankByChange(units, files, listImporters).map(({ unit }) => unit.id);
 const outsideGate = (ids) => ids.filter((id) => !GATE_UNITS.includes(id));
 const scenariosFor = (file) => rank(file).flatMap((id) => (id.startsWith('lab:') ? [id.slice(4)] : []));
@@ -32,16 +33,40 @@ describe(rankByChange.name, () => {
   });
 
   it.each([
-    ['apps/panel/src/main.tsx', ['test/browser']],
+    [
+      'apps/panel/src/main.tsx',
+      directoriesOf(units.map(({ id }) => id).filter((id) => id.startsWith('test/browser/'))),
+    ],
+    ['apps/panel/src/pages/access/any.tsx', ['test/browser/access', 'test/browser/panel', 'test/e2e/access']],
+    ['apps/cli/src/commands/dns/any.ts', ['test/e2e/dns']],
+    ['libs/acme/src/any.ts', ['test/e2e/https']],
     ['libs/smpp/src/index.ts', ['test/e2e/sms', 'test/e2e/sms/admin']],
-    ['apps/manager/src/hosting/php/any.dto.ts', ['test/browser', 'test/e2e/access', 'test/e2e/api', 'test/e2e/sites']],
+    [
+      'apps/manager/src/sites/php/any.dto.ts',
+      ['test/browser/sites', 'test/e2e/access', 'test/e2e/api', 'test/e2e/sites', 'test/e2e/sites/php'],
+    ],
   ])('chooses the e2e specs for %s', (file, directories) => {
     expect(directoriesOf(outsideGate(rank(file)))).toEqual(directories);
   });
 
-  it('ranks the tests that are named after a feature above the others of their directory', () => {
-    const hosting = rank('apps/manager/src/mail/any.ts').filter((id) => id.startsWith('test/e2e/sites/'));
-    expect(hosting[0]).toBe('test/e2e/mail/mail.e2e-spec.ts');
+  it('selects the tests of mail for a change to mail, and not those of other features', () => {
+    const ids = outsideGate(rank('apps/manager/src/mail/any.ts'));
+    expect(directoriesOf(ids)).toEqual(['test/browser/mail', 'test/e2e/mail']);
+    expect(ids).toContain('lab:mail-failover');
+    expect(ids.filter((id) => !id.includes('mail'))).toEqual([]);
+  });
+
+  it("ranks the tests of a feature's part above the feature's other tests", () => {
+    const specs = rank('apps/manager/src/sites/cron/any.ts').filter((id) => id.startsWith('test/e2e/sites/'));
+    expect(specs[0]).toBe('test/e2e/sites/cron/cron-jobs.e2e-spec.ts');
+  });
+
+  it('selects the tests of all parts for the common code of a feature', () => {
+    expect(rank('apps/manager/src/sites/objects/any.ts')).toContain('test/e2e/sites/cron/cron-jobs.e2e-spec.ts');
+  });
+
+  it('finds the file of a scenario whose suite belongs to another feature', () => {
+    expect(units.find(({ id }) => id === 'lab:dns').file).toBe('test/scenarios/dns/dns.ts');
   });
 
   it.each(['apps/manager/src/main.ts', 'libs/unheard-of/src/index.ts', 'migrations/index.ts', 'package-lock.json'])(
@@ -94,13 +119,19 @@ describe(indexImporters.name, () => {
   });
 
   it('leaves no file of the balancing scenarios out', () => {
-    const files = readdirSync(join(PROJECT, 'test/scenarios/load-balancing'));
+    const files = readdirSync(join(PROJECT, 'test/scenarios/load-balancing'), { recursive: true }).filter((file) =>
+      file.endsWith('.ts'),
+    );
     expect(files.filter((file) => listImporters(`test/scenarios/load-balancing/${file}`).length === 0)).toEqual([]);
   });
 });
 
 describe('E2E_COVERS', () => {
-  it('knows every directory of e2e specs', () => {
-    expect(Object.keys(E2E_COVERS).sort()).toEqual(directoriesOf(units.map(({ id }) => id)));
+  it('names only files and directories that exist', () => {
+    expect(
+      Object.entries(E2E_COVERS)
+        .flat(2)
+        .filter((path) => !existsSync(join(PROJECT, path))),
+    ).toEqual([]);
   });
 });

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { PROJECT } from '../project.mjs';
 import { sourceFiles } from '../sources.mjs';
 import { E2E_COVERS, PACKAGING } from './covers.mjs';
+import { isWithin } from './features.mjs';
 
 /** @import { Unit } from '../../../test/units/unit.js' */
 
@@ -17,6 +18,13 @@ function findTier(file) {
   return file.startsWith('test/packages/') ? 'packages' : undefined;
 }
 
+/** @type {(file: string, tier: string) => string[]} */
+function listCovered(file, tier) {
+  if (tier === 'packages') return PACKAGING;
+  if (tier !== 'e2e') return [dirname(file)];
+  return Object.entries(E2E_COVERS).flatMap(([specs, sources]) => (isWithin(file, [specs]) ? sources : []));
+}
+
 const listSpecFiles = () => sourceFiles(/\.(\w+-)?spec\.(ts|mjs)$/).map(({ file }) => String(file));
 
 /** @returns {string[]} */
@@ -27,8 +35,7 @@ export function listSpecUnits() {
   return listSpecFiles().flatMap((file) => {
     const tier = findTier(file);
     if (tier === undefined) return [];
-    const covers = tier === 'packages' ? PACKAGING : (E2E_COVERS[dirname(file)] ?? [dirname(file)]);
-    return [{ id: file, tier, name: file, group: tier, file, covers, needs: [] }];
+    return [{ id: file, tier, name: file, group: tier, file, covers: listCovered(file, tier), needs: [] }];
   });
 }
 

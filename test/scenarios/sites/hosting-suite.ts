@@ -10,29 +10,21 @@ import { siteIsolation } from './site-isolation.js';
 import { wordpressInstall } from './wordpress/wordpress-install.js';
 import { wordpress } from './wordpress/wordpress.js';
 
+const COVERS = [...HOSTING, 'apps/manager/src/databases', 'apps/node-agent/src/databases', 'libs/uploads'];
+
 export const hosting: Suite<HostingCluster> = {
   name: 'hosting',
   file: 'test/scenarios/sites/hosting-suite.ts',
-  covers: [
-    ...HOSTING,
-    'apps/manager/src/databases',
-    'apps/node-agent/src/databases',
-    'apps/node-agent/src/sites/uploads',
-    'apps/manager/src/mail',
-    'apps/node-agent/src/mail',
-    'libs/acme',
-    'libs/mail',
-    'libs/uploads',
-  ],
+  covers: COVERS,
   scenarios: [
     cpanelImport,
     wordpressInstall,
     siteIsolation,
-    acme,
+    { ...acme, covers: [...HOSTING, 'libs/acme'] },
     wordpress,
     databaseFailover,
-    mailFailover,
-    mailAbuse,
+    { ...mailFailover, covers: [...HOSTING, 'libs/mail'] },
+    { ...mailAbuse, covers: [...HOSTING, 'libs/mail'] },
   ],
   up: (place) => HostingCluster.up(place),
   traces: async ({ nodes }) => `${await nodes.traces()}\n${await nodes.stack.managerLog()}`,

@@ -5,12 +5,12 @@ const inAgent = (...names: string[]): string[] => names.map((name) => `apps/node
 
 export const BALANCING = [
   ...inManager('load-balancing'),
-  ...inAgent('load-balancing/director', 'network', 'statistics'),
+  ...inAgent('load-balancing/director', 'network', 'load-balancing/statistics'),
   'libs/host/src/ipvs',
   'libs/ipvs',
   'libs/net',
 ];
-export const HEALTH_CHECKS = [...inAgent('load-balancing/director', 'load'), 'libs/checks', 'libs/pool'];
+export const HEALTH_CHECKS = [...inAgent('load-balancing/director', 'load-balancing/load'), 'libs/checks', 'libs/pool'];
 /** The code with which manager and agents find each other, and exchange documents, commands and reports. */
 export const CONTROL_PLANE = [
   ...inManager('fleet', 'nodes', 'platform', 'records'),

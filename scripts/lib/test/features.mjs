@@ -1,0 +1,76 @@
+// @ts-check
+
+/**
+ * The directory name of each feature, with the code outside those directories that belongs to the feature.
+ * ARCHITECTURE.md describes them.
+ *
+ * @type {Record<string, string[]>}
+ */
+export const FEATURES = {
+  'load-balancing': ['libs/adopt', 'libs/checks', 'libs/ipvs', 'libs/keepalived', 'libs/net', 'libs/pool'],
+  nodes: ['libs/join-key'],
+  access: [],
+  changes: ['apps/cli/src/apply'],
+  storage: ['libs/node-nfs', 'libs/storage'],
+  sites: ['libs/sites'],
+  'sites/uploads': ['libs/uploads'],
+  'sites/cron': [],
+  'sites/php': [],
+  'sites/htaccess': [],
+  'sites/logs': [],
+  'sites/wordpress': [],
+  'sites/backups': [],
+  https: ['libs/acme'],
+  dns: ['libs/dns'],
+  mail: ['libs/mail'],
+  databases: [],
+  'site-imports': [],
+  sms: ['apps/sms-gateway', 'libs/smpp', 'libs/sms', 'libs/sms-peer'],
+  redundancy: ['libs/etcd', 'libs/redundancy'],
+  'high-availability': [],
+  monitoring: ['libs/notify'],
+  administration: [],
+};
+
+/**
+ * The directories that are divided by feature, each with its subdirectories that serve all features.
+ *
+ * @type {Record<string, string[]>}
+ */
+export const INFRASTRUCTURE = {
+  'apps/manager/src': ['platform', 'records', 'fleet', 'init', 'setup', 'backup', 'doctor', 'installation'],
+  'apps/node-agent/src': [
+    'cli',
+    'commands',
+    'control',
+    'daemons',
+    'identity',
+    'machine',
+    'machine-state',
+    'network',
+    'queue',
+    'reports',
+    'shared',
+    'shutdown',
+    'testing',
+  ],
+  'apps/cli/src/commands': [],
+  'apps/panel/src/pages': [],
+  'test/e2e': ['api', 'harness', 'platform', 'releases', 'setup'],
+  'test/browser': ['harness', 'panel'],
+  'test/scenarios': ['demonstration', 'programs', 'runner', 'simulated', 'simulator', 'support'],
+};
+
+/** @type {(path: string, directories: readonly string[]) => boolean} */
+export const isWithin = (path, directories) => directories.some((one) => `${path}/`.startsWith(`${one}/`));
+
+/**
+ * @param {string} file
+ * @returns {string | undefined} The narrowest feature that the file belongs to.
+ */
+export function findFeature(file) {
+  const parent = Object.keys(INFRASTRUCTURE).find((directory) => isWithin(file, [directory]));
+  return Object.entries(FEATURES).findLast(([name, elsewhere]) =>
+    isWithin(file, parent === undefined ? elsewhere : [`${parent}/${name}`]),
+  )?.[0];
+}
