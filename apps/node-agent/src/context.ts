@@ -5,7 +5,7 @@ import type { HealthCheckSpec, MachineState } from '#libs/contracts';
 import { type Host, type OwnAddress, createProbeTools, ownAddresses } from '#libs/host';
 import { createKeyAndCsr } from '#libs/pki';
 import { CommandJournal } from './commands/command-journal.js';
-import type { ServiceStatus } from './daemons/service-supervisor.js';
+import type { ServiceStatus } from './daemons/supervised-program.js';
 import { CertificateRenewal } from './identity/certificate-renewal.js';
 import { CopyCheck } from './identity/copy-check.js';
 import { readBoard } from './identity/hardware.js';

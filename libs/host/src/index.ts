@@ -26,8 +26,10 @@ export {
   BackgroundProcesses,
   type BackgroundProcess,
   type BackgroundStart,
-  isSuspended,
+  readProcessState,
 } from './processes/background-processes.js';
+export { hasWaitingClient, type ProcessActivity, readActivity, readWakeCount } from './processes/process-activity.js';
+export { portHolders } from './sites/port-holders.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
 export type { FilePort } from './files/file-port.js';

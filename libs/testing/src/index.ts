@@ -10,6 +10,7 @@ export { FakeModules } from './fake/fake-modules.js';
 export { FakeIpvs } from './fake/fake-ipvs.js';
 export { FakeSystem } from './fake/fake-system.js';
 export { suspend } from './suspend.js';
+export { whileHung } from './hang.js';
 export { swapWhenOpened } from './link-swap.js';
 export { EmbeddedPostgres, findPostgres, type EmbeddedPostgresOptions } from './embedded/embedded-postgres.js';
 export { EmbeddedRedis, type EmbeddedRedisOptions } from './embedded/embedded-redis.js';

@@ -8,7 +8,8 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { QueueConnection, QueueStatus } from '../queue/queue-connection.js';
 import type { Storage, StoreStatus } from '../storage/compose-storage.js';
 import type { Listeners } from '../shared/listeners.js';
-import type { ServiceStatus, ServiceSupervisor } from '../daemons/service-supervisor.js';
+import type { ServiceSupervisor } from '../daemons/service-supervisor.js';
+import type { ServiceStatus } from '../daemons/supervised-program.js';
 
 /** What `directorate-agent status` shows. */
 export interface AgentStatus {

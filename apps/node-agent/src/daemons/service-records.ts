@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { name } from '#libs/contracts';
+import { Mutex } from '../shared/mutex.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 
 const FILE = 'services.json';
@@ -19,6 +20,8 @@ export type Override = Records['overrides'][string];
 /** Records the process of each service, so that a restarted agent keeps supervising it and starts nothing twice. */
 export class ServiceRecords {
   private current: Records;
+  /** Several daemons can share these records. */
+  private readonly mutex = new Mutex();
 
   constructor(
     private readonly directory: StateDirectory,
@@ -59,25 +62,28 @@ export class ServiceRecords {
   }
 
   async setProcess(service: string, process: ProcessRecord | null): Promise<void> {
-    await this.save({ ...this.current, processes: replaced(this.current.processes, service, process) });
+    await this.save(() => ({ ...this.current, processes: replaced(this.current.processes, service, process) }));
   }
 
   async setUnit(service: string, unit: string | null): Promise<void> {
     if (this.unit(service) === unit) return;
-    await this.save({ ...this.current, units: replaced(this.current.units ?? {}, service, unit) });
+    await this.save(() => ({ ...this.current, units: replaced(this.current.units ?? {}, service, unit) }));
   }
 
   async setOverride(service: string, override: Override | null): Promise<void> {
-    await this.save({ ...this.current, overrides: replaced(this.current.overrides, service, override) });
+    await this.save(() => ({ ...this.current, overrides: replaced(this.current.overrides, service, override) }));
   }
 
   async clear(): Promise<void> {
-    await this.save({ bootId: this.bootId, processes: {}, overrides: {} });
+    await this.save(() => ({ bootId: this.bootId, processes: {}, overrides: {} }));
   }
 
-  private async save(next: Records): Promise<void> {
-    await this.directory.write(FILE, JSON.stringify(next));
-    this.current = next;
+  private save(change: () => Records): Promise<void> {
+    return this.mutex.run(async () => {
+      const next = change();
+      await this.directory.write(FILE, JSON.stringify(next));
+      this.current = next;
+    });
   }
 }
 

@@ -5,11 +5,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BackgroundProcesses } from '#libs/host';
 import { systemClock } from '../shared/clock.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import { FakeClock } from '../testing/fake-clock.js';
-import { FrozenPrograms } from './frozen-programs.js';
 import { ServiceCatalogue } from './service-catalogue.js';
 import { ServiceRecords } from './service-records.js';
-import { ServiceSupervisor, type ServiceStatus } from './service-supervisor.js';
+import { ServiceSupervisor } from './service-supervisor.js';
+import type { ServiceStatus } from './supervised-program.js';
 
 describe(ServiceSupervisor.name, () => {
   let base: string;
@@ -27,7 +26,7 @@ describe(ServiceSupervisor.name, () => {
   const status = (name = 'web'): ServiceStatus | undefined => supervisor.status().find((one) => one.name === name);
   const pid = (): number => Number(/\d+/.exec(status()?.detail ?? '')?.[0]);
   /** Simulates a restarted agent, which has the same files but nothing in memory. */
-  const restart = async (bootId = 'boot-1', more: object = {}): Promise<ServiceSupervisor> => {
+  const restart = async (bootId = 'boot-1'): Promise<ServiceSupervisor> => {
     const records = new ServiceRecords(new StateDirectory(base), bootId);
     await records.load();
     return new ServiceSupervisor({
@@ -38,7 +37,6 @@ describe(ServiceSupervisor.name, () => {
       random: () => 0,
       stateDir: base,
       onChange: (one, former) => changes.push(`${one.name} ${former ?? '-'} → ${one.state}`),
-      ...more,
     });
   };
 
@@ -90,31 +88,6 @@ describe(ServiceSupervisor.name, () => {
     expect(status()?.state).toBe('failed');
     expect(JSON.stringify(await supervisor.reconcile(enabled))).toContain('exit status 7');
     expect(changes).toEqual(['web - → failed']);
-  });
-
-  it('replaces a program that stays frozen, but not one that was frozen briefly', async () => {
-    const clock = new FakeClock();
-    supervisor = await restart('boot-1', { frozen: new FrozenPrograms(clock) });
-    await define('web', 'exec sleep 60');
-    await supervisor.reconcile(enabled);
-    const first = pid();
-    for (const [signal, state] of [
-      ['SIGSTOP', 'T'],
-      ['SIGCONT', 'S'],
-      ['SIGSTOP', 'T'],
-    ]) {
-      process.kill(first, signal);
-      await expect.poll(() => readFile(`/proc/${first}/stat`, 'utf8')).toContain(`) ${state} `);
-      await supervisor.reconcile(enabled);
-      clock.pass(4000);
-      await supervisor.reconcile(enabled);
-      expect(pid()).toBe(first);
-    }
-    clock.pass(1000);
-    await supervisor.reconcile(enabled);
-    expect(changes).toContain('web running → failed');
-    await expect.poll(() => supervisor.reconcile(enabled)).toEqual([]);
-    expect(pid()).not.toBe(first);
   });
 
   it('follows commands until the document changes the service', async () => {

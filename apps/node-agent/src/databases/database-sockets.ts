@@ -3,12 +3,18 @@ import { chmod, mkdir } from 'node:fs/promises';
 import { isIPv6 } from 'node:net';
 import { dirname, join } from 'node:path';
 import { DATABASE_RUN_DIRECTORY, type DatabaseSocket, databaseSocketPath } from '#libs/contracts';
-import { BackgroundProcesses, missingPackagesOf, writeWhole } from '#libs/host';
+import { messageOf } from '#libs/errors';
+import { BackgroundProcesses, hasWaitingClient, missingPackagesOf, writeWhole } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
-import type { ServiceDefinition } from '../daemons/service-catalogue.js';
-import { FrozenPrograms } from '../daemons/frozen-programs.js';
-import { ServiceRecords } from '../daemons/service-records.js';
-import { type ServiceSupervisorOptions, ServiceSupervisor } from '../daemons/service-supervisor.js';
+import {
+  createDaemonHome,
+  Daemon,
+  type DaemonContext,
+  type DaemonDefinition,
+  type DaemonHome,
+} from '../daemons/daemon.js';
+import { askMainLoop, CHEAP_RESTART } from '../daemons/probe.js';
+import { SupervisedProgram } from '../daemons/supervised-program.js';
 import type { Clock } from '../shared/clock.js';
 import { StateDirectory } from '../shared/state-directory.js';
 
@@ -18,9 +24,10 @@ export interface SocketsContext {
   readonly bootId: string;
   readonly clock: Clock;
   readonly random: () => number;
-  readonly onService: ServiceSupervisorOptions['onChange'];
+  readonly onService: DaemonContext['onChange'];
 }
 
+const STOP_SECONDS = 2;
 /** An older forwarder may stop after its successor has started, and must then leave the new socket in place. */
 const LISTEN_OPTIONS = 'fork,unlink-early,unlink-close=0,mode=666,backlog=1024,max-children=2000,su=nobody';
 /** Without keepalives, a request that was waiting for a writer when its node died would wait until PHP ends it. */
@@ -29,47 +36,44 @@ const CONNECT_OPTIONS = 'nodelay,connect-timeout=10,keepalive,keepidle=3,keepint
 /** Forwards a Unix socket to each database service, so that `localhost` works for sites on every app server. */
 export class DatabaseSockets {
   private readonly directory: StateDirectory;
-  private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
+  private readonly home: DaemonHome;
   private readonly prepared = new Set<string>();
-  private definitions = new Map<string, ServiceDefinition>();
+  private forwarders = new Map<string, Daemon>();
 
   constructor(private readonly context: SocketsContext) {
     const { config, bootId, clock, random, onService } = context;
     this.directory = new StateDirectory(join(config.stateDir, 'database-sockets'));
-    this.records = new ServiceRecords(this.directory, bootId);
-    this.supervisor = new ServiceSupervisor({
-      frozen: new FrozenPrograms(clock),
-      catalogue: { read: () => Promise.resolve({ services: this.definitions, faults: [] }) },
-      records: this.records,
-      processes: new BackgroundProcesses(),
-      clock,
-      random,
-      stateDir: this.directory.path,
-      onChange: onService,
-    });
+    const processes = new BackgroundProcesses();
+    this.home = createDaemonHome(this.directory.path, { processes, bootId, clock, random, onChange: onService });
   }
 
   load(): Promise<void> {
-    return this.records.load();
+    return this.home.records.load();
   }
 
   async reconcile(sockets: readonly DatabaseSocket[]): Promise<Failure[]> {
-    if (sockets.length === 0 && this.records.names().length === 0) return [];
+    if (sockets.length === 0 && this.home.records.names().length === 0) return [];
     const concerns = sockets.map(({ serviceId }) => serviceId);
     if (sockets.length > 0 && (await missingPackagesOf({ socat: 'socat' })).length > 0) {
       const message = 'Sites cannot reach their databases, because a package is missing: apt install socat';
       return [{ subject: 'database sockets', message, concerns }];
     }
-    const definitions = new Map<string, ServiceDefinition>();
+    const forwarders = new Map<string, Daemon>();
     for (const socket of sockets) {
       const path = databaseSocketPath(socket.serviceId, this.context.runDirectory ?? DATABASE_RUN_DIRECTORY);
       if (!this.prepared.has(path)) await this.prepare(path);
       const definition = defineForwarder(path, socket);
-      definitions.set(definition.name, definition);
+      forwarders.set(definition.name, this.forwarders.get(definition.name) ?? new Daemon(this.home, definition));
     }
-    this.definitions = definitions;
-    const failures = await this.supervisor.reconcile([...definitions.keys()].map((name) => ({ name, enabled: true })));
+    this.forwarders = forwarders;
+    const failures: Failure[] = [];
+    for (const forwarder of forwarders.values()) failures.push(...(await forwarder.run()));
+    // An earlier agent may have started these, so only their names are known.
+    for (const name of this.home.records.names().filter((recorded) => !forwarders.has(recorded))) {
+      await new SupervisedProgram(name, this.home)
+        .disable(STOP_SECONDS)
+        .catch((error: unknown) => failures.push({ subject: `service ${name}`, message: messageOf(error) }));
+    }
     return failures.map((failure) => ({ ...failure, concerns }));
   }
 
@@ -87,7 +91,7 @@ export class DatabaseSockets {
 }
 
 /** The name depends on the arguments, so that a change of the target replaces the process. */
-function defineForwarder(path: string, { host, port }: DatabaseSocket): ServiceDefinition {
+function defineForwarder(path: string, { host, port }: DatabaseSocket): DaemonDefinition {
   const target = isIPv6(host) ? `TCP6:[${host}]:${port}` : `TCP:${host}:${port}`;
   // Nothing is logged, because any site could fill the log by opening and dropping connections.
   const args = [
@@ -99,5 +103,17 @@ function defineForwarder(path: string, { host, port }: DatabaseSocket): ServiceD
     `${target},${CONNECT_OPTIONS}`,
   ];
   const name = `database-socket-${createHash('sha256').update(`${path} ${target}`).digest('hex').slice(0, 8)}`;
-  return { name, argv: ['/usr/bin/socat', ...args], env: {}, cwd: '/', stopTimeoutSeconds: 2 };
+  const askLoop = askMainLoop();
+  return {
+    name,
+    command: () => ({ argv: ['/usr/bin/socat', ...args] }),
+    stopTimeoutSeconds: STOP_SECONDS,
+    probe: {
+      ...CHEAP_RESTART,
+      excusedBy: 'main',
+      // A test connection would reach the database, and MySQL blocks a host that keeps connecting without a login.
+      ask: async (timeout, process) =>
+        (await askLoop(timeout, process)) === 'silent' && (await hasWaitingClient(path)) ? 'silent' : 'answered',
+    },
+  };
 }

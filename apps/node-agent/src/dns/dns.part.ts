@@ -4,10 +4,11 @@ import { type DnsSection, type MachineReport, type MachineState, SERVED_ZONES_PA
 import { messageOf } from '#libs/errors';
 import { type CommandRunner, missingPackagesOf } from '#libs/host';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
+import type { Daemon } from '../daemons/daemon.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
-import { until } from '../sites/until.js';
-import { KnotServer, type KnotServerOptions } from './knot-server.js';
+import { until } from '../shared/until.js';
+import { createKnotDaemon, type KnotServerOptions } from './knot-server.js';
 import { KnotTools } from './knot-tools.js';
 import { ServedZones } from './served-zones.js';
 
@@ -18,8 +19,6 @@ export interface DnsPartOptions extends KnotServerOptions {
 }
 
 const START_SECONDS = 5;
-/** A Knot that has not answered for this long is reported, and after the second time it is restarted. */
-const SILENCE_MS = { reported: 10_000, restarted: 120_000 };
 /** Longer than the default health check needs to take a server out (three failures, two seconds apart). */
 const DRAIN_MS = 10_000;
 /** Debian starts its own Knot on port 53 when the package is installed. */
@@ -32,17 +31,16 @@ const NOT_INSTALLED = 'Knot is not installed: apt install knot && systemctl disa
 export class DnsPart implements MachinePart {
   readonly id = 'dns';
   readonly name = 'name server';
-  private readonly server: KnotServer;
+  private readonly server: Daemon;
   private readonly zones: ServedZones;
   private observed: MachineReport['nameServer'];
   private zonesHash: string | undefined;
   private isDraining = false;
-  private silentSinceMs: number | null = null;
 
   constructor(private readonly options: DnsPartOptions) {
     const { directory, addresses, port, runner, clock } = options;
     const listen = addresses.map((address) => `${address}@${port}`);
-    this.server = new KnotServer(options);
+    this.server = createKnotDaemon(options);
     this.zones = new ServedZones({ directory, listen, clock }, new KnotTools(runner, directory));
   }
 
@@ -54,11 +52,8 @@ export class DnsPart implements MachinePart {
     return this.observed === undefined ? {} : { nameServer: this.observed };
   }
 
-  /** Resolvers repeat a question that is lost during the restart, which the next reconciliation completes. */
-  async programs(): Promise<RunningProgram[]> {
-    const pid = await this.server.findPid();
-    const restartIfHarmless = (): Promise<'restarted'> => this.server.stop().then(() => 'restarted');
-    return pid === null ? [] : [{ name: 'Knot DNS', pid, restartIfHarmless }];
+  programs(): Promise<RunningProgram[]> {
+    return this.server.programs();
   }
 
   /** Fails the health checks from the next reconciliation on, and waits until the directors have noticed. */
@@ -85,26 +80,20 @@ export class DnsPart implements MachinePart {
   private async serve(section: DnsSection, steps: string[]): Promise<{ isServing: boolean; fault: string | null }> {
     const { server, zones } = this;
     const { clock } = this.options;
-    const isRunning = (await server.findPid()) !== null;
+    const isRunning = await server.isRunning();
     if (!isRunning && (await missingPackagesOf({ knotd: 'knot' })).length > 0)
       return { isServing: false, fault: NOT_INSTALLED };
     // This directory shows a later agent that there is something to remove.
     if (!isRunning) await mkdir(this.options.state, { recursive: true, mode: 0o700 });
     if (await zones.write(section, !this.isDraining)) steps.push('update the DNS zones');
-    if (!isRunning) {
-      const fault = await server.start();
-      if (fault !== null) return { isServing: false, fault };
-      zones.noteStart(section);
-      this.silentSinceMs = null;
-    }
+    const [failure] = await server.run();
+    if (failure !== undefined) return { isServing: false, fault: failure.message };
+    if (!isRunning) zones.noteStart(section);
     if (await until(() => server.isAnswering(), isRunning ? 0 : START_SECONDS, clock)) {
-      this.silentSinceMs = null;
       await zones.load(section);
       return { isServing: true, fault: null };
     }
-    const silentMs = clock.monotonicMs() - (this.silentSinceMs ??= clock.monotonicMs());
-    if (silentMs >= SILENCE_MS.restarted) await server.stop();
-    return { isServing: false, fault: silentMs >= SILENCE_MS.reported ? 'Knot runs, but does not answer' : null };
+    return { isServing: false, fault: server.health().isSilent ? 'Knot runs, but does not answer' : null };
   }
 
   private async remove(): Promise<string[]> {

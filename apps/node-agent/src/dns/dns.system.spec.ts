@@ -13,6 +13,7 @@ import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile
 import { suspend } from '#libs/testing';
 import { NameServerRig } from '../testing/name-server-rig.js';
 import { SecondaryRig } from '../testing/secondary-rig.js';
+import { isKilledWhenHung } from '../testing/hangs.js';
 
 const run = promisify(execFile);
 const SOON = { timeout: 60_000, interval: 200 };
@@ -194,6 +195,11 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     first.clock.skip(120_000);
     await expect.poll(async () => (await first.reconcile()).nameServer?.isServing, SOON).toBe(true);
     expect(await first.findPid()).not.toBe(pid);
+  });
+
+  it('are restarted when they hang without being suspended', async () => {
+    expect(await isKilledWhenHung(await first.findPid(), first.clock, () => first.reconcile())).toBe(true);
+    await expect.poll(async () => (await first.reconcile()).nameServer?.isServing, SOON).toBe(true);
   });
 
   it('notify a secondary, which alone may copy a zone, and only with the key', async () => {

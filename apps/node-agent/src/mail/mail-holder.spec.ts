@@ -23,8 +23,14 @@ async function createHolder() {
   const reload = vi.fn(succeed);
   const clock = new SteppedClock();
   const holder = new MailHolder({
-    servers: { reload, serve: succeed, stopServing: succeed, isRunning: succeed, endStuckDeliveries: succeed },
-    checks: { check: () => null, forget: () => undefined },
+    servers: {
+      reload,
+      serve: succeed,
+      stopServing: succeed,
+      isRunning: succeed,
+      endStuckDeliveries: succeed,
+      findTrouble: () => null,
+    },
     queue: { attach: succeed, measure: succeed, hasSpace: succeed, flushIfPostdated: succeed },
     places: { run },
     clock,

@@ -2,14 +2,11 @@ import { readFile } from 'node:fs/promises';
 import type { MailPlaces, MailPlan } from '#libs/mail';
 import type { Clock } from '../shared/clock.js';
 import { replaceFile } from '../shared/run-files.js';
-import { until } from '../sites/until.js';
 import { findFullSites } from './free-space.js';
 import type { MailQueue } from './mail-queue.js';
-import { type MailServers, PROGRAM_TITLES } from './mail-servers.js';
-import type { ServerChecks } from './server-checks.js';
+import type { MailServers } from './mail-servers.js';
 
 const PROGRAMS = ['dovecot', 'postfix'] as const;
-const START_SECONDS = 60;
 /**
  * When the queue is flushed after a start. The second time is for the messages that a dead holder had locked, which the
  * NFS server releases only when that node's lease has ended.
@@ -21,7 +18,6 @@ const TOLERATED_CLOCK_STEP_MS = 3000;
 
 export interface MailHolderParts {
   readonly servers: MailServers;
-  readonly checks: ServerChecks;
   readonly queue: MailQueue;
   readonly places: MailPlaces;
   readonly clock: Clock;
@@ -45,15 +41,10 @@ export class MailHolder {
 
   /** Resolves when the programs answer. Programs that an earlier agent has started are not interrupted. */
   async activate(service: MailPlan['service'], signal: AbortSignal): Promise<void> {
-    const { checks, clock } = this.parts;
+    const { servers, clock } = this.parts;
     const trouble = await this.keepRunning(service);
     if (trouble !== null) throw new Error(trouble);
-    for (const program of PROGRAMS) {
-      const isAnswering = (): Promise<boolean> => (signal.throwIfAborted(), checks.isAnswering(program));
-      if (!(await until(isAnswering, START_SECONDS, clock)))
-        throw new Error(`${PROGRAM_TITLES[program]} does not answer.`);
-      checks.noteAnswer(program);
-    }
+    for (const program of PROGRAMS) await servers.waitForAnswer(program, signal);
     this.isActive = true;
     this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
   }
@@ -62,7 +53,7 @@ export class MailHolder {
   async serve(plan: MailPlan): Promise<string | null> {
     const trouble = await this.keepRunning(plan.service);
     await this.reloadAfterClockStep();
-    const [silence] = PROGRAMS.flatMap((program) => this.parts.checks.check(program) ?? []);
+    const [silence] = PROGRAMS.flatMap((program) => this.parts.servers.findTrouble(program) ?? []);
     this.startUpkeep(plan);
     return trouble ?? silence?.reason ?? null;
   }
@@ -71,7 +62,6 @@ export class MailHolder {
     [this.isActive, this.isQueueFull, this.queuedCount, this.countAtMs] = [false, false, null, 0];
     this.fullSites = [];
     this.clockOffsetMs = null;
-    for (const program of PROGRAMS) this.parts.checks.forget(program);
     await this.parts.servers.stopServing();
   }
 

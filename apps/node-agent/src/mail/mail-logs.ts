@@ -3,13 +3,6 @@ import { createInterface } from 'node:readline';
 import type { MailTraceAnswer } from '#libs/contracts';
 import { type MailPaths, MessageTrace } from '#libs/mail';
 import { oneLine } from '../shared/one-line.js';
-import { rotateIfLarge } from '../shared/rotate-log.js';
-
-const LOG_MAX_BYTES = 32 * 2 ** 20;
-
-export async function rotateMailLogs({ postfixLog, dovecotLog, rspamdLog }: MailPaths): Promise<void> {
-  for (const log of [postfixLog, dovecotLog, rspamdLog]) await rotateIfLarge(log, LOG_MAX_BYTES);
-}
 
 /** Returns what this node has logged about the messages that mention a text, such as an address or a Message-ID. */
 export async function traceMessages({ postfixLog }: MailPaths, text: string, now: Date): Promise<MailTraceAnswer> {

@@ -1,91 +1,92 @@
-import type { MailSection } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
 import { type BackgroundProcesses, type MemberStatus, ProcessTree } from '#libs/host';
-import { type MailPlaces, mailPathsOf, type MailProgram, POSTFIX_MASTER } from '#libs/mail';
+import type { MailPlaces, MailProgram } from '#libs/mail';
 import type { RunningProgram } from '../daemons/running-program.js';
-import type { ServiceDefinition } from '../daemons/service-catalogue.js';
-import { ServiceRecords } from '../daemons/service-records.js';
-import { type ProcessPort, ServiceSupervisor, type ServiceSupervisorOptions } from '../daemons/service-supervisor.js';
-import { StateDirectory } from '../shared/state-directory.js';
-import { guardScriptOf, RSPAMD_USER } from './mail-directories.js';
+import { createDaemonHome, type DaemonContext, type DaemonHome } from '../daemons/daemon.js';
+import type { ProcessPort } from '../daemons/supervised-program.js';
+import type { Failure } from '../machine-state/part.js';
+import { until } from '../shared/until.js';
+import { createMailDaemons, type MailDaemons, type MailPlacement } from './mail-daemons.js';
 
-export interface MailServersOptions extends Pick<ServiceSupervisorOptions, 'clock' | 'random' | 'onChange'> {
+export interface MailServersOptions extends Omit<DaemonContext, 'host'> {
   /** The agent's directory for its records of the processes, and for what they print. */
   readonly state: string;
   readonly places: MailPlaces;
   readonly processes: ProcessPort & Pick<BackgroundProcesses, 'signalLeader'>;
-  readonly bootId: string;
 }
 
-export const PROGRAM_TITLES: Readonly<Record<MailProgram, string>> = {
-  postfix: 'Postfix',
-  dovecot: 'Dovecot',
-  rspamd: 'rspamd',
-};
+export interface MailTrouble {
+  readonly isStarting: boolean;
+  readonly reason: string;
+}
 
 /** The programs that only the holder of the role runs, in the order of their start. */
-const OF_HOLDER = ['mail-guard', 'dovecot', 'postfix'];
-const STOP_SECONDS = 3;
+const OF_HOLDER = ['mail-guard', 'dovecot', 'postfix'] as const;
+const START_SECONDS = 60;
 const SHARED_PROCESSES = ['lmtp', 'quota-status'];
 
 /** The processes of the mail service. rspamd also runs on standbys, because its start would prolong a failover. */
 export class MailServers {
-  private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
-  private isFiltering = false;
+  private readonly home: DaemonHome;
+  private readonly daemons: MailDaemons;
   private wakeCounts = new Map<number, number>();
   /** Null unless the programs of the holder should run. */
-  private service: Pick<MailSection, 'address' | 'hostName'> | null = null;
+  private service: MailPlacement | null = null;
 
   constructor(private readonly options: MailServersOptions) {
-    const { state, bootId, processes, clock, random, onChange } = options;
-    this.records = new ServiceRecords(new StateDirectory(state), bootId);
-    this.supervisor = new ServiceSupervisor({
-      records: this.records,
-      catalogue: { read: () => Promise.resolve({ services: this.define(), faults: [] }) },
-      byRole: (name) => (name === 'rspamd' ? this.isFiltering : this.service !== null),
-      findTree: (process) => ProcessTree.find(process),
-      stateDir: state,
-      processes,
-      clock,
-      random,
-      onChange,
+    this.home = createDaemonHome(options.state, options);
+    this.daemons = createMailDaemons(this.home, options.places, () => {
+      if (this.service === null) throw new Error('this node has given the role of the mail service up');
+      return this.service;
     });
   }
 
   load(): Promise<void> {
-    return this.records.load();
+    return this.home.records.load();
   }
 
-  /** Starts or stops rspamd. Returns why it does not run, or null. */
-  setFiltering(isOn: boolean): Promise<string | null> {
-    this.isFiltering = isOn;
-    return this.supervisor.settle(['rspamd']);
+  /** Starts or stops rspamd. Returns why that failed, or null. */
+  async setFiltering(isOn: boolean): Promise<string | null> {
+    const { rspamd } = this.daemons;
+    const [failure] = await (isOn ? rspamd.run() : rspamd.stop());
+    return failure?.message ?? null;
   }
 
   /** Starts what is not running. Returns why a program does not run, or null. */
-  async serve(service: Pick<MailSection, 'address' | 'hostName'>): Promise<string | null> {
+  async serve(service: MailPlacement): Promise<string | null> {
     this.service = service;
-    return (await this.supervisor.settle(OF_HOLDER)) ?? this.supervisor.describeCrashLoop(OF_HOLDER);
+    const [failure] = await this.settle(OF_HOLDER);
+    return failure?.message ?? OF_HOLDER.flatMap((name) => this.daemons[name].describeCrashLoop() ?? [])[0] ?? null;
   }
 
   async stopServing(): Promise<void> {
     this.service = null;
-    await this.supervisor.settle(OF_HOLDER.toReversed());
+    const [failure] = await this.settle(OF_HOLDER.toReversed());
+    if (failure !== undefined) throw new Error(failure.message);
   }
 
-  async isRunning(program: MailProgram): Promise<boolean> {
-    return (await this.supervisor.running()).some(({ name }) => name === program);
+  isRunning(program: MailProgram): Promise<boolean> {
+    return this.daemons[program].isRunning();
+  }
+
+  async waitForAnswer(program: MailProgram, signal: AbortSignal): Promise<void> {
+    const daemon = this.daemons[program];
+    const isAnswering = (): Promise<boolean> => (signal.throwIfAborted(), daemon.isAnswering());
+    if (!(await until(isAnswering, START_SECONDS, this.options.clock)))
+      throw new Error(`${daemon.title} does not answer.`);
+  }
+
+  /** Returns what the probes have found, without waiting for one. Null if the program works. */
+  findTrouble(program: MailProgram): MailTrouble | null {
+    const daemon = this.daemons[program];
+    const { isStarting, isSilent } = daemon.health();
+    if (isStarting) return { isStarting, reason: `${daemon.title} is starting.` };
+    return isSilent ? { isStarting, reason: `${daemon.title} does not answer.` } : null;
   }
 
   async reload(program: MailProgram): Promise<void> {
-    const process = this.records.process(program);
+    const process = this.daemons[program].recordedProcess();
     if (process !== null) await this.options.processes.signalLeader(process, 'SIGHUP');
-  }
-
-  /** The program is started again, as after a crash. */
-  kill(program: MailProgram): Promise<void> {
-    return this.supervisor.kill([program]);
   }
 
   /** Ends the IMAP and POP3 sessions of these sites, and the deliveries to them. Clients and Postfix try again. */
@@ -108,38 +109,19 @@ export class MailServers {
   }
 
   async programs(): Promise<RunningProgram[]> {
-    const running = await this.supervisor.running();
-    return Object.entries(PROGRAM_TITLES).flatMap(([program, name]) => {
-      const pid = running.find((one) => one.name === program)?.pid;
-      const restartIfHarmless = (): Promise<'restarted'> =>
-        this.supervisor.control(program, 'restart').then(() => 'restarted');
-      return pid === undefined ? [] : [{ name, pid, restartIfHarmless }];
-    });
+    return (await Promise.all(Object.values(this.daemons).map((daemon) => daemon.programs()))).flat();
+  }
+
+  /** The role can be lost while a program starts, so each program follows the state at its own turn. */
+  private async settle(names: readonly (keyof MailDaemons)[]): Promise<Failure[]> {
+    const failures: Failure[] = [];
+    for (const daemon of names.map((name) => this.daemons[name]))
+      failures.push(...(await (this.service === null ? daemon.stop() : daemon.run())));
+    return failures;
   }
 
   private async killInDovecot(isDoomed: (member: MemberStatus) => boolean): Promise<void> {
-    const process = this.records.process('dovecot');
+    const process = this.daemons.dovecot.recordedProcess();
     if (process !== null) await (await ProcessTree.find(process)).killMembers(isDoomed);
-  }
-
-  private define(): Map<string, ServiceDefinition> {
-    const { places } = this.options;
-    const paths = mailPathsOf(places);
-    const { address = '', hostName = '' } = this.service ?? {};
-    // Dovecot then takes the lock files of a dead holder for its own, and does not wait two minutes for them.
-    const ofDovecot = { DOVECOT_HOSTNAME: hostName };
-    const directories = ['DBDIR', 'RUNDIR'].map((name) => `--var=${name}=${paths.rspamdData}`);
-    const commands: Readonly<Record<string, ServiceDefinition['argv']>> = {
-      'mail-guard': ['/usr/bin/perl', guardScriptOf(places), address, paths.postfixPid, paths.dovecotPid],
-      dovecot: ['/usr/sbin/dovecot', '-F', '-c', paths.dovecotConfig],
-      postfix: [POSTFIX_MASTER, '-c', paths.postfix],
-      rspamd: ['/usr/bin/rspamd', '-f', '-u', RSPAMD_USER, '-g', RSPAMD_USER, ...directories, '-c', `${paths.rspamd}/rspamd.conf`], // prettier-ignore
-    };
-    return new Map(
-      Object.entries(commands).map(([name, argv]) => [
-        name,
-        { name, argv, env: name === 'dovecot' ? ofDovecot : {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS },
-      ]),
-    );
   }
 }

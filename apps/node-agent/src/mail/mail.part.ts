@@ -9,7 +9,7 @@ import {
   type ServedSite,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { type MailPlan, mailPathsOf } from '#libs/mail';
+import type { MailPlan } from '#libs/mail';
 import type { RoleDriver } from '#libs/redundancy';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
@@ -18,20 +18,13 @@ import { isBeingMoved } from '../shared/site-states.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { MailConfiguration, type MailConfigurationOptions } from './mail-configuration.js';
 import { MailHolder } from './mail-holder.js';
-import { rotateMailLogs } from './mail-logs.js';
 import { MailQueue } from './mail-queue.js';
-import { MailServers, type MailServersOptions } from './mail-servers.js';
-import { ServerChecks } from './server-checks.js';
+import { MailServers, type MailServersOptions, type MailTrouble } from './mail-servers.js';
 
 export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {
   readonly stores: StoreStates;
   /** Names a program that has one of the mail ports, or returns null. */
   readonly findPortConflict: () => Promise<string | null>;
-}
-
-interface Trouble {
-  readonly isStarting: boolean;
-  readonly reason: string;
 }
 
 const NOT_CONFIGURED = 'This node is not part of the mail service.';
@@ -66,7 +59,6 @@ export class MailPart implements MachinePart {
   };
   private readonly servers: MailServers;
   private readonly configuration: MailConfiguration;
-  private readonly checks: ServerChecks;
   private readonly holder: MailHolder;
   private section: MailSection | undefined;
   private fault: string | null = null;
@@ -78,9 +70,8 @@ export class MailPart implements MachinePart {
     const servers = new MailServers(options);
     this.servers = servers;
     this.configuration = new MailConfiguration(options, servers);
-    this.checks = new ServerChecks(mailPathsOf(places), clock, (program) => servers.kill(program));
     this.queue = new MailQueue(places, host, runner);
-    this.holder = new MailHolder({ servers, checks: this.checks, queue: this.queue, places, clock });
+    this.holder = new MailHolder({ servers, queue: this.queue, places, clock });
   }
 
   load(): Promise<void> {
@@ -114,7 +105,6 @@ export class MailPart implements MachinePart {
     const steps: string[] = [];
     try {
       if (await this.configuration.apply(section, served, faults)) steps.push('update the mail configuration');
-      await rotateMailLogs(mailPathsOf(this.options.places));
       this.fault =
         (await this.servers.setFiltering(true)) ??
         (await this.options.findPortConflict()) ??
@@ -141,10 +131,10 @@ export class MailPart implements MachinePart {
   }
 
   /** Says why this node could not serve mail, whether or not it holds the role. */
-  private findTrouble(): Trouble | null {
+  private findTrouble(): MailTrouble | null {
     if (this.section === undefined) return { isStarting: false, reason: NOT_CONFIGURED };
     const reason = this.fault ?? this.describeFailedStore(this.section.store.name);
-    return reason === null ? this.checks.check('rspamd') : { isStarting: false, reason };
+    return reason === null ? this.servers.findTrouble('rspamd') : { isStarting: false, reason };
   }
 
   private describeState(): Pick<ObservedMailServer, 'state' | 'detail'> {
@@ -176,7 +166,6 @@ export class MailPart implements MachinePart {
     if (!existsSync(this.options.state)) return [];
     await this.deactivate();
     await this.servers.setFiltering(false);
-    this.checks.forget('rspamd');
     await this.configuration.remove();
     await rm(this.options.state, { recursive: true });
     return ['stop the mail service'];

@@ -19,6 +19,7 @@ import { createSelfSigned } from '#libs/pki';
 import { hashPassword } from '#libs/uploads';
 import { MailRig, QUEUE_UID } from '../testing/mail-rig.js';
 import { ADDRESSES } from '../testing/mail-world.js';
+import { isKilledWhenHung } from '../testing/hangs.js';
 
 const SOON = { timeout: 120_000, interval: 250 };
 /** rspamd compiles its rules first, which takes minutes on a busy host. */
@@ -568,6 +569,14 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     await expect.poll(() => ((rig.passedMs += 5000), rig.serve()), SOON).toBe('Postfix does not answer.');
     process.kill(-pid, 'SIGCONT');
     await expect.poll(() => rig.serve(), SOON).toBeNull();
+  });
+
+  it.each(['Postfix', 'Dovecot', 'rspamd'])('replaces a hung %s if the role stays, and nothing else', async (name) => {
+    const { [name]: pid = NaN, ...others } = await listPids();
+    const check = () => rig.reconcile().then(() => rig.serve());
+    expect(await isKilledWhenHung(pid, rig.clock, check)).toBe(true);
+    await expect.poll(check, SOON).toBeNull();
+    expect(await listPids()).toMatchObject(others);
   });
 
   it('ends the servers without the agent when the address is gone', async () => {

@@ -7,7 +7,7 @@ import { type MailPlaces, type MailPlan, mailPathsOf } from '#libs/mail';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
 import { asSiteUser } from '../shared/site-user.js';
-import { until } from '../sites/until.js';
+import { until } from '../shared/until.js';
 
 const WAIT_SECONDS = 25;
 

@@ -5,7 +5,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { isBeingMoved } from '../shared/site-states.js';
 import type { StoreStates } from '../storage/store-states.js';
-import { until } from './until.js';
+import { until } from '../shared/until.js';
 
 /** The old store's node may be down, or have an agent of release 0.3, which never locks a copy. */
 const LOCK_SECONDS = 5;

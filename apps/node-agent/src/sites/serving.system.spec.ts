@@ -136,7 +136,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
         clock: systemClock,
         random: () => 0.5,
         bootId: 'boot',
-        path: places.state,
+        places,
         onChange: () => undefined,
       }),
       ownCertificate: async () => {

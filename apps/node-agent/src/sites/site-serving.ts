@@ -5,7 +5,7 @@ import type { Failure } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { PhpPools } from './php/php-pools.js';
 import type { PhpSocketLinks } from './php-socket-links.js';
-import { until } from './until.js';
+import { until } from '../shared/until.js';
 import type { ServerName, WebServers } from './web-servers.js';
 import type { Web } from './web-of-sites.js';
 

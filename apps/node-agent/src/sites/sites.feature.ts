@@ -69,7 +69,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
       clock,
       random,
       bootId: machine.bootId,
-      path: places.state,
+      places,
       onChange: context.onService,
     }),
     ownCertificate: async () => {

@@ -102,7 +102,7 @@ describe(SitesPart.name, () => {
         clock,
         random: () => 0.5,
         bootId: 'boot',
-        path: web,
+        places,
         onChange: () => undefined,
       }),
       ownCertificate: () => Promise.resolve('own'),

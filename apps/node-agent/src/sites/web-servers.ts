@@ -8,12 +8,12 @@ import {
   type SitePort,
   type WebPrograms,
 } from '#libs/host';
+import { HEALTH_PATH, mailDirectoryOf, type WebPlaces } from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
-import type { ServiceDefinition } from '../daemons/service-catalogue.js';
-import { FrozenPrograms } from '../daemons/frozen-programs.js';
-import { ServiceRecords } from '../daemons/service-records.js';
-import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../daemons/service-supervisor.js';
-import type { Clock } from '../shared/clock.js';
+import { createDaemonHome, Daemon, type DaemonContext } from '../daemons/daemon.js';
+import { askMainLoop, askSocket, CHEAP_RESTART, httpGet, type Probe } from '../daemons/probe.js';
+import type { ServiceRecords } from '../daemons/service-records.js';
+import type { ProcessPort } from '../daemons/supervised-program.js';
 import { StateDirectory } from '../shared/state-directory.js';
 
 export type ServerName = 'nginx' | 'php-launcher' | 'mail-submitter';
@@ -21,18 +21,13 @@ export type ServerName = 'nginx' | 'php-launcher' | 'mail-submitter';
 export interface ServerProcesses extends ProcessPort {
   signalLeader(target: BackgroundProcess, signal: 'SIGHUP' | 'SIGUSR2' | 'SIGQUIT'): Promise<void>;
   findByFile(file: string): Promise<BackgroundProcess | null>;
-  isOutdated(process: BackgroundProcess): Promise<boolean>;
+  isOutdated(process: Pick<BackgroundProcess, 'pid'>): Promise<boolean>;
 }
 
-export interface WebServersOptions {
+export interface WebServersOptions extends DaemonContext {
   readonly port: SitePort;
   readonly processes: ServerProcesses;
-  readonly clock: Clock;
-  readonly random: () => number;
-  readonly bootId: string;
-  /** The directory for configuration files, records and logs. */
-  readonly path: string;
-  readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
+  readonly places: WebPlaces;
 }
 
 interface Server {
@@ -62,7 +57,7 @@ const RELEASE_MS = 100;
 export class WebServers {
   private readonly folder: StateDirectory;
   private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
+  private readonly daemons: Readonly<Record<ServerName, Daemon>>;
   private readonly texts = new Map<ServerName, string | null>();
   private programs: WebPrograms = { nginx: null, phpFpm: new Map() };
   private sharedPhp: BackgroundProcess | null = null;
@@ -71,19 +66,30 @@ export class WebServers {
   private loaded: Partial<Record<ServerName, string>> = {};
 
   constructor(private readonly options: WebServersOptions) {
-    const { processes, clock, random, bootId, path, onChange } = options;
-    this.folder = new StateDirectory(path);
-    this.records = new ServiceRecords(this.folder, bootId);
-    this.supervisor = new ServiceSupervisor({
-      frozen: new FrozenPrograms(clock),
-      records: this.records,
-      processes,
-      clock,
-      random,
-      stateDir: path,
-      onChange,
-      catalogue: { read: () => Promise.resolve({ services: this.definitions(), faults: [] }) },
-    });
+    const { places } = options;
+    const home = createDaemonHome(places.state, options);
+    this.folder = new StateDirectory(places.state);
+    this.records = home.records;
+    const createDaemon = (name: ServerName, probe: Pick<Probe, 'ask' | 'excusedBy'>): Daemon =>
+      new Daemon(home, {
+        name,
+        command: () => {
+          const argv = this.commandOf(name, SERVERS[name].file);
+          if (argv === null) throw new Error('the program is not installed');
+          return { argv };
+        },
+        stopTimeoutSeconds: STOP_SECONDS,
+        probe: { ...CHEAP_RESTART, ...probe },
+        restartAfterUpdate: (process) => this.restartGracefully(name, process).then(() => 'restarted'),
+      });
+    const http = { host: '127.0.0.1', port: Number(places.http[0]?.split(':').at(-1)) };
+    const submitter = { path: `${mailDirectoryOf(places)}/submit.sock` };
+    this.daemons = {
+      nginx: createDaemon('nginx', { ask: askSocket(http, httpGet(HEALTH_PATH)), excusedBy: 'all' }),
+      // A connection to one of the launcher's sockets would start the PHP of a site.
+      'php-launcher': createDaemon('php-launcher', { ask: askMainLoop(), excusedBy: 'main' }),
+      'mail-submitter': createDaemon('mail-submitter', { ask: askSocket(submitter), excusedBy: 'main' }),
+    };
   }
 
   async load(): Promise<void> {
@@ -103,7 +109,7 @@ export class WebServers {
       if (this.records.process(name) !== null) this.wanted.add(name);
     }
     if ((await this.folder.read(SHARED_PHP.file)) === null) return;
-    // It serves until the launcher has taken over, so the supervisor must not know it.
+    // It serves until the launcher has taken over, and is not supervised.
     this.sharedPhp = await this.options.processes.findByFile(this.folder.pathOf(SHARED_PHP.file));
     await this.records.setProcess(SHARED_PHP.name, null);
     if (this.sharedPhp === null) await this.folder.remove(SHARED_PHP.file);
@@ -117,9 +123,8 @@ export class WebServers {
     await this.folder.remove(SHARED_PHP.file);
   }
 
-  async isRunning(name: ServerName): Promise<boolean> {
-    const process = this.records.process(name);
-    return process !== null && (await this.options.processes.isAlive(process));
+  isRunning(name: ServerName): Promise<boolean> {
+    return this.daemons[name].isRunning();
   }
 
   use(programs: WebPrograms): void {
@@ -156,9 +161,9 @@ export class WebServers {
     if ((this.texts.get(name) ?? null) === null) return [];
     this.wanted.add(name);
     const former = this.records.process(name);
-    const failures = await this.watch();
+    const failures = await this.daemons[name].run();
     await this.reloadIfChanged(name, former);
-    return failures.filter(({ subject }) => subject === `service ${name}`);
+    return failures;
   }
 
   /** Stops a server gracefully. Requests that are still open after `waitSeconds` are cut off. */
@@ -173,7 +178,7 @@ export class WebServers {
       // Forget the process, or the supervisor would treat its exit as a crash.
       if (!(await processes.isAlive(process))) await this.records.setProcess(name, null);
     }
-    await this.watch();
+    await this.daemons[name].stop();
   }
 
   /** Stops a server and removes its configuration, which may contain a password. */
@@ -183,15 +188,20 @@ export class WebServers {
     this.texts.delete(name);
   }
 
-  /** Restarts any server that has exited. */
+  /** Restarts any server that has exited or hangs. */
   async watch(): Promise<readonly Failure[]> {
-    return this.supervisor.reconcile(NAMES.map((name) => ({ name, enabled: this.wanted.has(name) })));
+    const failures: Failure[] = [];
+    for (const name of this.wanted) failures.push(...(await this.daemons[name].run()));
+    return failures;
   }
 
   async stop(): Promise<void> {
     this.wanted.clear();
     await this.endSharedPhp();
-    await this.supervisor.stopAll();
+    for (const name of NAMES) {
+      const [failure] = await this.daemons[name].stop();
+      if (failure !== undefined) throw new Error(failure.message);
+    }
     for (const { file } of Object.values(SERVERS)) await this.folder.remove(file);
     this.texts.clear();
   }
@@ -204,29 +214,31 @@ export class WebServers {
 
   /** Restarts a server whose binary or libraries were replaced by an upgrade, because the old code may have a security hole. */
   async renew(): Promise<void> {
-    const { processes, clock } = this.options;
     for (const name of this.wanted) {
-      const process = this.records.process(name);
-      if (process === null || !(await processes.isOutdated(process))) continue;
-      // nginx releases its ports immediately and exits once its open requests are done.
-      await processes.signalLeader(process, name === 'nginx' ? 'SIGQUIT' : 'SIGUSR2');
-      if (name === 'nginx') {
-        await this.records.setProcess(name, null);
-        await clock.sleep(RELEASE_MS);
-      }
+      for (const program of await this.daemons[name].programs())
+        if (await this.options.processes.isOutdated(program)) await program.restartIfHarmless();
     }
   }
 
   accessLogBytes(): Promise<number> {
-    return stat(join(this.options.path, 'log/access.log')).then(({ size }) => size, () => 0); // prettier-ignore
+    return stat(join(this.folder.path, 'log/access.log')).then(({ size }) => size, () => 0); // prettier-ignore
   }
 
   /** Rotates large logs. A reload makes nginx reopen its logs as root. */
   async keepLogsSmall(): Promise<void> {
-    const logs = ['access.log', 'error.log'].map((name) => join(this.options.path, 'log', name));
+    const logs = ['access.log', 'error.log'].map((name) => join(this.folder.path, 'log', name));
     const moved = await Promise.all(logs.map((log) => this.options.port.putLogAside(log, LOG_BYTES)));
     const process = this.records.process('nginx');
     if (moved.includes(true) && process !== null) await this.options.processes.signalLeader(process, 'SIGHUP');
+  }
+
+  private async restartGracefully(name: ServerName, process: BackgroundProcess): Promise<void> {
+    const { processes, clock } = this.options;
+    if (name !== 'nginx') return processes.signalLeader(process, 'SIGUSR2');
+    // nginx releases its ports immediately and exits once its open requests are done.
+    await processes.signalLeader(process, 'SIGQUIT');
+    await this.records.setProcess(name, null);
+    await clock.sleep(RELEASE_MS);
   }
 
   private async reloadIfChanged(name: ServerName, former: BackgroundProcess | null): Promise<void> {
@@ -249,14 +261,5 @@ export class WebServers {
     const path = this.folder.pathOf(file);
     if (SERVERS[name].script !== undefined) return ['/usr/bin/perl', this.folder.pathOf(`${name}.pl`), path];
     return this.programs.nginx === null ? null : [this.programs.nginx, '-c', path];
-  }
-
-  private definitions(): ReadonlyMap<string, ServiceDefinition> {
-    return new Map(
-      NAMES.flatMap((name): [string, ServiceDefinition][] => {
-        const argv = this.commandOf(name, SERVERS[name].file);
-        return argv === null ? [] : [[name, { name, argv, env: {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS }]];
-      }),
-    );
   }
 }

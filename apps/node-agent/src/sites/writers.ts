@@ -2,7 +2,7 @@ import type { ServedSite } from '#libs/contracts';
 import type { SitePort, UserProcess } from '#libs/host';
 import { PHP_GRACE_SECONDS } from '#libs/sites';
 import type { Clock } from '../shared/clock.js';
-import { until } from './until.js';
+import { until } from '../shared/until.js';
 
 const AFTER_KILL_SECONDS = 2;
 

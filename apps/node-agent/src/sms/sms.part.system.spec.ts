@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { SmsSection } from '#libs/contracts';
+import { SMS_PORTS, type SmsSection } from '#libs/contracts';
 import { BackgroundProcesses } from '#libs/host';
 import { suspend } from '#libs/testing';
 import type { Membership } from '../identity/identity.js';
 import { StateDirectory } from '../shared/state-directory.js';
+import { survives } from '../testing/hangs.js';
 import { documentOf } from '../testing/machine-rig.js';
 import { createSkippingClock } from '../testing/skipping-clock.js';
 import { SmsPart } from './sms.part.js';
@@ -103,6 +104,18 @@ describe(SmsPart.name, () => {
     await serve();
     expect(await findPid()).toBe(pid);
     clock.skip(120_000);
+    await expect.poll(() => serve().then(runs)).toHaveLength(2);
+  });
+
+  it('keeps a gateway that refuses messages, and replaces one whose event loop is stuck', async () => {
+    const refusing = `require('node:http').createServer((_, response) => response.writeHead(503).end())
+      .listen(${SMS_PORTS.http}, '127.0.0.1'); process.on('SIGUSR2', () => { for (;;); });`;
+    await writeFile(join(base, 'gateway.cjs'), `${PROGRAM}\n${refusing}`);
+    await serve();
+    const pid = (await part.programs())[0]?.pid ?? NaN;
+    expect(await survives(pid, 200, clock, serve)).toBe(true);
+    process.kill(pid, 'SIGUSR2');
+    expect(await survives(pid, 600, clock, serve)).toBe(false);
     await expect.poll(() => serve().then(runs)).toHaveLength(2);
   });
 

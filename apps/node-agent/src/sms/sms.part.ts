@@ -4,28 +4,19 @@ import { messageOf } from '#libs/errors';
 import type { Membership } from '../identity/identity.js';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../daemons/frozen-programs.js';
-import type { ServiceDefinition } from '../daemons/service-catalogue.js';
-import { ServiceRecords } from '../daemons/service-records.js';
-import { type ProcessPort, type ServiceStatus, ServiceSupervisor } from '../daemons/service-supervisor.js';
-import type { Clock } from '../shared/clock.js';
+import { createDaemonHome, Daemon, type DaemonContext } from '../daemons/daemon.js';
+import { askSocket, COSTLY_RESTART, httpGet } from '../daemons/probe.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { GatewayHome } from './gateway-home.js';
 
-export interface SmsPartOptions {
+export interface SmsPartOptions extends DaemonContext {
   /** A separate directory for the gateway's configuration, process records and log. */
   readonly directory: StateDirectory;
   /** The gateway's program. */
   readonly program: string;
   readonly member: () => Membership | null;
-  readonly processes: ProcessPort;
-  readonly clock: Clock;
-  readonly random: () => number;
-  readonly bootId: string;
-  readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
 }
 
-const NAME = 'sms-gateway';
 const STARTED = 'started-from';
 /** How long a gateway gets to stop. This is longer than it needs to finish the messages in progress. */
 const STOP_SECONDS = 20;
@@ -39,8 +30,7 @@ const DRAIN_MS = 10_000;
 export class SmsPart implements MachinePart {
   readonly id = 'sms';
   readonly name = 'SMS gateway';
-  private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
+  private readonly daemon: Daemon;
   private readonly home: GatewayHome;
   private text: string | null = null;
   private startedFrom: string | null = null;
@@ -48,23 +38,27 @@ export class SmsPart implements MachinePart {
   private isDraining = false;
 
   constructor(private readonly options: SmsPartOptions) {
-    const { directory, bootId, processes, clock, random, onChange } = options;
-    this.home = new GatewayHome(directory, options.program);
-    this.records = new ServiceRecords(directory, bootId);
-    this.supervisor = new ServiceSupervisor({
-      frozen: new FrozenPrograms(clock, LONG_FREEZE_SECONDS),
-      records: this.records,
-      processes,
-      clock,
-      random,
-      stateDir: directory.path,
-      onChange,
-      catalogue: { read: async () => ({ services: new Map([[NAME, await this.definition()]]), faults: [] }) },
+    const { directory, program } = options;
+    const remedy = 'Its restart closes the connections of SMS clients. Reboot this node while another gateway is up.';
+    this.home = new GatewayHome(directory, program);
+    this.daemon = new Daemon(createDaemonHome(directory.path, options), {
+      name: 'sms-gateway',
+      command: async () => ({ argv: await this.home.argv(), cwd: this.home.path }),
+      stopTimeoutSeconds: STOP_SECONDS,
+      ports: [SMS_PORTS.http, SMS_PORTS.smpp, SMS_PORTS.smppTls],
+      probe: {
+        ...COSTLY_RESTART,
+        // Reading the spool never takes this long, so a gateway that is still busy is in an endless loop.
+        busySeconds: 900,
+        excusedBy: 'main',
+        ask: askSocket({ host: '127.0.0.1', port: SMS_PORTS.http }, httpGet('/health')),
+      },
+      restartAfterUpdate: () => Promise.resolve({ remedy }),
     });
   }
 
   async load(): Promise<void> {
-    await this.records.load();
+    await this.daemon.load();
     this.text = await this.home.read();
     this.startedFrom = await this.options.directory.read(STARTED);
   }
@@ -85,19 +79,17 @@ export class SmsPart implements MachinePart {
   /** Takes the gateway out of service as maintenance does, because the node shuts down. */
   async drain(): Promise<void> {
     this.isDraining = true;
-    if (await this.isRunning()) await this.options.clock.sleep(DRAIN_MS);
+    if (await this.daemon.isRunning()) await this.options.clock.sleep(DRAIN_MS);
   }
 
   /** Lets the gateway finish its messages, and stops it. The next reconciliation would start it again. */
   async stopGateway(): Promise<void> {
-    if (this.ending === null && (await this.isRunning())) this.end();
+    if (this.ending === null && (await this.daemon.isRunning())) this.end();
     await this.ending;
   }
 
-  async programs(): Promise<RunningProgram[]> {
-    const remedy = 'Its restart closes the connections of SMS clients. Reboot this node while another gateway is up.';
-    const running = await this.supervisor.running();
-    return running.map((one) => ({ ...one, restartIfHarmless: () => Promise.resolve({ remedy }) }));
+  programs(): Promise<RunningProgram[]> {
+    return this.daemon.programs();
   }
 
   private async serve(wanted: SmsSection, steps: string[]): Promise<readonly Failure[]> {
@@ -119,7 +111,7 @@ export class SmsPart implements MachinePart {
       steps.push('write the configuration of the SMS gateway');
     }
     if (this.startedFrom !== present) {
-      if (await this.isRunning()) {
+      if (await this.daemon.isRunning()) {
         // An upgrade has replaced the program. The other gateways handle the traffic during the restart.
         steps.push('stop the previous version of the SMS gateway');
         this.end();
@@ -128,8 +120,8 @@ export class SmsPart implements MachinePart {
       await directory.write(STARTED, present);
       this.startedFrom = present;
     }
-    if (!(await this.isRunning())) await this.home.copyProgram();
-    return this.supervisor.reconcile([{ name: NAME, enabled: true }]);
+    if (!(await this.daemon.isRunning())) await this.home.copyProgram();
+    return this.daemon.run();
   }
 
   /**
@@ -138,7 +130,7 @@ export class SmsPart implements MachinePart {
    */
   private async leave(isLast: boolean, steps: string[]): Promise<readonly Failure[]> {
     if (this.text === null && this.startedFrom === null) return [];
-    if (this.ending === null && (await this.isRunning())) {
+    if (this.ending === null && (await this.daemon.isRunning())) {
       steps.push('stop the SMS gateway');
       this.end();
     }
@@ -152,19 +144,10 @@ export class SmsPart implements MachinePart {
 
   /** Stops the gateway in the background, because its graceful shutdown takes longer than the reconciler can wait. */
   private end(): void {
-    this.ending = this.supervisor
-      .reconcile([{ name: NAME, enabled: false }])
+    this.ending = this.daemon
+      .stop()
       .then(() => undefined)
       .finally(() => (this.ending = null));
-  }
-
-  private async isRunning(): Promise<boolean> {
-    const process = this.records.process(NAME);
-    return process !== null && (await this.options.processes.isAlive(process));
-  }
-
-  private async definition(): Promise<ServiceDefinition> {
-    return { name: NAME, argv: await this.home.argv(), env: {}, cwd: this.home.path, stopTimeoutSeconds: STOP_SECONDS };
   }
 }
 

@@ -60,7 +60,7 @@ export class MailRig {
   /** How far the agent's clock is ahead. */
   passedMs = 0;
   private document = documentOf(0);
-  private readonly clock = {
+  readonly clock = {
     ...systemClock,
     now: () => new Date(Date.now() + this.passedMs),
     monotonicMs: () => performance.now() + this.passedMs,

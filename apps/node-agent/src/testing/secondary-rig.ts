@@ -5,7 +5,7 @@ import type { DnsSection } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { type BackgroundProcess, BackgroundProcesses } from '#libs/host';
 import { systemClock } from '../shared/clock.js';
-import { until } from '../sites/until.js';
+import { until } from '../shared/until.js';
 
 const KEY = { keyName: 'transfer', secret: Buffer.from('a secret that the two sides share').toString('base64') };
 

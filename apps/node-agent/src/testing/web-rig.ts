@@ -57,6 +57,7 @@ export interface Page {
 export class WebRig {
   readonly port = new HereWithoutUsers(new SpawnRunner());
   readonly places: WebPlaces;
+  readonly clock = { ...systemClock };
   part: SitesPart;
   /** The relay in the next document. */
   mailRelay: ServedMailRelay | undefined;
@@ -148,12 +149,11 @@ export class WebRig {
   }
 
   private createPart(): SitesPart {
-    const { port, places, root } = this;
+    const { port, places, root, clock } = this;
     const stores = new SeenStores();
     stores.see('s1', null);
-    const clock = systemClock;
     const processes = new WithSharedMounts();
-    const supervision = { random: () => 0.5, bootId: 'boot', path: places.state, onChange: () => undefined };
+    const supervision = { random: () => 0.5, bootId: 'boot', places, onChange: () => undefined };
     return new SitesPart({
       port,
       stores,

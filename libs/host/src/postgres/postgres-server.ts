@@ -3,12 +3,12 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DomainError, messageOf } from '#libs/errors';
 import { SpawnRunner } from '../command/spawn-runner.js';
-import { type BackgroundProcess, statOf } from '../processes/background-processes.js';
+import type { BackgroundProcess } from '../processes/background-processes.js';
 import { findUser } from '../processes/find-user.js';
 import { ProcessTree } from '../processes/process-tree.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
 import { ProgramUnits } from '../processes/program-units.js';
-import { isPostmasterOf, readPostmasterFile } from './postmaster-file.js';
+import { findPostmaster } from './postmaster-file.js';
 import { stopPostmaster } from './stop-postmaster.js';
 
 export interface PostgresPlace {
@@ -54,15 +54,12 @@ export class PostgresServer {
 
   /** Null if the server is not running. */
   async pid(): Promise<number | null> {
-    const file = await readPostmasterFile(this.place.dataDir);
-    return file !== null && (await isPostmasterOf(file.pid, this.place.dataDir)) ? file.pid : null;
+    return (await this.findProcess())?.pid ?? null;
   }
 
   /** Returns the postmaster, or null if the server is not running. */
-  async findProcess(): Promise<BackgroundProcess | null> {
-    const pid = await this.pid();
-    const stat = pid === null ? null : await statOf(pid);
-    return pid === null || stat === null ? null : { pid, startTime: stat.startTime };
+  findProcess(): Promise<BackgroundProcess | null> {
+    return findPostmaster(this.place.dataDir);
   }
 
   /** Rejects if the server accepts no connections within the time. It then keeps starting in the background. */

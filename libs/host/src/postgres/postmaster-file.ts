@@ -1,5 +1,6 @@
 import { readFile, readlink, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type BackgroundProcess, statOf } from '../processes/background-processes.js';
 
 /** The content of PostgreSQL's `postmaster.pid`; see src/include/utils/pidfile.h. */
 export interface PostmasterFile {
@@ -32,4 +33,12 @@ export async function isPostmasterOf(pid: number, dataDir: string): Promise<bool
   } catch {
     return false;
   }
+}
+
+/** Returns null if no server runs in this data directory. */
+export async function findPostmaster(dataDir: string): Promise<BackgroundProcess | null> {
+  const pid = (await readPostmasterFile(dataDir))?.pid;
+  if (pid === undefined) return null;
+  const startTime = (await statOf(pid))?.startTime;
+  return startTime !== undefined && (await isPostmasterOf(pid, dataDir)) ? { pid, startTime } : null;
 }

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { statOf } from '../processes/background-processes.js';
 import { ProcessTree } from '../processes/process-tree.js';
-import { isPostmasterOf, readPostmasterFile } from './postmaster-file.js';
+import { findPostmaster, isPostmasterOf, readPostmasterFile } from './postmaster-file.js';
 
 /** A server that has not begun to shut down after this long is hung. */
 const REACTION_MS = 3000;
@@ -13,10 +12,10 @@ const POLL_MS = 50;
  * Shuts the server down cleanly, or kills it with all its processes if it hangs. Confirmed commits survive either way.
  */
 export async function stopPostmaster(dataDir: string): Promise<void> {
-  const pid = (await readPostmasterFile(dataDir))?.pid;
-  const stat = pid === undefined ? null : await statOf(pid);
-  if (pid === undefined || stat === null || !(await isPostmasterOf(pid, dataDir))) return;
-  const tree = await ProcessTree.find({ pid, startTime: stat.startTime });
+  const postmaster = await findPostmaster(dataDir);
+  if (postmaster === null) return;
+  const { pid } = postmaster;
+  const tree = await ProcessTree.find(postmaster);
   try {
     // postgres(1): SIGINT is the fast shutdown.
     process.kill(pid, 'SIGINT');

@@ -87,7 +87,7 @@ export class BackgroundProcesses {
     return this.leaderWith('cmdline', (texts) => texts.some((text) => text.split(/[\s()]/).includes(file)));
   }
 
-  isOutdated({ pid }: BackgroundProcess): Promise<boolean> {
+  isOutdated({ pid }: Pick<BackgroundProcess, 'pid'>): Promise<boolean> {
     return isOutdated(pid);
   }
 
@@ -149,28 +149,34 @@ export class BackgroundProcesses {
   }
 }
 
-/** Whether a signal has suspended the process. A process that a debugger has stopped does not count. */
-export async function isSuspended({ pid, startTime }: BackgroundProcess): Promise<boolean> {
+/** Returns the letter that ps(1) shows, such as T for a suspended process. Null if the process is gone. */
+export async function readProcessState({ pid, startTime }: BackgroundProcess): Promise<string | null> {
   const stat = await statOf(pid);
-  return stat?.startTime === startTime && stat.state === 'T';
+  return stat?.startTime === startTime ? stat.state : null;
 }
+
+/** The kernel reports CPU time in these units, whatever its own timer frequency is. */
+const TICK_MS = 10;
 
 export interface ProcessStat {
   readonly state: string;
   readonly parentPid: number;
   readonly session: number;
+  readonly cpuMs: number;
   readonly startTime: string;
 }
 
 /** Reads /proc/PID/stat (proc_pid_stat(5)). The program name can contain spaces and parentheses. */
-export async function statOf(pid: number): Promise<ProcessStat | null> {
-  const text = await atOnce(() => readFileSync(`/proc/${pid}/stat`, 'utf8')).catch(() => null);
+export async function statOf(pid: number, threadId?: string): Promise<ProcessStat | null> {
+  const path = threadId === undefined ? `/proc/${pid}/stat` : `/proc/${pid}/task/${threadId}/stat`;
+  const text = await atOnce(() => readFileSync(path, 'utf8')).catch(() => null);
   if (text === null) return null;
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return {
     state: fields[0] ?? 'X',
     parentPid: Number(fields[1]),
     session: Number(fields[3]),
+    cpuMs: (Number(fields[11]) + Number(fields[12])) * TICK_MS,
     startTime: fields[19] ?? '',
   };
 }

@@ -28,8 +28,6 @@ export interface ReplicaStatus {
 const UNKNOWN_POSITION = '1236';
 /** After this many starts without an answer, the data counts as damaged. */
 const MOST_STARTS = 3;
-/** InnoDB extends its files by up to this much, so a statement can fail although some space is left. */
-const FULL_BELOW_BYTES = 64 * 2 ** 20;
 /** A writer has only one standby, so its pauses need no random part. */
 const PAUSES: BackoffOptions = { firstMs: 2000, maxMs: 300_000, random: () => 0 };
 
@@ -71,7 +69,7 @@ export class Follower {
   async step(wanted: DatabaseServer, source: Source): Promise<string> {
     const { server } = this;
     // MariaDB only waits on a full disk, which would look as if it were catching up.
-    if (((await server.directory.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES) {
+    if (await server.directory.isDiskFull()) {
       // Without a restart, MariaDB would notice the free space only after up to a minute.
       [this.needsRestart, this.failedPosition] = [true, null];
       return 'Its disk is full. It catches up when you have freed some space.';

@@ -60,7 +60,7 @@ export class PairMember {
     if (record === null) return 'The arbiter does not know yet which node has the newest data.';
     if (partner?.machineId !== record.writerId || view.holderId !== record.writerId) return OUTDATED;
     // A standby that the record still names may yet have to take over, which it could not do after a restart.
-    if (status === null && record.standbyRunId === null) await server.killIfFrozen();
+    if (status === null && record.standbyRunId === null) await server.killIfHung();
     return follower.step(wanted, { ...partner, secret: record.secret });
   }
 
@@ -97,7 +97,8 @@ export class PairMember {
     // The standby is released only after a restart has succeeded, so that it can take over if the restart fails.
     const status =
       (await server.findProcess()) === null ? await this.startAsWriter(wanted, term) : await server.readStatus();
-    if (status === null) return 'MariaDB does not answer.';
+    // A hung writer lasts long enough to be killed only if no standby can take over.
+    if (status === null) return (await server.killIfHung()) ?? 'MariaDB does not answer.';
     if (status.isReadOnly) await this.openForWrites(synchrony);
     await this.offerCopies(wanted, synchrony);
     return synchrony.step();

@@ -6,6 +6,7 @@ import { suspend } from '#libs/testing';
 import type { Term } from '#libs/redundancy';
 import { withSql } from '../server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from '../testing/database-node.js';
+import { isKilledWhenHung } from '../../testing/hangs.js';
 import { parsePairRecord } from './pair-record.js';
 
 const PATIENT = { timeout: 90_000, interval: 100 };
@@ -292,6 +293,12 @@ describe('a database pair', { timeout: 180_000 }, () => {
 
   it('restarts a crashed server on the node that holds the role', async () => {
     await writeUntil(() => held.node.service.server.kill());
+    await serve();
+    await expectNothingLost();
+  });
+
+  it('restarts a hung server on a node that keeps the role', { timeout: 240_000 }, async () => {
+    expect(await isKilledWhenHung(await pidOf(held.node), held.node.clock, serve)).toBe(true);
     await serve();
     await expectNothingLost();
   });

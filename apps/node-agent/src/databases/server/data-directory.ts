@@ -5,6 +5,9 @@ import { z } from 'zod';
 import { findUser, pipeProgram, writeWhole } from '#libs/host';
 import { isMissing } from '../../shared/state-directory.js';
 
+/** InnoDB extends its files by up to this much, so a statement can fail although some space is left. */
+const FULL_BELOW_BYTES = 64 * 2 ** 20;
+
 const dataState = z.object({
   /** What the data was last used for. `replacing` means that it must not be used at all. */
   duty: z.enum(['single', 'writer', 'standby', 'replacing']),
@@ -43,6 +46,10 @@ export class DataDirectory {
   async readFreeBytes(): Promise<number | null> {
     const space = await statfs(this.path).catch(() => null);
     return space === null ? null : space.bavail * space.bsize;
+  }
+
+  async isDiskFull(): Promise<boolean> {
+    return ((await this.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES;
   }
 
   async prepare(): Promise<void> {

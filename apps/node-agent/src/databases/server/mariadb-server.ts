@@ -2,7 +2,8 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { open, readdir, rm } from 'node:fs/promises';
 import type { DatabaseServer } from '#libs/contracts';
 import { type BackgroundProcess, BackgroundProcesses, type CommandRunner, writeWhole } from '#libs/host';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../daemons/frozen-programs.js';
+import { HangWatch } from '../../daemons/hang-watch.js';
+import { COSTLY_RESTART, judgeSocketError, type ProbeResult } from '../../daemons/probe.js';
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import { DataDirectory } from './data-directory.js';
@@ -51,7 +52,7 @@ export class MariadbServer {
   readonly access: SqlAccess;
   private readonly processes = new BackgroundProcesses();
   private readonly mutex = new Mutex();
-  private readonly frozen: FrozenPrograms;
+  private readonly watch: HangWatch;
   private readonly marker: string;
   /** Undefined until the processes have been searched for a server that an earlier agent started. */
   private process: BackgroundProcess | null | undefined;
@@ -63,7 +64,7 @@ export class MariadbServer {
     this.directory = new DataDirectory(`${context.config.databasesDir}/${serviceId}`);
     this.filter = new PortFilter(context.commands, serviceId);
     this.access = rootAccess(context.config.databasesDir, serviceId);
-    this.frozen = new FrozenPrograms(context.clock, LONG_FREEZE_SECONDS);
+    this.watch = new HangWatch({ ...COSTLY_RESTART, excusedBy: 'main', ask: () => this.probe() }, context.clock);
     this.marker = `${context.config.stateDir}:mariadb:${serviceId}`;
   }
 
@@ -86,7 +87,7 @@ export class MariadbServer {
     const statement = 'SELECT @@report_host AS run, @@rpl_semi_sync_slave_enabled AS standby, @@read_only + 0 AS ro';
     const [row] = await this.query((sql) => sql(statement)).catch(() => []);
     if (row === undefined) return null;
-    this.frozen.noteAnswer(this.marker);
+    if (this.process) this.watch.recordAnswer(this.process);
     return { runId: row['run'] ?? '', isWriter: row['standby'] === '0', isReadOnly: row['ro'] !== '0' };
   }
 
@@ -124,7 +125,8 @@ export class MariadbServer {
       signal.throwIfAborted();
       const status = await this.readStatus();
       if (status !== null) return status;
-      if (await this.killIfFrozen()) throw new Error('MariaDB was killed because it stayed frozen.');
+      const hang = await this.killIfHung();
+      if (hang !== null) throw new Error(hang);
       if ((await this.findProcess()) === null) throw new Error(await this.describeExit());
       await this.context.clock.sleep(POLL_MS, signal);
     }
@@ -144,10 +146,11 @@ export class MariadbServer {
     });
   }
 
-  /** Call this regularly while the server does not answer. A slow crash recovery is never interrupted. */
-  async killIfFrozen(): Promise<boolean> {
+  /** Call this regularly while the server does not answer. Returns why the server was killed, or null. */
+  async killIfHung(): Promise<string | null> {
     const process = await this.findProcess();
-    return process !== null && this.frozen.killIfFrozen(this.marker, process);
+    const hang = process === null ? null : await this.watch.killIfHung(process);
+    return hang === null ? null : `MariaDB was ${hang}.`;
   }
 
   async stop(): Promise<void> {
@@ -163,6 +166,12 @@ export class MariadbServer {
       const bytes = memoryMegabytes * 2 ** 20;
       if (Number(pool?.['bytes']) !== bytes) await sql(`SET GLOBAL innodb_buffer_pool_size = ${bytes}`);
     });
+  }
+
+  private async probe(): Promise<ProbeResult> {
+    const result = await this.query((sql) => sql('SELECT 1')).then((): ProbeResult => 'answered', judgeSqlError);
+    // MariaDB waits until a full disk has space again, and could not recover there after a kill.
+    return result !== 'answered' && (await this.directory.isDiskFull()) ? 'excused' : result;
   }
 
   private async end(signal: 'SIGTERM' | 'SIGKILL', limitMs: number): Promise<boolean> {
@@ -184,6 +193,13 @@ export class MariadbServer {
     for (const name of names.filter((one) => /^(master\.info|relay-log\.info|relay\.(index|\d+))$/.test(one)))
       await rm(this.directory.pathOf(`data/${name}`));
   }
+}
+
+function judgeSqlError(error: unknown): ProbeResult {
+  const failure = error as NodeJS.ErrnoException;
+  // Only the server's own errors, such as "Too many connections", have a positive number.
+  if ((failure.errno ?? 0) > 0) return 'answered';
+  return failure.code === 'PROTOCOL_SEQUENCE_TIMEOUT' ? 'silent' : judgeSocketError(failure);
 }
 
 async function readTail(path: string): Promise<string> {

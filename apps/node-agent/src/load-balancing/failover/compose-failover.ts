@@ -5,7 +5,7 @@ import { canonicalAddress } from '#libs/domain';
 import { AdvertListener, BackgroundProcesses, type Host, readConnections, sendSyncEntries } from '#libs/host';
 import type { DocumentStore } from '../../machine-state/document.store.js';
 import type { OwnAddress } from '../../machine/machine-facts.js';
-import type { ServiceStatus } from '../../daemons/service-supervisor.js';
+import type { ServiceStatus } from '../../daemons/supervised-program.js';
 import { answersPing } from '../../shared/answers-ping.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';

@@ -8,10 +8,9 @@ import type { OwnAddress } from '../../machine/machine-facts.js';
 import { RecreatedDevices } from '../../machine/recreated-devices.js';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
 import type { RestartOutcome, RunningProgram } from '../../daemons/running-program.js';
-import type { ServiceDefinition } from '../../daemons/service-catalogue.js';
-import { ServiceRecords } from '../../daemons/service-records.js';
-import { ServiceSupervisor, type ProcessPort, type ServiceStatus } from '../../daemons/service-supervisor.js';
-import type { Clock } from '../../shared/clock.js';
+import { createDaemonHome, Daemon, type DaemonContext, type DaemonDefinition } from '../../daemons/daemon.js';
+import { COSTLY_RESTART, type ProbeResult } from '../../daemons/probe.js';
+import type { ProcessPort } from '../../daemons/supervised-program.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
 import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
@@ -23,7 +22,7 @@ export interface FailoverProcesses extends ProcessPort {
   signalLeader(target: BackgroundProcess, signal: 'SIGHUP'): Promise<void>;
 }
 
-export interface FailoverPartOptions {
+export interface FailoverPartOptions extends DaemonContext {
   /** A directory of its own for keepalived's configuration, process records and log. */
   readonly folder: StateDirectory;
   readonly signs: LifeSigns;
@@ -37,10 +36,6 @@ export interface FailoverPartOptions {
   readonly device: () => string;
   /** Defaults to the kernel's index. */
   readonly deviceIndexOf?: (device: string) => number;
-  readonly clock: Clock;
-  readonly random: () => number;
-  readonly bootId: string;
-  readonly onChange: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
 }
 
 const NAME = 'keepalived';
@@ -54,10 +49,13 @@ const [PID, VRRP_PID] = ['keepalived.pid', 'vrrp.pid'];
  */
 const TRIAL_MS = 30_000;
 const STOP_SECONDS = 5;
-/** How long keepalived may send no heartbeat. It sends one every two seconds. */
-const FROZEN_SECONDS = { afterFailover: 5, otherwise: 2 * SILENT_SECONDS };
+/**
+ * How long keepalived may send no heartbeat, which it sends every two seconds. The short limit applies once another
+ * director has taken its addresses. Until then the node may only be busy, and a kill would cause a needless failover.
+ */
+const HEARTBEAT_SECONDS = { afterFailover: 5, otherwise: 2 * SILENT_SECONDS };
 /** After a pause of the whole machine, a healthy keepalived needs this long to send its next heartbeat. */
-const WAKE_UP_MS = 3000;
+const WAKE_UP_SECONDS = 3;
 const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
 
 /**
@@ -67,8 +65,7 @@ const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
 export class FailoverPart implements MachinePart {
   readonly id = 'failover';
   readonly name = 'failover between directors';
-  private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
+  private readonly daemon: Daemon;
   private readonly recreated: RecreatedDevices;
   private readonly virtualMacs: VirtualMacs;
   /** The virtual MACs in the configuration; null if unknown after a start of the agent. */
@@ -78,27 +75,15 @@ export class FailoverPart implements MachinePart {
   private loadedText: string | null = null;
   private section: FailoverSection | undefined;
   private isRestartWanted = false;
-  /** When the agent first saw that keepalived's heartbeat is late. */
-  private lateSinceMs: number | null = null;
 
   constructor(private readonly options: FailoverPartOptions) {
-    const { folder, bootId, processes, clock, random, onChange } = options;
-    this.records = new ServiceRecords(folder, bootId);
     this.recreated = new RecreatedDevices(options.deviceIndexOf);
     this.virtualMacs = new VirtualMacs(options.commands, options.network);
-    this.supervisor = new ServiceSupervisor({
-      records: this.records,
-      processes,
-      clock,
-      random,
-      stateDir: folder.path,
-      onChange,
-      catalogue: { read: () => Promise.resolve({ services: new Map([[NAME, this.definition()]]), faults: [] }) },
-    });
+    this.daemon = new Daemon(createDaemonHome(options.folder.path, options), this.defineDaemon());
   }
 
   async load(): Promise<void> {
-    await this.records.load();
+    await this.daemon.load();
     this.text = await this.options.folder.read(FILE);
   }
 
@@ -134,19 +119,19 @@ export class FailoverPart implements MachinePart {
     if (this.text !== null) await this.options.signs.live(RESTART_SECONDS).catch(() => undefined);
   }
 
-  async isRunning(): Promise<boolean> {
-    const process = this.records.process(NAME);
-    return process !== null && (await this.options.processes.isAlive(process));
+  isRunning(): Promise<boolean> {
+    return this.daemon.isRunning();
   }
 
-  async programs(): Promise<RunningProgram[]> {
-    const restartIfHarmless = (): Promise<RestartOutcome> => {
-      this.isRestartWanted = this.section !== undefined && this.carried(this.section).length === 0;
-      const remedy =
-        'This director holds virtual IPs. Move them with "directorate directors handover NODE"; keepalived is then restarted automatically.';
-      return Promise.resolve(this.isRestartWanted ? 'restarted' : { remedy });
-    };
-    return (await this.supervisor.running()).map((one) => ({ ...one, restartIfHarmless }));
+  programs(): Promise<RunningProgram[]> {
+    return this.daemon.programs();
+  }
+
+  private requestRestart(): RestartOutcome {
+    this.isRestartWanted = this.section !== undefined && this.carried(this.section).length === 0;
+    const remedy =
+      'This director holds virtual IPs. Move them with "directorate directors handover NODE"; keepalived is then restarted automatically.';
+    return this.isRestartWanted ? 'restarted' : { remedy };
   }
 
   private async carry(section: FailoverSection, steps: string[]): Promise<readonly Failure[]> {
@@ -154,7 +139,7 @@ export class FailoverPart implements MachinePart {
     await signs.prepare();
     await signs.live();
     const macFailures = await this.configure(section, steps);
-    await this.endFrozen(section, steps);
+    if (await this.daemon.killIfHung()) steps.push('kill keepalived because it has stopped responding');
     await this.stopOnRecreatedDevice(section, steps);
     await this.stopIfRestartWanted(section);
     const isRunning = await this.isRunning();
@@ -166,8 +151,8 @@ export class FailoverPart implements MachinePart {
       for (const group of section.groups) await signs.disable(group.routerId, isDisabled(group, clock.now()));
       this.loadedText = this.text;
     }
-    const failures = await this.supervisor.reconcile([{ name: NAME, enabled: true }]);
-    const process = this.records.process(NAME);
+    const failures = await this.daemon.run();
+    const process = this.daemon.recordedProcess();
     if (isRunning && process !== null && this.loadedText !== this.text) {
       steps.push('reload keepalived with the shared virtual IPs');
       await processes.signalLeader(process, 'SIGHUP');
@@ -227,7 +212,7 @@ export class FailoverPart implements MachinePart {
     steps.push('write the configuration of keepalived');
     if (needsRestart(formerText, text, this.options.ownAddresses()) && (await this.isRunning())) {
       steps.push('restart keepalived to move virtual IPs to another interface');
-      await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+      await this.daemon.stop();
     }
   }
 
@@ -257,22 +242,15 @@ export class FailoverPart implements MachinePart {
     return (address) => placement(canonicalAddress(address));
   }
 
-  /**
-   * Ends a frozen keepalived, because it would keep the addresses after another director has taken them over. Two
-   * directors that also serve would then pass packets back and forth.
-   */
-  private async endFrozen(section: FailoverSection, steps: string[]): Promise<void> {
-    const process = this.records.process(NAME);
-    const age = await this.options.signs.keepalivedAge();
-    const status = this.supervisor.status().find(({ name }) => name === NAME);
-    if (process === null || age === null || status === undefined) return;
-    const silentSeconds = Math.min(age, (this.options.clock.now().getTime() - Date.parse(status.since)) / 1000);
-    const nowMs = this.options.clock.monotonicMs();
-    this.lateSinceMs = silentSeconds < FROZEN_SECONDS.afterFailover ? null : (this.lateSinceMs ?? nowMs);
-    if (this.lateSinceMs === null || nowMs - this.lateSinceMs < WAKE_UP_MS) return;
-    if (silentSeconds < FROZEN_SECONDS.otherwise && (await this.findTaken(section)).length === 0) return;
-    steps.push('kill keepalived because it has stopped responding');
-    await this.options.processes.signal(process, 'SIGKILL');
+  private async checkHeartbeat(): Promise<ProbeResult> {
+    const { signs, clock } = this.options;
+    const [section, status, age] = [this.section, this.daemon.status(), await signs.keepalivedAge()];
+    if (section === undefined || status === null || age === null) return 'excused';
+    // The last heartbeat may be that of an earlier keepalived.
+    const silentSeconds = Math.min(age, (clock.now().getTime() - Date.parse(status.since)) / 1000);
+    if (silentSeconds < HEARTBEAT_SECONDS.afterFailover) return 'answered';
+    const isOverdue = silentSeconds >= HEARTBEAT_SECONDS.otherwise || (await this.findTaken(section)).length > 0;
+    return isOverdue ? 'silent' : 'excused';
   }
 
   /** Returns the addresses that both this director and another hold. */
@@ -317,7 +295,7 @@ export class FailoverPart implements MachinePart {
   private async stopIfRestartWanted(section: FailoverSection): Promise<void> {
     const isDue = this.isRestartWanted && this.carried(section).length === 0;
     this.isRestartWanted = false;
-    if (isDue) await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    if (isDue) await this.daemon.stop();
   }
 
   /** keepalived 2.2.7 stays a backup for ever on a device that was created again, even if no other director is left. */
@@ -327,7 +305,7 @@ export class FailoverPart implements MachinePart {
     const [device] = this.recreated.check(new Set(devices));
     if (device === undefined || !(await this.isRunning())) return;
     steps.push(`restart keepalived because ${device} was created again`);
-    await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    await this.daemon.stop();
   }
 
   /**
@@ -357,7 +335,7 @@ export class FailoverPart implements MachinePart {
 
   private async leave(): Promise<PartResult> {
     const { folder } = this.options;
-    const failures = await this.supervisor.reconcile([{ name: NAME, enabled: false }]);
+    const failures = await this.daemon.stop();
     const steps = ['stop keepalived because no virtual IPs are shared any more'];
     if (failures.length > 0) return { aim: '', steps, failures };
     await this.virtualMacs.removeLeftovers(new Map(), steps);
@@ -366,7 +344,7 @@ export class FailoverPart implements MachinePart {
     return { aim: '', steps, failures };
   }
 
-  private definition(): ServiceDefinition {
+  private defineDaemon(): DaemonDefinition {
     const { folder, program } = this.options;
     const argv: [string, ...string[]] = [
       program,
@@ -381,6 +359,14 @@ export class FailoverPart implements MachinePart {
       '--vrrp_pid',
       folder.pathOf(VRRP_PID),
     ];
-    return { name: NAME, argv, env: {}, cwd: '/', stopTimeoutSeconds: STOP_SECONDS };
+    return {
+      name: NAME,
+      command: () => ({ argv }),
+      stopTimeoutSeconds: STOP_SECONDS,
+      // Whatever holds keepalived up, it keeps the addresses after another director has taken them over. Two directors
+      // that also serve would then pass packets back and forth.
+      probe: { ...COSTLY_RESTART, silentSeconds: WAKE_UP_SECONDS, excusedBy: 'none', ask: () => this.checkHeartbeat() },
+      restartAfterUpdate: () => Promise.resolve(this.requestRestart()),
+    };
   }
 }

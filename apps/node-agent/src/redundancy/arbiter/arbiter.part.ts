@@ -161,8 +161,9 @@ export class ArbiterPart implements MachinePart {
   }
 
   async programs(holderIds: readonly string[]): Promise<RunningProgram[]> {
-    const running = this.config?.self === undefined ? [] : await this.options.server.running();
-    return running.map((one) => ({ ...one, restartIfHarmless: () => this.restartInTurn(holderIds) }));
+    const process = this.config?.self === undefined ? null : await this.options.server.findProcess();
+    if (process === null) return [];
+    return [{ name: 'etcd', pid: process.pid, restartIfHarmless: () => this.restartInTurn(holderIds) }];
   }
 
   private async restartInTurn(holderIds: readonly string[]): Promise<RestartOutcome> {

@@ -17,6 +17,7 @@ import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
+import { isKilledWhenHung, survives } from '../../testing/hangs.js';
 import { type Arbiter, composeArbiter } from './compose-arbiter.js';
 import { InstalledEtcd } from './installed-etcd.js';
 import { readMembers } from './voter-membership.js';
@@ -280,6 +281,22 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
       b.clock.skip(120_000);
       expect([pid, undefined]).not.toContain(await b.pid());
     });
+    await seated([a, b, c]);
+  });
+
+  it('replaces an etcd that hangs without being suspended', { timeout: 180_000 }, async () => {
+    expect(await isKilledWhenHung((await b.pid()) ?? NaN, b.clock)).toBe(true);
+    await seated([a, b, c]);
+  });
+
+  it('does not restart an etcd that has lost its majority, or starts without one', { timeout: 180_000 }, async () => {
+    for (const one of [a, c]) await one.powerOff();
+    expect(await survives((await b.pid()) ?? NaN, 400, b.clock)).toBe(true);
+    await b.powerOff();
+    await b.powerOn();
+    await expect.poll(() => b.pid()).toBeDefined();
+    expect(await survives((await b.pid()) ?? NaN, 800, b.clock)).toBe(true);
+    for (const one of [a, c]) await one.powerOn();
     await seated([a, b, c]);
   });
 

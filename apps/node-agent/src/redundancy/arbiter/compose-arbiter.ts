@@ -2,7 +2,7 @@ import { type LoneGround, type ObservedArbiter, VOTERS_NEEDED } from '#libs/cont
 import { EtcdLeaseStore } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
 import type { Condition, LeaseStore, OwnVoter, Write } from '#libs/redundancy';
-import type { ServiceStatus } from '../../daemons/service-supervisor.js';
+import type { ServiceStatus } from '../../daemons/supervised-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';

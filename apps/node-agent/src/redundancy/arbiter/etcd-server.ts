@@ -1,25 +1,19 @@
 import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
-import { type ProcessUser, writeWhole } from '#libs/host';
-import { FrozenPrograms, LONG_FREEZE_SECONDS } from '../../daemons/frozen-programs.js';
-import type { ServiceDefinition } from '../../daemons/service-catalogue.js';
-import { ServiceRecords } from '../../daemons/service-records.js';
-import { ServiceSupervisor, type ServiceSupervisorOptions } from '../../daemons/service-supervisor.js';
+import { type BackgroundProcess, type ProcessUser, writeWhole } from '#libs/host';
+import { createDaemonHome, Daemon, type DaemonContext } from '../../daemons/daemon.js';
+import type { Failure } from '../../machine-state/part.js';
 import { isMissing, type StateDirectory } from '../../shared/state-directory.js';
+import { createEtcdProbe } from './etcd-probe.js';
 import { asUser, etcdUser, handOver } from './etcd-user.js';
 import { ETCD_ENV, ETCD_PROGRAM, hasEtcd } from './installed-etcd.js';
 import { type Peer, peerOf, urlsOf } from './membership-plan.js';
 
-export interface EtcdServerOptions extends Pick<
-  ServiceSupervisorOptions,
-  'processes' | 'clock' | 'random' | 'onChange'
-> {
+export interface EtcdServerOptions extends DaemonContext {
   /** A directory of its own for etcd's data, certificates, process records and log. */
   readonly folder: StateDirectory;
-  readonly bootId: string;
 }
 
-const NAME = 'etcd';
 const [ID, CA, DATA, DISCARDED] = ['arbiter-id', 'ca.pem', 'data', 'discarded'];
 /** Certificate and key in one file. etcd reads it for each connection, so a renewal is atomic and needs no restart. */
 const OWN = 'own.pem';
@@ -34,8 +28,9 @@ const HERE = '/proc/self/cwd';
 
 /** A private etcd instance, separate from the distribution's service. It keeps running while the agent is stopped. */
 export class EtcdServer {
-  private readonly records: ServiceRecords;
-  private readonly supervisor: ServiceSupervisor;
+  private readonly daemon: Daemon;
+  private section: ArbiterSection | null = null;
+  private self: Voter | null = null;
   private user: ProcessUser | null = null;
   private args: readonly string[] = [];
   private electionSeconds = { wanted: 1, started: 1 };
@@ -43,30 +38,31 @@ export class EtcdServer {
   private arbiterId: string | null = null;
 
   constructor(private readonly options: EtcdServerOptions) {
-    const { folder, bootId, ...rest } = options;
-    this.records = new ServiceRecords(folder, bootId);
-    this.supervisor = new ServiceSupervisor({
-      ...rest,
-      frozen: new FrozenPrograms(options.clock, LONG_FREEZE_SECONDS),
-      records: this.records,
-      stateDir: folder.path,
-      catalogue: { read: () => Promise.resolve({ services: new Map([[NAME, this.definition()]]), faults: [] }) },
+    const { path } = options.folder;
+    // The restart after an update is up to `ArbiterPart`, because the voters must take turns.
+    this.daemon = new Daemon(createDaemonHome(path, options), {
+      name: 'etcd',
+      command: () => ({ argv: asUser(this.user, [ETCD_PROGRAM, ...this.args]), env: ETCD_ENV, cwd: path }),
+      stopTimeoutSeconds: STOP_SECONDS,
+      probe: createEtcdProbe(() => this.section && this.self && { section: this.section, self: this.self }),
     });
   }
 
   async load(): Promise<void> {
-    await this.records.load();
+    await this.daemon.load();
     this.arbiterId = await this.options.folder.read(ID);
     const started = Number((await this.options.folder.read(ELECTION)) ?? 1);
     this.electionSeconds = { wanted: started, started };
   }
 
-  async prepare({ id, tls, electionSeconds = 1 }: ArbiterSection): Promise<void> {
+  async prepare(section: ArbiterSection): Promise<void> {
+    const { id, tls, electionSeconds = 1 } = section;
     const { folder } = this.options;
     if (!hasEtcd()) throw new Error('this node is a voter, but etcd is not installed: apt install etcd-server');
     if (this.arbiterId !== id) await this.remove();
     const files = { [ID]: id, [CA]: tls.caPem, [OWN]: `${tls.certificatePem}\n${tls.keyPem}` };
     this.arbiterId = id;
+    this.section = section;
     this.electionSeconds.wanted = electionSeconds;
     for (const [name, text] of Object.entries(files)) {
       if ((await folder.read(name)) === text) continue;
@@ -76,9 +72,8 @@ export class EtcdServer {
     }
   }
 
-  async isRunning(): Promise<boolean> {
-    const process = this.records.process(NAME);
-    return process !== null && this.options.processes.isAlive(process);
+  isRunning(): Promise<boolean> {
+    return this.daemon.isRunning();
   }
 
   /** etcd reads its election timeout only when it starts. */
@@ -86,8 +81,8 @@ export class EtcdServer {
     return this.electionSeconds.started !== this.electionSeconds.wanted;
   }
 
-  running(): ReturnType<ServiceSupervisor['running']> {
-    return this.supervisor.running();
+  findProcess(): Promise<BackgroundProcess | null> {
+    return this.daemon.findProcess();
   }
 
   hasData(): Promise<boolean> {
@@ -100,7 +95,7 @@ export class EtcdServer {
     peers: readonly Peer[] = [peerOf(self)],
     state: 'new' | 'existing' = 'existing',
   ): Promise<void> {
-    await this.start(this.argsFor(self, peers, state, ARBITER_PORTS.client));
+    await this.start(self, this.argsFor(self, peers, state, ARBITER_PORTS.client));
   }
 
   /**
@@ -114,7 +109,7 @@ export class EtcdServer {
   async runAside(self: Voter): Promise<void> {
     const args = this.argsFor(self, [peerOf(self)], 'existing', ARBITER_PORTS.aside);
     if (!(await this.hasSnapshot())) args.push('--snapshot-count=1');
-    await this.start([...args, '--force-new-cluster']);
+    await this.start(self, [...args, '--force-new-cluster']);
   }
 
   async hasSnapshot(): Promise<boolean> {
@@ -122,12 +117,13 @@ export class EtcdServer {
     return names.some((name) => name.endsWith('.snap'));
   }
 
-  stop(): Promise<void> {
-    return this.setEnabled(false);
+  async stop(): Promise<void> {
+    throwFirst(await this.daemon.stop());
   }
 
-  private async start(args: readonly string[]): Promise<void> {
+  private async start(self: Voter, args: readonly string[]): Promise<void> {
     const { folder } = this.options;
+    this.self = self;
     this.args = args;
     if (!(await this.isRunning())) {
       await chmod(folder.path, 0o711);
@@ -140,7 +136,7 @@ export class EtcdServer {
       this.user = await etcdUser();
       if (this.user !== null) await handOver(this.user, ...[CA, OWN, DATA].map((name) => folder.pathOf(name)));
     }
-    await this.setEnabled(true);
+    throwFirst(await this.daemon.run());
   }
 
   private argsFor(self: Voter, peers: readonly Peer[], state: 'new' | 'existing', clientPort: number): string[] {
@@ -184,7 +180,7 @@ export class EtcdServer {
     const { folder } = this.options;
     const [data, discarded] = [folder.pathOf(DATA), folder.pathOf(DISCARDED)];
     await folder.prepare();
-    await this.setEnabled(false);
+    await this.stop();
     await rm(discarded, { recursive: true, force: true });
     if (await exists(data)) await rename(data, discarded);
     await rm(discarded, { recursive: true, force: true });
@@ -198,21 +194,10 @@ export class EtcdServer {
     this.electionSeconds.started = 1;
     this.arbiterId = null;
   }
+}
 
-  private async setEnabled(enabled: boolean): Promise<void> {
-    const [fault] = await this.supervisor.reconcile([{ name: NAME, enabled }]);
-    if (fault !== undefined) throw new Error(`etcd: ${fault.message}`);
-  }
-
-  private definition(): ServiceDefinition {
-    return {
-      name: NAME,
-      argv: asUser(this.user, [ETCD_PROGRAM, ...this.args]),
-      env: ETCD_ENV,
-      cwd: this.options.folder.path,
-      stopTimeoutSeconds: STOP_SECONDS,
-    };
-  }
+function throwFirst([failure]: readonly Failure[]): void {
+  if (failure !== undefined) throw new Error(failure.message);
 }
 
 const argsOf = (prefix: string, flags: object): string[] =>

@@ -13,6 +13,7 @@ import type { ArbiterView, Term } from '#libs/redundancy';
 import { EmbeddedPostgres, EmbeddedRedis, suspend } from '#libs/testing';
 import { Log } from '../../shared/log.js';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
+import { isKilledWhenHung, survives } from '../../testing/hangs.js';
 import { connectionTo } from './database-settings.js';
 import { ManagerDriver } from './manager-driver.js';
 import { type Pair, PairMachine } from './pair-machine.js';
@@ -351,6 +352,15 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     expect(await server.pid()).not.toBe(pid);
     await inSync(b, a);
     await expect.poll(() => notes(a), WAIT).toBe('1 2 3 4');
+  });
+
+  it('restarts a primary that hangs while it keeps the role, but not a healthy one', { timeout: 240_000 }, async () => {
+    const pid = (await b.machine.database.server.pid()) ?? NaN;
+    const serve = () => b.driver.serve(ROLE, term);
+    expect(await survives(pid, 250, clock, serve)).toBe(true);
+    expect(await isKilledWhenHung(pid, clock, serve)).toBe(true);
+    await inSync(b, a);
+    expect(await notes(b)).toBe('1 2 3 4');
   });
 
   it('kills a frozen database with its children, without waiting for a check that hangs', async () => {

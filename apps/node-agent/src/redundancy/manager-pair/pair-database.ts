@@ -5,7 +5,8 @@ import { z } from 'zod';
 import { findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
 import { readIfThere } from '#libs/installation';
 import type { Membership } from '../../identity/identity.js';
-import { FrozenPrograms } from '../../daemons/frozen-programs.js';
+import { HangWatch } from '../../daemons/hang-watch.js';
+import { askSocket, CHEAP_RESTART, COSTLY_RESTART, type Probe } from '../../daemons/probe.js';
 import type { Clock } from '../../shared/clock.js';
 import { accessText, type DatabasePlace, type Duty, MANAGER, settingsText } from './database-settings.js';
 import type { ManagerFiles } from './manager-files.js';
@@ -13,6 +14,8 @@ import type { ManagerFiles } from './manager-files.js';
 const DUMPS_KEPT = 10;
 /** A standby that needs WAL which the primary has discarded never accepts connections, so the wait for it is short. */
 const STANDBY_START_SECONDS = 10;
+/** Asks for TLS. PostgreSQL answers this without a login, also during recovery and at its connection limit. */
+const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 
 /**
  * The SQL that sets up a new database. It grants the functions that pg_rewind needs. The manager's PostgreSQL role
@@ -30,7 +33,7 @@ const FOUNDATION = `
 export class PairDatabase {
   readonly server: PostgresServer;
   private readonly dataDir: string;
-  private readonly frozen: FrozenPrograms;
+  private readonly watches: Readonly<Record<'standby' | 'primary', HangWatch>>;
   /** Whether the server is known to have loaded the current configuration files. */
   private isLoaded = false;
 
@@ -39,7 +42,13 @@ export class PairDatabase {
     private readonly clock: Clock,
   ) {
     this.dataDir = this.path('data');
-    this.frozen = new FrozenPrograms(clock);
+    const ask = askSocket({ path: this.path('run', `.s.PGSQL.${place.port}`) }, { request: SSL_REQUEST });
+    const probe: Probe = { ...COSTLY_RESTART, excusedBy: 'main', ask };
+    this.watches = {
+      primary: new HangWatch(probe, clock),
+      // Replication continues while only the postmaster hangs, but such a standby could not be promoted.
+      standby: new HangWatch({ ...probe, ...CHEAP_RESTART }, clock),
+    };
     this.server = new PostgresServer({
       dataDir: this.dataDir,
       configFile: this.path('postgresql.conf'),
@@ -82,10 +91,11 @@ export class PairDatabase {
 
   async runAs(duty: Duty): Promise<void> {
     await this.configure({ 'hba.conf': accessText(duty), 'postgresql.conf': settingsText(duty, this.place) });
-    if (duty.kind !== 'standby') return this.server.start();
-    // Replication continues while only the postmaster is frozen, but such a standby could not be promoted.
+    const isStandby = duty.kind === 'standby';
     const postmaster = await this.server.findProcess();
-    if (postmaster !== null) await this.frozen.killIfFrozen('postmaster', postmaster);
+    const watch = this.watches[isStandby ? 'standby' : 'primary'];
+    if (postmaster !== null && (await watch.killIfHung(postmaster)) === null) return;
+    if (!isStandby) return this.server.start();
     await this.server.start(STANDBY_START_SECONDS).catch(async (error: unknown) => {
       if (!(await this.server.isRunning())) throw error;
     });

@@ -6,7 +6,7 @@ import type { Clock } from '../../shared/clock.js';
 import { oneLine } from '../../shared/one-line.js';
 import { phpLogDirectoryOf } from '../php/php-pools.js';
 import { limitsOf } from '../php/resource-limits.js';
-import { until } from '../until.js';
+import { until } from '../../shared/until.js';
 import type { WebServers } from '../web-servers.js';
 
 const LACK_OF_MSMTP = 'msmtp is not installed: apt install msmtp';

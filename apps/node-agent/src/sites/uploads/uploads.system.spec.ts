@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { chmod, chown, mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, rename, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,6 +13,7 @@ import { BackgroundProcesses, LinuxSites, listProftpdSessions, SpawnRunner } fro
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, hashPassword, keyBlobOf, readPublicKeys } from '#libs/uploads';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
+import { isKilledWhenHung, survives } from '../../testing/hangs.js';
 import { UploadsPart } from './uploads.part.js';
 
 const run = promisify(execFile);
@@ -408,6 +409,17 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     await expect.poll(() => processes.isAlive(crashed)).toBe(false);
     await expect.poll(() => reconcile().then(() => canLogIn())).toBe(true);
     expect(await works()).toBe(false);
+  });
+
+  it('get a new server if it hangs, and the probes of a healthy one leave no trace', async () => {
+    await serve([ada]);
+    const { pid } = serverProcess();
+    const readLog = () => readFile(path('state/sftp/errors.log'), 'utf8');
+    const log = await readLog();
+    expect(await survives(pid, 150, clock, reconcile)).toBe(true);
+    expect(await readLog()).toBe(log);
+    expect(await isKilledWhenHung(pid, clock, reconcile)).toBe(true);
+    await expect.poll(() => reconcile().then(() => canLogIn())).toBe(true);
   });
 
   it('get an updated server only while nobody is logged in', async () => {

@@ -1,0 +1,63 @@
+import { readFile } from 'node:fs/promises';
+import { type Connection, createConnection } from 'mysql2/promise';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { databaseSocketPath } from '#libs/contracts';
+import { whileHung } from '#libs/testing';
+import { isKilledWhenHung, survives } from '../testing/hangs.js';
+import { withSql } from './server/sql.js';
+import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from './testing/database-node.js';
+
+const shop = newDatabase('shop');
+const service = newServer({ databases: [shop], users: [newUser('anna', shop)] });
+
+describe('the probes of a database service', { timeout: 180_000 }, () => {
+  let node: DatabaseNode;
+  const apply = () => node.apply(service, [{ serviceId: service.id, host: '127.0.0.1', port: service.port }]);
+  const serverPid = async () => (await node.service.server.findProcess())?.pid ?? NaN;
+  const forwarderPid = async () =>
+    Number(/"pid":(\d+)/.exec(await readFile(`${node.directory}/agent/database-sockets/services.json`, 'utf8'))?.[1]);
+  const readAsSite = () => {
+    const socketPath = databaseSocketPath(service.id, `${node.directory}/run`);
+    return withSql({ user: 'anna', password: PASSWORD, socketPath }, (sql) => sql('SELECT item FROM shop.orders'));
+  };
+  const expectServing = () =>
+    expect.poll(() => apply().then(readAsSite), { timeout: 60_000 }).toEqual([{ item: 'tea' }]);
+
+  beforeAll(async () => {
+    node = await DatabaseNode.create('127.0.0.1');
+    await apply();
+    await node.asUser('anna', 'USE shop', 'CREATE TABLE orders (item text)', `INSERT INTO orders VALUES ('tea')`);
+  });
+  afterAll(() => node.remove());
+
+  it('leave an idle forwarder alone, and replace one that lets a site wait', async () => {
+    const pid = await forwarderPid();
+    expect(await survives(pid, 150, node.clock, apply)).toBe(true);
+    await whileHung([pid], async () => {
+      readAsSite().catch(() => undefined);
+      expect(await survives(pid, 1200, node.clock, apply)).toBe(false);
+    });
+    await expectServing();
+  });
+
+  it('leave a server alone that has too many connections', async () => {
+    const connections: Connection[] = [];
+    onTestFinished(async () => {
+      await connections[0]?.query('SET GLOBAL max_connections = 1000');
+      for (const connection of connections) connection.destroy();
+    });
+    const connect = async () => connections.push(await createConnection(node.service.access()));
+    await node.asRoot('SET GLOBAL max_connections = 10');
+    // The server keeps one more connection for root.
+    await expect.poll(connect).toBe(11);
+    await expect(node.asRoot('SELECT 1')).rejects.toThrow('Too many connections');
+    expect(await survives(await serverPid(), 300, node.clock)).toBe(true);
+    expect(node.report().state).toBe('failed');
+  });
+
+  it('replace a server that hangs without being suspended', async () => {
+    await expectServing();
+    expect(await isKilledWhenHung(await serverPid(), node.clock)).toBe(true);
+    await expectServing();
+  });
+});
