@@ -43,6 +43,7 @@ export { ADDRESS_GUARD_SCRIPT } from './processes/address-guard.js';
 export { killProftpdSession, listProftpdSessions, readProftpdSession } from './processes/proftpd-sessions.js';
 export { PostgresServer } from './postgres/postgres-server.js';
 export { isPostmasterOf, parsePostmasterFile, readPostmasterFile } from './postgres/postmaster-file.js';
+export { CommandFailed, errorOutputOf, hasExitedWith, OutputLimitExceeded } from './command/command-failed.js';
 export { SpawnRunner } from './command/spawn-runner.js';
 export { CronRunners, type JobRun, type Runner, type RunnerOrder } from './cron/cron-runners.js';
 export type { RunnerLog } from './cron/runner-log.js';

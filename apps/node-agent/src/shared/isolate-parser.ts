@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
-import { DomainError, messageOf } from '#libs/errors';
-import { SpawnRunner, wrapCommand } from '#libs/host';
+import { DomainError } from '#libs/errors';
+import { SpawnRunner, wrapCommand, CommandFailed, OutputLimitExceeded } from '#libs/host';
 import { Mutex } from './mutex.js';
 import { loadParserProgram, type ParserName } from './parser-programs.js';
 
@@ -14,7 +14,11 @@ const DEFAULT_LIMITS: ParserLimits = { cpuSeconds: 15, memoryMegabytes: 256 };
 const TIMEOUT_MS = 300_000;
 const RESULT_BYTES = 4 * 2 ** 20;
 /** The kernel enforces the CPU time with the first signal, and V8 aborts with the others when its memory is full. */
-const OVER_LIMIT = /: (ended by SIG(XCPU|ABRT|TRAP)|more than \d+ bytes of output)/;
+const LIMIT_SIGNALS = ['SIGXCPU', 'SIGABRT', 'SIGTRAP'];
+
+const isOverLimit = (error: unknown): boolean =>
+  error instanceof OutputLimitExceeded ||
+  (error instanceof CommandFailed && LIMIT_SIGNALS.includes(error.signal ?? ''));
 
 const RUN_PARSER = `require('node:stream/consumers').buffer(process.stdin).then((input) => {
   const [program, args] = require('node:v8').deserialize(input);
@@ -56,7 +60,7 @@ export function isolateParser<Parser extends (...args: never[]) => unknown>(
       const stdin = serialize([await loadParserProgram(name), args]);
       const run = { ...command, stdin, timeoutMs: TIMEOUT_MS, maxOutputBytes: RESULT_BYTES };
       const { stdout } = await new SpawnRunner().run(run).catch((error: unknown) => {
-        throw OVER_LIMIT.test(messageOf(error)) ? new ParserLimitExceeded(subject, error) : error;
+        throw isOverLimit(error) ? new ParserLimitExceeded(subject, error) : error;
       });
       const outcome = JSON.parse(stdout) as Outcome<ReturnType<Parser>>;
       if ('result' in outcome) return outcome.result;

@@ -2,6 +2,7 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { CommandResult, CommandRunner, HostCommand } from './command-runner.js';
 import { loadPosixSpawn } from './posix-spawn.js';
 import { startByFork, type StartedProgram, type StartProgram } from './start-program.js';
+import { CommandFailed, OutputLimitExceeded } from './command-failed.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_OUTPUT_BYTES = 16 * 1024 * 1024;
@@ -58,12 +59,14 @@ async function collectResult(command: HostCommand, child: StartedProgram): Promi
   const timeoutMs = command.timeoutMs ?? DEFAULT_TIMEOUT_MS;
   const [stdout, stderr] = [new Collector(limit), new Collector(limit)];
   let failure: DomainError | undefined;
-  const abort = (code: DomainError['code'], reason: string): void => {
-    failure ??= new DomainError(code, `${lineOf(command)}: ${reason}.`);
+  const abort = (error: DomainError): void => {
+    failure ??= error;
     killGroup(child);
   };
-  const tooMuch = (): void => abort('command-failed', `more than ${limit} bytes of output`);
-  const timer = setTimeout(() => abort('command-timeout', `no end after ${timeoutMs} ms`), timeoutMs);
+  const tooMuch = (): void => abort(new OutputLimitExceeded(`${lineOf(command)}: more than ${limit} bytes of output.`));
+  const tooLate = (): void =>
+    abort(new DomainError('command-timeout', `${lineOf(command)}: no end after ${timeoutMs} ms.`));
+  const timer = setTimeout(tooLate, timeoutMs);
   const ended = child.ended.finally(() => clearTimeout(timer));
   // A program that failed to start may have no streams.
   if (child.pid !== undefined) {
@@ -79,8 +82,9 @@ async function collectResult(command: HostCommand, child: StartedProgram): Promi
   return result;
 }
 
-function failed(command: HostCommand, result: CommandResult, signal: string | null): DomainError {
+function failed(command: HostCommand, result: CommandResult, signal: string | null): CommandFailed {
   const ending = signal === null ? `exit ${result.exitCode}` : `ended by ${signal}`;
-  const words = (result.stderr.trim() || result.stdout.trim()).slice(0, SHOWN_OF_STDERR);
-  return new DomainError('command-failed', `${lineOf(command)}: ${ending}: ${words}`);
+  const output = (result.stderr.trim() || result.stdout.trim()).slice(0, SHOWN_OF_STDERR);
+  const exitCode = signal === null ? result.exitCode : null;
+  return new CommandFailed(`${lineOf(command)}: ${ending}: ${output}`, { exitCode, signal, output });
 }

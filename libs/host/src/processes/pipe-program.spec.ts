@@ -46,6 +46,7 @@ describe(pipeProgram.name, () => {
     const input = Readable.from([Buffer.alloc(1_000_000)]);
     const failed = pipeProgram({ ...sh('echo "no such table" >&2; exit 3'), input });
     await expect(failed).rejects.toThrow('/bin/sh: exit 3: no such table');
+    await expect(failed).rejects.toMatchObject({ exitCode: 3, signal: null, output: 'no such table' });
   });
 
   it('stops the program when its output cannot be written', async () => {

@@ -3,6 +3,7 @@ import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
 import { FIXED_PATH } from '../command/command-runner.js';
+import { CommandFailed } from '../command/command-failed.js';
 
 export interface PipedProgram {
   readonly program: string;
@@ -45,9 +46,15 @@ export async function pipeProgram(command: PipedProgram): Promise<void> {
     if (command.errorNoise !== undefined) words = words.replaceAll(command.errorNoise, '');
     words = words.slice(-SHOWN_OF_STDERR);
   });
-  const ended = new Promise<string | null>((resolve) => {
-    child.once('error', (error) => resolve(messageOf(error)));
-    child.once('close', (code, signal) => resolve(code === 0 ? null : (signal ?? `exit ${code}`)));
+  const ended = new Promise<DomainError | null>((resolve) => {
+    child.once('error', (cause) =>
+      resolve(new DomainError('command-failed', `${command.program}: ${messageOf(cause)}`, { cause })),
+    );
+    child.once('close', (exitCode, signal) => {
+      const output = words.trim();
+      const message = `${command.program}: ${signal ?? `exit ${exitCode}`}: ${output}`;
+      resolve(exitCode === 0 ? null : new CommandFailed(message, { exitCode, signal, output }));
+    });
   });
   const failures: unknown[] = [];
   const orKill = (error: unknown): void => {
@@ -76,10 +83,9 @@ export async function pipeProgram(command: PipedProgram): Promise<void> {
     command.signal?.addEventListener('abort', abort, { once: true });
     void ended.then(() => command.signal?.removeEventListener('abort', abort));
   });
-  const [ending] = await Promise.race([Promise.all([ended, taken, given]), aborted]);
+  const [failure] = await Promise.race([Promise.all([ended, taken, given]), aborted]);
   if (failures.length > 0) throw failures[0];
-  if (ending === null) return;
-  throw new DomainError('command-failed', `${command.program}: ${ending}: ${words.trim()}`);
+  if (failure !== null) throw failure;
 }
 
 /**

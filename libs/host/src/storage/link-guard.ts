@@ -1,8 +1,10 @@
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
 import { embedFile } from '../files/embed-file.js';
 import { pipeProgram } from '../processes/pipe-program.js';
+import { CommandFailed } from '../command/command-failed.js';
 
 const PROBE_MS = 60_000;
+/** The exit status of the script for a store that it cannot enter. */
 const NO_STORE = 66;
 
 const GUARD_SCRIPT = embedFile(import.meta.url, './link-guard.pl');
@@ -19,9 +21,9 @@ export async function guardAgainstLinks(stores: readonly string[]): Promise<stri
   const program = '/usr/bin/unshare';
   const signal = AbortSignal.timeout(PROBE_MS);
   await pipeProgram({ program, args: [...args, '/usr/bin/true'], signal }).catch((cause: unknown) => {
-    const [, status, reason] = /: exit (\d+): (.*)/s.exec(messageOf(cause)) ?? [];
-    if (status === undefined) throw cause;
-    if (Number(status) === NO_STORE) throw new DomainError('command-failed', `${reason}.`, { cause });
+    if (!(cause instanceof CommandFailed) || cause.exitCode === null) throw cause;
+    const { exitCode, output: reason } = cause;
+    if (exitCode === NO_STORE) throw new DomainError('command-failed', `${reason}.`, { cause });
     throw new DomainError(
       'unavailable',
       `This node cannot stop root from following the sites' symbolic links, so their files were not touched. It needs Linux 5.14 or later and the right to mount (${reason}).`,

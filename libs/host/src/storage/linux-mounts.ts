@@ -22,6 +22,7 @@ import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from './installed.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
+import { errorOutputOf } from '../command/command-failed.js';
 
 const TRANSPORTS = '/sys/kernel/sunrpc/xprt-switches';
 const REACH_MS = 2000;
@@ -185,7 +186,7 @@ export class LinuxMounts implements MountPort {
       (error: unknown): MountAnswer[] =>
         error instanceof DomainError && error.code === 'command-timeout'
           ? [HUNG]
-          : [{ kind: 'stale', words: messageOf(error).replace(/^.*exit \d+: (stat: )?/s, '') }],
+          : [{ kind: 'stale', words: errorOutputOf(error).replace(/^stat: /, '') }],
     );
     const patience = new AbortController();
     const late = wait(limitMs + GRACE_MS, null, { signal: patience.signal }).catch(() => null);

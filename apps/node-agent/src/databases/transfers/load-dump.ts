@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { DomainError, messageOf } from '#libs/errors';
-import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
+import { pipeProgram, type ProcessUser, wrapCommand, errorOutputOf } from '#libs/host';
 import { DefinitionsLostError, RollbackPendingError } from '../checkpoints/checkpoints.js';
 import { type SqlAccess, withSql } from '../server/sql.js';
 import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
@@ -68,7 +68,7 @@ export function explainUnsaved(cause: unknown): never {
 
 /** The client prints the failed statement before the error. */
 export const findClientError = (error: unknown): string =>
-  /^ERROR .*/m.exec(messageOf(error).replace(/^.*?exit \d+: /, ''))?.[0] ?? messageOf(error);
+  /^ERROR .*/m.exec(errorOutputOf(error))?.[0] ?? messageOf(error);
 
 export async function readCollations(access: SqlAccess): Promise<Set<string>> {
   const rows = await withSql(access, (sql) =>

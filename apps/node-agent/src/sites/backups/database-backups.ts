@@ -2,6 +2,7 @@ import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DatabaseServer, HostedDatabase } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { errorOutputOf } from '#libs/host';
 import { readOwnedIds } from '../../databases/accounts/observe-accounts.js';
 import type { DatabasesPart } from '../../databases/databases.part.js';
 import { isIncomplete, readCheckpoints } from '../../databases/server/checkpoint-records.js';
@@ -11,7 +12,6 @@ import { withDumpDirectory, writeDumpFile } from '../../databases/transfers/temp
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { nameSnapshots } from './backup-names.js';
 import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
-import { describeFailure } from './save-store.js';
 import { type BackupLabel, selectExpiredDumps, type Snapshot } from './snapshots.js';
 
 /** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
@@ -174,8 +174,8 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
         ids.push(database.id);
       } catch (error) {
         await rm(path, { force: true });
-        log.error('a database was not backed up', { database: name, error: describeFailure(error) });
-        tally.failures.push(`The backup lacks ${name}: ${describeFailure(error)}`);
+        log.error('a database was not backed up', { database: name, error: errorOutputOf(error) });
+        tally.failures.push(`The backup lacks ${name}: ${errorOutputOf(error)}`);
       }
     }
     return ids;

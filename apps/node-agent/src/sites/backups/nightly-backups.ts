@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { BackupSchedule, BackupStatus } from '#libs/contracts';
+import { errorOutputOf } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import type { Mutex } from '../../shared/mutex.js';
@@ -10,7 +11,7 @@ import { FIRST_BACKUP, formatTimeName, isDayName } from './backup-names.js';
 import { formatLocalDay } from './local-time.js';
 import { ensureRepository } from './repositories.js';
 import type { Restic } from './restic.js';
-import { describeFailure, isDiskFull } from './save-store.js';
+import { isDiskFull } from './save-store.js';
 import { findLastScheduledTime, isBackupDue } from './schedule.js';
 import { type BackupLabel, backupNameOf, type Snapshot } from './snapshots.js';
 
@@ -176,7 +177,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
       if (failure !== null)
         await this.note(id, { ...record, detail: `${detail} Old backups were not removed: ${failure}` });
     } catch (error) {
-      const detail = describeFailure(error);
+      const detail = errorOutputOf(error);
       await this.note(id, { begunAt, isGood: false, goodAt, detail }).catch(() => undefined);
       log.error('a backup failed', { repository: name, error: detail });
     } finally {
@@ -227,8 +228,8 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
       await restic.forget(subject.name, ids, hasNoSpace);
       return null;
     } catch (error) {
-      log.error('old backups were not removed', { repository: subject.name, error: describeFailure(error) });
-      return describeFailure(error);
+      log.error('old backups were not removed', { repository: subject.name, error: errorOutputOf(error) });
+      return errorOutputOf(error);
     }
   }
 

@@ -1,7 +1,10 @@
 import { DomainError, messageOf } from '#libs/errors';
+import { hasExitedWith } from '#libs/host';
 
 /** restic considers every lock stale after this time. */
 const STALE_LOCK_MS = 30 * 60_000;
+/** The exit status of setpriv(1) for a program that does not exist. */
+const NOT_FOUND = 127;
 
 /** Renders absolute paths as a file for `--exclude-file`, in which restic expands variables and wildcards and trims each line. */
 export function renderExclusions(paths: readonly Buffer[]): Buffer {
@@ -34,7 +37,7 @@ export function canUnlockAfter(error: unknown, now: Date, bootedAt: Date): boole
 export function explainResticError(error: unknown, place: string, passwordFile: string): unknown {
   const output = messageOf(error);
   const options = { cause: error };
-  if (/nice: exit 127:.*restic.*No such file/.test(output)) {
+  if (hasExitedWith(error, NOT_FOUND) && /restic.*No such file/.test(output)) {
     return new DomainError('conflict', 'restic is not installed on this node: apt install restic', options);
   }
   if (/no space left on device|disk quota exceeded/i.test(output)) {

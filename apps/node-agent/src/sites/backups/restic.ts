@@ -6,7 +6,7 @@ import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { StoreBackupConfig } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
-import { guardAgainstLinks, pipeProgram, wrapCommand, type PipedProgram } from '#libs/host';
+import { guardAgainstLinks, pipeProgram, wrapCommand, type PipedProgram, hasExitedWith } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import { canUnlockAfter, explainResticError, renderExclusions } from './restic-text.js';
 import type { Snapshot } from './snapshots.js';
@@ -23,7 +23,7 @@ const NO_REPOSITORY = /(does not exist|no such file or directory)\s+Is there a r
  * Exit status 3 means that some files could not be read and all others were saved. Files often vanish on a store that
  * is in use.
  */
-const SOME_UNREAD = /exit 3:/;
+const SOME_UNREAD = 3;
 /**
  * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
  * itself out of the message.
@@ -133,7 +133,7 @@ export class Restic {
       await writeFile(exclusions, renderExclusions(excluded));
       await this.run(store, args, limitMs, onLine, guard);
     } catch (error) {
-      if (!SOME_UNREAD.test(messageOf(error))) throw error;
+      if (!hasExitedWith(error, SOME_UNREAD)) throw error;
       isWhole = false;
     } finally {
       await rm(exclusions, { force: true });
@@ -198,7 +198,7 @@ export class Restic {
       });
     } catch (error) {
       // With exit status 3, the snapshot was saved despite the warnings, so pass the error on unchanged.
-      if (SOME_UNREAD.test(messageOf(error))) throw error;
+      if (hasExitedWith(error, SOME_UNREAD)) throw error;
       throw explainResticError(error, this.place, this.access.passwordFile);
     }
   }

@@ -1,6 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import type { KeptStore } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
+import { errorOutputOf } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Restic, SavedFiles } from './restic.js';
 import { MAX_SKIPPED_FILES, scanStore, type ScannedDirectory } from './scan-store.js';
@@ -78,7 +79,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
     } catch (error) {
       failuresInARow += 1;
       if (isDiskFull(error) || failuresInARow === MAX_FAILURES_IN_A_ROW) throw error;
-      failures.push({ name, reason: describeFailure(error) });
+      failures.push({ name, reason: errorOutputOf(error) });
     }
   }
   return {
@@ -133,8 +134,6 @@ const emptyDirectory = (name: string): ScannedDirectory => ({
 });
 
 export const isDiskFull = (error: unknown): boolean => error instanceof DomainError && error.code === 'capacity';
-
-export const describeFailure = (error: unknown): string => messageOf(error).replace(/^\S+: exit \d+: /, '');
 
 const needsOwnSnapshot = ({ readBytes, skipped }: ScannedDirectory): boolean =>
   readBytes > OWN_SNAPSHOT_BYTES || skipped.length > 0;

@@ -1,7 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { StoreDirectory } from '#libs/contracts';
-import { messageOf } from '#libs/errors';
-import { pipeProgram, wrapCommand } from '#libs/host';
+import { pipeProgram, wrapCommand, hasExitedWith } from '#libs/host';
 
 /**
  * A sparse file takes no disk space for its empty parts, but a backup still has to read them. This limits the total size
@@ -67,7 +66,7 @@ export async function scanStore(
   };
   await pipeProgram({ ...command, output, signal }).catch((error: unknown) => {
     // Ignore exit status 1, because files vanish while a store is in use. restic reports any other unreadable files.
-    if (!messageOf(error).includes(': exit 1:')) throw error;
+    if (!hasExitedWith(error, 1)) throw error;
   });
   const quotas = new Map(folders.map(({ name, quotaBytes }) => [name, quotaBytes]));
   return [...tallies].map(([name, tally]) => {
