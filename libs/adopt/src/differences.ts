@@ -1,5 +1,5 @@
 import type { IpvsService, IpvsTable } from '#libs/domain';
-import { formatKey, planTable, renderStep } from '#libs/ipvs';
+import { formatKey, planTable, renderStep, formatEndpoint } from '#libs/ipvs';
 import type { ImportedService } from './imported.js';
 
 /** One change that adopting a service would make in the kernel. */
@@ -30,6 +30,8 @@ export function differences(
   const present = table.filter(({ key }) => formatKey(key) === name);
   const service: IpvsService = { key: wanted.key, config: wanted.config, realServers: wanted.realServers };
   const steps = planTable([service], present, { owns: () => false, isLocal });
+  const servers = present.flatMap(({ realServers }) => realServers);
+  const quiescent = new Set(servers.filter(({ config }) => config.weight === 0).map(formatEndpoint));
   const isChecked = wanted.health.checks.length > 0;
   return {
     isPresent: present.length > 0,
@@ -37,7 +39,7 @@ export function differences(
       const isReturn =
         present.length > 0 &&
         isChecked &&
-        ((step.kind === 'edit-server' && step.reason.includes('weight 0 →')) ||
+        ((step.kind === 'edit-server' && step.server.config.weight > 0 && quiescent.has(formatEndpoint(step.server))) ||
           (step.kind === 'add-server' && wanted.health.onFailure === 'remove'));
       const reason = isReturn ? `${step.reason}; only after its check passes` : step.reason;
       return { command: `ipvsadm ${renderStep(step).join(' ')}`, reason };

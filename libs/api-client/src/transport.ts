@@ -22,7 +22,6 @@ export interface TransportOptions {
 const SILENCE_MS = 60_000;
 /** A manager that fails over cannot close its connections. The new one resets them when it gets a TCP keepalive probe. */
 const KEEP_ALIVE_MS = 5000;
-const FOREIGN = 'the certificate does not belong to a manager';
 const WITHOUT_BODY = new Set([101, 103, 204, 205, 304]);
 
 /** A `fetch` over unix sockets, plain HTTP, and TLS under the cluster's own CA. */
@@ -73,17 +72,19 @@ function internalName(caPem: string): { servername?: string } {
   return clusterId === undefined ? {} : { servername: managerServerName(clusterId) };
 }
 
+class ForeignCertificate extends Error {}
+
 /** Verifies the manager by the name in its certificate, because its addresses may change. */
 function refuseOtherThanManager(_host: string, certificate: PeerCertificate): Error | undefined {
   const names = certificate.subjectaltname?.split(', ') ?? [];
   if (names.some((name) => /^DNS:manager\.[0-9a-z]{26}\.directorate$/i.test(name))) return undefined;
-  return new Error(FOREIGN);
+  return new ForeignCertificate('the certificate does not belong to a manager');
 }
 
 function unreachable(endpoint: ApiEndpoint, cause: Error): DomainError {
   const where = endpoint.socketPath ?? endpoint.baseUrl;
   const hint =
-    cause.message !== FOREIGN && /certificate|self[- ]signed|SSL|TLS/i.test(messageOf(cause))
+    !(cause instanceof ForeignCertificate) && /certificate|self[- ]signed|SSL|TLS/i.test(messageOf(cause))
       ? 'Give the CA certificate of the cluster with --ca-file or DIRECTORATE_CA_FILE.'
       : 'Is the manager running, and is the URL right?';
   return new DomainError('unavailable', `The manager at ${where} cannot be reached: ${messageOf(cause)}.`, {

@@ -2,7 +2,7 @@ export { readAgentConfig, type AgentConfig, type StoreBackupConfig } from './age
 export type { BackupPlace } from './backup-place.js';
 export { readCliConfig, writeCliConfig, type CliConfig } from './cli.js';
 export type { DatabaseEndpoint, DatabaseTls, Target } from './database-url.js';
-export { processEnvironment, type Environment } from './environment.js';
+export { InvalidEnvironment, processEnvironment, type Environment } from './environment.js';
 export { MANAGER_SETTINGS, readManagerConfig, type ManagerConfig } from './manager.js';
 export {
   pairAddressFile,

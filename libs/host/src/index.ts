@@ -49,7 +49,7 @@ export { CronRunners, type JobRun, type Runner, type RunnerOrder } from './cron/
 export type { RunnerLog } from './cron/runner-log.js';
 export { type LaunchedPool, PHP_LAUNCHER_SCRIPT, renderLauncherTable } from './sites/php-launcher.js';
 export {
-  MAIL_LIMIT_LINE,
+  MAIL_LIMIT_TAG,
   renderSubmitterTable,
   MAIL_SUBMITTER_SCRIPT,
   SENDMAIL_SCRIPT,

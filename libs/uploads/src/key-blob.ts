@@ -9,26 +9,35 @@ const CURVES: ReadonlyMap<string, string> = new Map([
   ['ecdsa-sha2-nistp521', 'secp521r1'],
 ]);
 const NEW_KEY = 'Create a key with "ssh-keygen -t ed25519"';
-export const DAMAGED = 'has a key that is incomplete or damaged. Copy the whole content of the .pub file';
+
+export interface KeyFault {
+  readonly fault: string;
+  /** The text may be only the first line of a wrapped key. */
+  readonly isDamaged?: true;
+}
+
+export const DAMAGED: KeyFault = {
+  fault: 'has a key that is incomplete or damaged. Copy the whole content of the .pub file',
+  isDamaged: true,
+};
 
 /** Checks the base64 part of a public key. Returns the key's type, or why the SFTP server cannot use the key. */
-export function examineKeyBlob(base64: string): { readonly type: string } | { readonly fault: string } {
+export function examineKeyBlob(base64: string): { readonly type: string } | KeyFault {
   const bytes = Buffer.from(base64, 'base64');
   // Buffer skips characters that are not base64.
   const parts = bytes.toString('base64').replace(/=+$/, '') === base64.replace(/=+$/, '') ? decodeStrings(bytes) : null;
   const [name, ...values] = parts ?? [];
   const type = name?.toString('latin1') ?? '';
-  const fault = findFault(type, values);
-  return fault === null ? { type } : { fault };
+  return findFault(type, values) ?? { type };
 }
 
-function findFault(type: string, values: readonly Buffer[]): string | null {
+function findFault(type: string, values: readonly Buffer[]): KeyFault | null {
   const [first, second] = values;
   if (first === undefined) return DAMAGED;
   if (type === 'ssh-ed25519') return values.length === 1 && first.length === ED25519_BYTES ? null : DAMAGED;
-  if (type === 'ssh-dss') return `has a DSA key, which is no longer secure. ${NEW_KEY}`;
+  if (type === 'ssh-dss') return { fault: `has a DSA key, which is no longer secure. ${NEW_KEY}` };
   if (type.startsWith('sk-'))
-    return `has the key of a FIDO security key, which the server does not support. ${NEW_KEY}`;
+    return { fault: `has the key of a FIDO security key, which the server does not support. ${NEW_KEY}` };
   if (second === undefined || values.length > 2) return DAMAGED;
   if (type === 'ssh-rsa') return findRsaFault(second);
   const curve = CURVES.get(type);
@@ -37,10 +46,10 @@ function findFault(type: string, values: readonly Buffer[]): string | null {
     : DAMAGED;
 }
 
-function findRsaFault(modulus: Buffer): string | null {
+function findRsaFault(modulus: Buffer): KeyFault | null {
   const bits = BigInt(`0x0${modulus.toString('hex')}`).toString(2).length;
   if (bits >= RSA_BITS.min && bits <= RSA_BITS.max) return null;
-  return `has an RSA key of ${bits} bits, but it needs ${RSA_BITS.min} to ${RSA_BITS.max}. ${NEW_KEY}`;
+  return { fault: `has an RSA key of ${bits} bits, but it needs ${RSA_BITS.min} to ${RSA_BITS.max}. ${NEW_KEY}` };
 }
 
 function isOnCurve(point: Buffer, curve: string): boolean {

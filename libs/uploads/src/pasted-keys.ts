@@ -1,4 +1,4 @@
-import { DAMAGED, examineKeyBlob } from './key-blob.js';
+import { DAMAGED, examineKeyBlob, type KeyFault } from './key-blob.js';
 import { keyBlobOf } from './ssh-wire.js';
 
 type KeyOrFault = { readonly key: string } | { readonly fault: string };
@@ -80,12 +80,12 @@ function readEntry(entry: string): KeyOrFault {
   const words = rest.split(/\s+/);
   for (let count = 1; count <= Math.min(words.length, MAX_WRAPPED_LINES); count += 1) {
     const read = toKey(words.slice(0, count).join(''), words.slice(count).join(' '));
-    if (!('fault' in read) || read.fault !== DAMAGED) return read;
+    if (!('isDamaged' in read)) return read;
   }
-  return { fault: DAMAGED };
+  return { fault: DAMAGED.fault };
 }
 
-function toKey(base64: string, comment: string): KeyOrFault {
+function toKey(base64: string, comment: string): KeyOrFault | KeyFault {
   const examined = examineKeyBlob(base64);
   if ('fault' in examined) return examined;
   if (FURTHER_KEY.test(comment)) return { fault: 'has two keys in one line. Put each key on a line of its own' };

@@ -1,6 +1,7 @@
 import type { Environment, ManagerConfig } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { asOwnerOf, fault, type Finding, runGuardedCheck, ownerOf } from '#libs/installation';
+import { InvalidEnvironment } from '#libs/config';
 import { checkDatabase } from '../administration/checks/database-checks.js';
 import { checkDisk, checkMemory, checkNode } from '../administration/checks/machine-checks.js';
 import { checkRedis } from '../administration/checks/redis-checks.js';
@@ -22,7 +23,7 @@ export async function examine(site: Site, environment: Environment): Promise<Fin
   try {
     config = await siteConfig(site, environment);
   } catch (error) {
-    return [...machine, unreadable(site, messageOf(error))];
+    return [...machine, unreadable(site, error)];
   }
   /**
    * Run the checks as the manager's system user, because PostgreSQL and Redis accept connections from that user but not
@@ -43,11 +44,12 @@ export async function examine(site: Site, environment: Environment): Promise<Fin
   ];
 }
 
-const unreadable = (site: Site, words: string): Finding =>
+const unreadable = (site: Site, error: unknown): Finding =>
   fault('Settings', {
-    found: words.includes('DATABASE_URL: Invalid input: expected string')
-      ? 'this host has not been set up as a manager yet'
-      : words,
+    found:
+      error instanceof InvalidEnvironment && error.unset.includes('DATABASE_URL')
+        ? 'this host has not been set up as a manager yet'
+        : messageOf(error),
     effect: 'The manager does not start.',
     mend: `directorate-manager setup, or correct ${settingsFileOf(site)}`,
   });

@@ -44,6 +44,13 @@ const EXPELLED_AFTER_MS = 20_000;
 const EXPELLED =
   'the cluster has removed this server: run directorate-agent leave. (If it is only quarantined, readmit it in the panel under Nodes.)';
 
+const isLoginRefused = (error: unknown): boolean => messageOf(error).includes('WRONGPASS');
+
+const describeFault = (error: unknown): string =>
+  isLoginRefused(error)
+    ? `the manager has not let this node in yet, which is normal while it starts (${messageOf(error)})`
+    : messageOf(error);
+
 /**
  * Maintains one session to the manager's queue. It tries each known address in turn with backoff, and reconnects
  * immediately when the manager moves.
@@ -129,9 +136,10 @@ export class QueueConnection {
     try {
       session = await open(access, onJob, (fault) => this.note(fault));
     } catch (error) {
-      const fault = await this.faultOf(error, access.address);
+      const isExpelled = await this.checkExpulsion(error, access.address);
+      const fault = isExpelled ? EXPELLED : describeFault(error);
       if (this.current.lastFault !== fault) log.warn('the queue cannot be reached', { error: fault });
-      this.current = { ...this.current, lastFault: fault, isExpelled: fault === EXPELLED };
+      this.current = { ...this.current, lastFault: fault, isExpelled };
       return false;
     }
     this.session = session;
@@ -156,17 +164,14 @@ export class QueueConnection {
     return true;
   }
 
-  private async faultOf(error: unknown, address: string): Promise<string> {
+  private async checkExpulsion(error: unknown, address: string): Promise<boolean> {
     const { identity, isManagerReady, clock } = this.options;
-    const [message, member] = [messageOf(error), identity.member()];
-    const isRefused = message.includes('WRONGPASS');
-    if (isRefused && this.current.isExpelled) return EXPELLED;
+    const member = identity.member();
+    const isRefused = isLoginRefused(error);
+    if (isRefused && this.current.isExpelled) return true;
     const isMeant = isRefused && member !== null && (await isManagerReady(member, address));
     this.refusedSinceMs = isMeant ? (this.refusedSinceMs ?? clock.monotonicMs()) : null;
-    if (this.refusedSinceMs !== null && clock.monotonicMs() - this.refusedSinceMs >= EXPELLED_AFTER_MS) return EXPELLED;
-    return isRefused
-      ? `the manager has not let this node in yet, which is normal while it starts (${message})`
-      : message;
+    return this.refusedSinceMs !== null && clock.monotonicMs() - this.refusedSinceMs >= EXPELLED_AFTER_MS;
   }
 
   private note(lastFault: string): void {

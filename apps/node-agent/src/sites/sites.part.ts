@@ -25,7 +25,7 @@ import { OutgoingMail } from './sendmail/outgoing-mail.js';
 import { OldCopies } from './old-copies.js';
 import { PeerHealth } from './peer-health.js';
 import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
-import { describeMissingProgram, findPhpProgram } from './php/php-versions.js';
+import { describeMissingProgram, findPhpProgram, lacksPhp } from './php/php-versions.js';
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
@@ -337,11 +337,11 @@ export class SitesPart implements MachinePart {
     return [
       ...failures,
       ...mailFailures,
-      ...[...new Set(lacking.values())].map((message) => ({
-        subject: message.startsWith('Apache') ? 'Apache' : 'PHP',
-        message,
-        concerns: [...lacking.keys()].filter((id) => lacking.get(id) === message),
-      })),
+      ...[...new Set(lacking.values())].map((message) => {
+        const sites = served.filter(({ id }) => lacking.get(id) === message);
+        const subject = sites.some((site) => lacksPhp(programs, site)) ? 'PHP' : 'Apache';
+        return { subject, message, concerns: sites.map(({ id }) => id) };
+      }),
       ...[...ofSites].map(([id, message]) => ({ subject: `site ${users.get(id) ?? id}`, message, concerns: [id] })),
       ...(await this.steps.applyPostponed()),
     ];

@@ -117,7 +117,8 @@ sub submit {
   my ($header) = split /\n\r?\n/, $message, 2;
   $header = ($header // '') =~ s/\r//gr =~ s/\n[ \t]+/ /gr;
   my @recipients = find_recipients($arguments, $header) or die "the message has no recipient\n";
-  add_to_count($site, scalar @recipients) or die "the limit of mail recipients per hour is reached\n";
+  # The agent finds the tag in the site's log, and reports that the site has reached this limit.
+  add_to_count($site, scalar @recipients) or die "the limit of mail recipients per hour is reached [mailsPerHour]\n";
   substr($message, 0, 0) = "X-Directorate-Site: $site->{user}\n";
   my ($status, $words) = run_msmtp(choose_sender($site, $arguments, $header), \@recipients, $message, $connection);
   if ($status == 0) {

@@ -16,8 +16,8 @@ export interface SubmitterSettings {
   readonly logDirectory: string;
 }
 
-/** What the submitter writes to a site's log when it refuses a message because of the limit. */
-export const MAIL_LIMIT_LINE = 'the limit of mail recipients per hour is reached';
+/** The tag of the line in a site's log with which the submitter refuses a message because of the limit. */
+export const MAIL_LIMIT_TAG = '[mailsPerHour]';
 
 /** Renders the file that the submitter reads: its settings and the sites, an empty line, and the configuration of msmtp. */
 export function renderSubmitterTable(

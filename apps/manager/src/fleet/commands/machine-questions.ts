@@ -19,6 +19,16 @@ export interface MachineQuestion<T extends CommandType> {
   readonly patienceMs: number;
 }
 
+/** A node has refused a question, or could not answer it. */
+export class QuestionFailed extends Error {
+  constructor(
+    message: string,
+    readonly failureCode: string | undefined,
+  ) {
+    super(message);
+  }
+}
+
 /** Sends a command to a node and waits for its result. */
 @Injectable()
 export class MachineQuestions {
@@ -52,7 +62,8 @@ export class MachineQuestions {
     });
     const { state, result, error } = await this.operations.waitFor(id, patienceMs);
     if (state === 'running') throw new Error(`${machineName} did not answer within ${patienceMs / 1000} s.`);
-    if (state !== 'succeeded') throw new Error(error?.message ?? `${machineName} could not answer.`);
+    if (state !== 'succeeded')
+      throw new QuestionFailed(error?.message ?? `${machineName} could not answer.`, error?.code);
     if (!hasSecretResult(type)) return result;
     await this.eraseResult(id);
     return decryptResult(this.cipher, result);

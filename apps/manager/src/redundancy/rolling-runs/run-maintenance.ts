@@ -6,9 +6,8 @@ import { MaintenanceService } from '../../nodes/maintenance/maintenance.service.
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import type { NodeFacts } from './rules/facts.js';
 import { isLostIn, lossKey } from './rules/preparation.js';
-import { RUN_KINDS, type RunKind, runTitle, type Step } from './rules/run.js';
+import { type RunKind, runTitle, type Step } from './rules/run.js';
 
-const REASONS = RUN_KINDS.map((kind) => runTitle({ kind }));
 const FIRST_REVISION = 1;
 
 /**
@@ -23,12 +22,12 @@ export class RunMaintenance {
     private readonly readiness: MaintenanceReadiness,
   ) {}
 
-  /** An admin who edits the maintenance of a run takes it over. */
+  /** Only runs start maintenance as the system. An admin who edits the maintenance of a run takes it over. */
   async findOwner(nodeId: string): Promise<NodeFacts['maintenance']> {
     const found = await this.maintenances.find(nodeId);
     if (found === null) return null;
-    const { startedBy, reason, revision } = found;
-    const isOurs = startedBy?.userId === SYSTEM_ACTOR.userId && REASONS.includes(reason) && revision === FIRST_REVISION;
+    const { startedBy, revision } = found;
+    const isOurs = startedBy?.userId === SYSTEM_ACTOR.userId && revision === FIRST_REVISION;
     return isOurs ? 'run' : 'admin';
   }
 

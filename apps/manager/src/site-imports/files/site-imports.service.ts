@@ -4,7 +4,7 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
-import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
+import { MachineQuestions, QuestionFailed } from '../../fleet/commands/machine-questions.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { readEntities } from '../../platform/database/prepared.js';
@@ -130,12 +130,11 @@ export class SiteImports {
 }
 
 /**
- * Converts a node's error into an API error. An agent that is too old for imports reports that it cannot read the
- * command.
+ * Converts a node's error into an API error. An agent that is too old for imports refuses the command as
+ * `invalid-input`. Faults of the source have the code `import-refused`.
  */
 function refusalOf(error: unknown, machineName: string): DomainError {
-  const words = messageOf(error);
-  const isTooOld = words.includes('The command cannot be read');
-  const reason = isTooOld ? `The agent on ${machineName} is too old to import sites: update it.` : words;
+  const isTooOld = error instanceof QuestionFailed && error.failureCode === 'invalid-input';
+  const reason = isTooOld ? `The agent on ${machineName} is too old to import sites: update it.` : messageOf(error);
   return new DomainError('conflict', reason, { cause: error });
 }

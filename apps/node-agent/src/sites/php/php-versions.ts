@@ -9,10 +9,13 @@ export function findPhpProgram({ phpFpm }: WebPrograms, { phpSettings }: ServedS
 
 /** Says which package a site needs and this node lacks. Null if none is missing. */
 export function describeMissingProgram(programs: WebPrograms, site: ServedSite): string | null {
-  if (site.php && findPhpProgram(programs, site) === null) return describeMissingPhp(site);
+  if (lacksPhp(programs, site)) return describeMissingPhp(site);
   const lacksApache = site.usesApache === true && programs.apache === undefined;
   return lacksApache ? 'Apache is not installed: apt install apache2-bin media-types' : null;
 }
+
+export const lacksPhp = (programs: WebPrograms, site: ServedSite): boolean =>
+  site.php && findPhpProgram(programs, site) === null;
 
 function describeMissingPhp({ phpSettings }: ServedSite): string {
   const version = phpSettings?.version;

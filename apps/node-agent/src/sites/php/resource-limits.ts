@@ -9,7 +9,7 @@ import {
   type SiteLimits,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { MAIL_LIMIT_LINE, type CgroupCounters, type CgroupPort, type SitePort } from '#libs/host';
+import { MAIL_LIMIT_TAG, type CgroupCounters, type CgroupPort, type SitePort } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import { oneLine } from '../../shared/one-line.js';
 
@@ -22,7 +22,7 @@ const REPEAT_MS = 60_000;
 /** What a site's PHP log says when the site reaches a limit that the kernel does not enforce. */
 const LOG_LINES: Partial<Record<SiteLimitName, string>> = {
   phpWorkers: 'max_children setting',
-  mailsPerHour: MAIL_LIMIT_LINE,
+  mailsPerHour: MAIL_LIMIT_TAG,
 };
 const NO_COUNTS: CgroupCounters = { memoryMegabytes: 0, cpuPercent: 0, processes: 0 };
 

@@ -32,14 +32,17 @@ export class TrialDirectors {
       throw invalidInput([{ pointer: '/directorId', message: 'is not a director of this service', hint }]);
     }
     const reasons: string[] = [];
+    let isAnyBusy = false;
     for (const director of asked) {
       const { fresh, reason } = await this.observations.machine(director.id);
       if (director.state !== 'member') reasons.push(`${director.name} is ${director.state}.`);
       else if (!fresh) reasons.push(reason);
-      else if (await this.isBusy(tx, director.id)) reasons.push(`${director.name} is busy with other trials.`);
-      else return director;
+      else if (await this.isBusy(tx, director.id)) {
+        isAnyBusy = true;
+        reasons.push(`${director.name} is busy with other trials.`);
+      } else return director;
     }
-    throw nobody(reasons);
+    throw nobody(reasons, isAnyBusy);
   }
 
   /** Locks the director's row, so that concurrent requests cannot both pass the limit. */
@@ -55,13 +58,13 @@ export class TrialDirectors {
   }
 }
 
-function nobody(reasons: readonly string[]): DomainError {
+function nobody(reasons: readonly string[], isAnyBusy: boolean): DomainError {
   if (reasons.length === 0) {
     return new DomainError('conflict', 'The cluster has no director that could try the checks.', {
       hint: 'Add a node with the director role first.',
     });
   }
-  if (reasons.some((reason) => reason.includes('other trials'))) {
+  if (isAnyBusy) {
     return new DomainError('node-busy', reasons.join(' '), { hint: 'Try again in a moment.' });
   }
   return new DomainError('node-unreachable', `No director can try the checks now. ${reasons.join(' ')}`, {
