@@ -82,6 +82,7 @@ import { RoleTies1798900000000 } from './1798900000000-role-ties.js';
 import { StoreQuotaPath1798920000000 } from './1798920000000-store-quota-path.js';
 import { SiteShortTags1799000400000 } from './1799000400000-site-short-tags.js';
 import { TableChanges1799000500000 } from './1799000500000-table-changes.js';
+import { EventState1799000600000 } from './1799000600000-event-state.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -169,4 +170,5 @@ export const MIGRATIONS = [
   StoreQuotaPath1798920000000,
   SiteShortTags1799000400000,
   TableChanges1799000500000,
+  EventState1799000600000,
 ];

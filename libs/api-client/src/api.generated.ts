@@ -4772,6 +4772,12 @@ export interface components {
             /** @example Choose a port from 1 to 65535. */
             hint?: string;
         };
+        ProblemItem: {
+            /** @description The position in `items`, counted from 0. */
+            index: number;
+            /** @description Why the item was refused. */
+            detail: string;
+        };
         Problem: {
             /**
              * @description A page that explains the code.
@@ -4791,6 +4797,13 @@ export interface components {
             /** @example Send the field in the format that the message describes. */
             hint?: string;
             errors?: components["schemas"]["ProblemFault"][];
+            /**
+             * @description With `address-in-use`: the query parameter that overrides this refusal, if there is one.
+             * @example insistOnAddresses
+             */
+            overrideParameter?: string;
+            /** @description The item of a change set that was refused. */
+            item?: components["schemas"]["ProblemItem"];
             /** @example 4bf92f3577b34da6a3ce929d0e0e4736 */
             traceId: string;
         };
@@ -6310,6 +6323,8 @@ export interface components {
             checks: components["schemas"]["ObservedCheck"][];
             /** @description The progress of the drain. Null if the server is not draining. */
             drain: components["schemas"]["ObservedDrain"] | null;
+            /** @description What a healthy server answered to its only check, such as `200`. Absent if `reason` has more to say. */
+            answer?: string;
             since: string | null;
             /** @description The time of the latest observation. */
             at: string | null;
@@ -6455,6 +6470,8 @@ export interface components {
             directors: components["schemas"]["DirectorStatusView"][];
             /** @description The current traffic, summed over all directors. Null if no director reports it. */
             traffic: components["schemas"]["TrafficView"] | null;
+            /** @description While a change is being applied: what is still missing. `reason` says the same after an introduction. */
+            pending?: string;
             /** @description The director whose report this status is based on. Null if the cluster has no director. */
             directorId: string | null;
             servers: components["schemas"]["ServerCounts"];
@@ -11408,6 +11425,8 @@ export interface components {
             severity: components["schemas"]["EventSeverity"];
             /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             message: string;
+            /** @description The new state, in the events `node-state-changed` and `service-state-changed`. */
+            state?: components["schemas"]["ObservedState"];
             /** @description The commands that the node ran in response. */
             steps: string[];
             /** Format: date-time */

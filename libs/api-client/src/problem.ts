@@ -14,6 +14,8 @@ export class ApiProblem extends Error {
     readonly hint: string | undefined,
     readonly faults: readonly ProblemFault[],
     readonly traceId: string | undefined,
+    readonly overrideParameter?: string,
+    readonly item?: { readonly index: number; readonly detail: string },
   ) {
     super(message);
     this.name = 'ApiProblem';
@@ -29,6 +31,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     message: text(fault['message']) ?? text(fault['detail']) ?? '',
     hint: text(fault['hint']),
   }));
+  const { index, detail } = isRecord(record['item']) ? record['item'] : {};
   return new ApiProblem(
     status,
     text(record['code']) ?? 'unknown',
@@ -36,6 +39,8 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     text(record['hint']),
     faults,
     text(record['traceId']),
+    text(record['overrideParameter']),
+    typeof index === 'number' && typeof detail === 'string' ? { index, detail } : undefined,
   );
 }
 

@@ -3,6 +3,8 @@ export interface ProbeResult {
   readonly ok: boolean;
   /** A short explanation for the admin: `connected`, `connection refused`, `no answer in 1000 ms`. */
   readonly reason: string;
+  /** The server's answer to a passed probe in one word, such as `200` or `connected`. Not every kind has one. */
+  readonly answer?: string | undefined;
   readonly latencyMs: number;
   /** A printable transcript of at most 4 KiB, without secrets. Null if there is nothing to show. */
   readonly raw: string | null;
@@ -23,6 +25,10 @@ export type InitialState = 'first-result' | 'up' | 'down';
 export interface HealthStatus {
   readonly state: 'up' | 'down' | 'unknown';
   readonly reason: string;
+  /** The reason without the count of failures, which changes with every probe of a server that is down. */
+  readonly lastingReason: string;
+  /** The `answer` of the newest probe. */
+  readonly answer?: string | undefined;
   readonly since: Date;
   /** The number of consecutive equal results, including the newest. */
   readonly consecutive: number;
@@ -44,6 +50,7 @@ const NOT_PROBED: Readonly<Record<InitialState, string>> = {
 export class HealthTracker {
   private state: HealthStatus['state'];
   private reason: string;
+  private answer: string | undefined;
   private since: Date;
   private consecutive = 0;
   private lastLatencyMs: number | null = null;
@@ -61,8 +68,10 @@ export class HealthTracker {
   }
 
   get status(): HealthStatus {
-    const { state, reason, since, consecutive, lastLatencyMs, isUnreachable } = this;
-    return { state, reason, since, consecutive, lastLatencyMs, isUnreachable };
+    const { state, reason: lastingReason, answer, since, consecutive, lastLatencyMs, isUnreachable } = this;
+    const reason =
+      state === 'down' && this.lastOk === false ? `${lastingReason} (${consecutive} in a row)` : lastingReason;
+    return { state, reason, lastingReason, answer, since, consecutive, lastLatencyMs, isUnreachable };
   }
 
   get isUp(): boolean {
@@ -79,6 +88,7 @@ export class HealthTracker {
    * but not counted.
    */
   record(result: ProbeResult, at: Date, isWarmingUp = false): boolean {
+    this.answer = result.answer;
     if (isWarmingUp && !result.ok) {
       this.lastOk = null;
       this.consecutive = 0;
@@ -112,8 +122,6 @@ export class HealthTracker {
     const { rise, fall } = this.thresholds;
     if (result.ok)
       return state === 'up' ? result.reason : `${result.reason}, ${consecutive} of ${rise} needed to come back`;
-    return state === 'down'
-      ? `${result.reason} (${consecutive} in a row)`
-      : `${result.reason}, ${consecutive} of ${fall} until it is taken out`;
+    return state === 'down' ? result.reason : `${result.reason}, ${consecutive} of ${fall} until it is taken out`;
   }
 }

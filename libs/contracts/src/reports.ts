@@ -106,10 +106,17 @@ export const observedRealServer = z.object({
       lastLatencyMs: z.number().nullable(),
     })
     .nullable(),
+  // The next two fields are not part of `health`, in which managers up to 0.3 refuse unknown fields.
+  /** While the server is down: the reason of `health` without the counts of failures. Since 0.4. */
+  lastingReason: line(300).optional(),
+  /** What the server answered to its only check, such as `200`. Since 0.4. */
+  answer: line(40).optional(),
   /** A `sorry` server stands in for the pool. */
   role: z.enum(['pool', 'sorry']),
   checks: z.array(observedCheck).max(8),
   causes: z.array(cause).max(16),
+  /** Whether the kernel has the weight that the director decided on. It is sent with `causes`, since 0.4. */
+  isAsDecided: z.boolean().optional(),
   drain: observedDrain.nullable(),
   activeConnections: z.number(),
   inactiveConnections: z.number(),

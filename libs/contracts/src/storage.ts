@@ -139,11 +139,10 @@ export const observedReplica = z.object({
   isHeir: z.boolean(),
   /** Why the copy has not grown to its configured size. */
   growthFault: line(300).optional(),
-  /**
-   * Set while the holder's own disk has failed and DRBD uses the other node's disk. If this is also the trouble of the
-   * store's role, nothing else is wrong, and the store is served.
-   */
+  /** Set while the holder's own disk has failed and DRBD uses the other node's disk. */
   bypassedDiskFault: line(500).optional(),
+  /** Whether the last check of the store found nothing else. It is sent with `bypassedDiskFault`, since 0.4. */
+  isDiskOnlyFault: z.boolean().optional(),
   /** Whether this node makes backups while it is the holder. */
   makesBackups: z.boolean().optional(),
 });

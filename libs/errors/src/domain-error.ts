@@ -7,12 +7,21 @@ export interface FieldFault {
   readonly hint?: string;
 }
 
+/** The item of a change set that was refused, and the message without the item's number. */
+export interface RefusedItem {
+  readonly index: number;
+  readonly detail: string;
+}
+
 export interface DomainErrorOptions {
   /** How to fix the problem, in one sentence. */
   readonly hint?: string;
   readonly faults?: readonly FieldFault[];
   /** Seconds after which the request may be retried. */
   readonly retryAfterSeconds?: number;
+  /** A query parameter with which the request would be accepted anyway. */
+  readonly overrideParameter?: string | undefined;
+  readonly item?: RefusedItem;
   readonly cause?: unknown;
 }
 
@@ -21,6 +30,8 @@ export class DomainError extends Error {
   readonly hint: string | undefined;
   readonly faults: readonly FieldFault[];
   readonly retryAfterSeconds: number | undefined;
+  readonly overrideParameter: string | undefined;
+  readonly item: RefusedItem | undefined;
 
   constructor(
     readonly code: ErrorCode,
@@ -32,6 +43,8 @@ export class DomainError extends Error {
     this.hint = options.hint;
     this.faults = options.faults ?? [];
     this.retryAfterSeconds = options.retryAfterSeconds;
+    this.overrideParameter = options.overrideParameter;
+    this.item = options.item;
   }
 }
 

@@ -1,4 +1,4 @@
-import { type DomainError, ERROR_CATALOGUE, type ErrorCode, type FieldFault } from '#libs/errors';
+import { type DomainError, ERROR_CATALOGUE, type ErrorCode, type FieldFault, type RefusedItem } from '#libs/errors';
 
 /** The body of every API error response (RFC 9457). */
 export interface ProblemBody {
@@ -10,6 +10,8 @@ export interface ProblemBody {
   readonly instance: string;
   readonly hint?: string;
   readonly errors?: FieldFault[];
+  readonly overrideParameter?: string;
+  readonly item?: RefusedItem;
   readonly traceId: string;
 }
 
@@ -35,6 +37,8 @@ export function problemOf(error: DomainError, instance: string, traceId: string)
     instance,
     ...(error.hint === undefined ? {} : { hint: error.hint }),
     ...(errors.length === 0 ? {} : { errors }),
+    ...(error.overrideParameter === undefined ? {} : { overrideParameter: error.overrideParameter }),
+    ...(error.item === undefined ? {} : { item: { ...error.item, detail: shorten(error.item.detail) } }),
     traceId,
   };
 }

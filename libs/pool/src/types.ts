@@ -7,6 +7,10 @@ export interface ServerHealth {
   readonly state: 'up' | 'down' | 'unknown' | 'unchecked';
   /** A human-readable clause, such as `connection refused: 10.0.0.2 port 80 (3 in a row)`. */
   readonly reason: string;
+  /** The reason without the counts of failures. It is set while the server is down. */
+  readonly lastingReason?: string;
+  /** What the server answered to its only check, such as `200`. */
+  readonly answer?: string | undefined;
   /** The time of the last state change, in ISO 8601. */
   readonly since: string;
   /** The results of the individual checks. Empty if there are none. */

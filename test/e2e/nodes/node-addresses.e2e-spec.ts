@@ -154,6 +154,7 @@ describe('a new virtual IP', () => {
     expect(problem).toMatchObject({ status: 409, code: 'address-in-use' });
     expect(problem.detail).toContain(stranger);
     expect(problem.hint).toContain('insistOnAddresses=true');
+    expect(problem).toMatchObject({ overrideParameter: 'insistOnAddresses' });
     const service = { name: 'taken', createAddress: true, spec: { protocol: 'tcp', address: '10.77.0.100', port: 80 } };
     expect((await admin.post('/virtual-services', service)).status).toBe(409);
     expect((await admin.get('/addresses?address=10.77.0.100')).body).toMatchObject({ items: [] });

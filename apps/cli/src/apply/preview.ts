@@ -177,9 +177,9 @@ function faultsOf(problem: ApiProblem, edits: readonly Edit[]): DocumentFault[] 
       : [faultIn(edit, item === undefined ? pointer : inner, message, hint ?? problem.hint)];
   });
   if (located.length > 0) return located;
-  const [, place, message] = /^Item (\d+): (.*)$/s.exec(problem.message) ?? [];
-  const edit = place === undefined ? undefined : edits[Number(place) - 1];
-  return edit === undefined ? [] : [faultIn(edit, '', `${edit.title}: ${message ?? ''}`, problem.hint)];
+  if (problem.item === undefined) return [];
+  const edit = edits[problem.item.index];
+  return edit === undefined ? [] : [faultIn(edit, '', `${edit.title}: ${problem.item.detail}`, problem.hint)];
 }
 
 function faultIn({ source, base, title }: Edit, pointer: string, message: string, advice?: string): DocumentFault {

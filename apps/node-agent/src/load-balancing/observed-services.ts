@@ -139,19 +139,25 @@ function observedServer(seen: Seen): ObservedRealServer {
     port: server.port,
     config: present?.config ?? null,
     health: health === null ? null : healthOf(health),
+    lastingReason: health?.lastingReason,
+    answer: health?.answer,
     role: server.role,
     checks: isDetailed ? [...(health?.checks ?? [])].slice(0, MAX_CHECKS) : [],
     causes: isDetailed ? causesOf(seen) : [],
+    isAsDecided: isDetailed ? isAsDecided(seen) : undefined,
     drain: sources.drain(desired.id, server.id),
   };
 }
 
+const isAsDecided = ({ own, present }: Seen): boolean =>
+  own !== undefined && own.effectiveWeight === (present?.config.weight ?? null);
+
 /** Whether the server is healthy and has its intended weight, so that nothing needs explaining. */
-function isPlain({ server, decision, own, present }: Seen, health: ServerHealth | null): boolean {
+function isPlain(seen: Seen, health: ServerHealth | null): boolean {
+  const { server, decision, own } = seen;
   const isAlive = health === null || health.state === 'up' || health.state === 'unchecked';
-  const isAsDecided = own !== undefined && own.effectiveWeight === (present?.config.weight ?? null);
   const isMoving = own?.causes.some(({ stage }) => stage === 'slow-start' || stage === 'feedback') === true;
-  return isAlive && isAsDecided && !isMoving && server.isEnabled && decision?.pool.state === 'serving';
+  return isAlive && isAsDecided(seen) && !isMoving && server.isEnabled && decision?.pool.state === 'serving';
 }
 
 function causesOf({ desired, server, own, present, sources }: Seen): Cause[] {

@@ -57,7 +57,7 @@ export class HostMonitorsPart implements MachinePart {
       const status = this.engine.status(key);
       // One lost packet right after the start must not wake anyone.
       if (status?.state === 'down' && (this.passedKeys.has(key) || status.consecutive >= check.fall))
-        return { id: monitor.id, failure: status.reason.replace(/ \(\d+ in a row\)$/, '').slice(0, 300) };
+        return { id: monitor.id, failure: status.lastingReason.slice(0, 300) };
       isKnown &&= status?.state === 'up';
     }
     return isKnown ? { id: monitor.id, failure: null } : null;

@@ -2,6 +2,8 @@ import { inLocalTimes } from '../texts/times.js';
 
 /** The response fields that contain messages written by the manager. */
 const SENTENCES = new Set(['reason', 'reasons', 'unprotectedReasons', 'message', 'line', 'detail', 'causes', 'steps']);
+/** The further fields that contain messages within a cause or a step. */
+const NESTED_SENTENCES = new Set(['text', 'title', 'hint', 'impact', 'notes', 'outages']);
 /** The fields that contain user input, which is never altered. */
 const USER_INPUT = new Set(['spec', 'before', 'after']);
 
@@ -11,9 +13,8 @@ export function localise(answer: unknown, isSentence = false): void {
   const fields = answer as Record<string, unknown>;
   for (const key of Object.keys(fields)) {
     const value = fields[key];
-    const isMessage = isSentence || SENTENCES.has(key);
-    // A string without a space is a plain timestamp value, not a message.
-    if (typeof value === 'string' && isMessage && value.includes(' ')) fields[key] = inLocalTimes(value);
+    const isMessage = SENTENCES.has(key) || (isSentence && (Array.isArray(answer) || NESTED_SENTENCES.has(key)));
+    if (typeof value === 'string' && isMessage) fields[key] = inLocalTimes(value);
     else if (!USER_INPUT.has(key)) localise(value, isMessage);
   }
 }

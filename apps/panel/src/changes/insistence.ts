@@ -2,7 +2,7 @@ import { ApiProblem } from '#libs/api-client/browser';
 
 /**
  * Whether an address was refused because another host on the network answers for it. This is the only address conflict
- * that the user can override. It is recognized by its hint, which names the parameter `insistOnAddresses`.
+ * that the user can override.
  */
 export const isTakenElsewhere = (error: unknown): boolean =>
-  error instanceof ApiProblem && error.code === 'address-in-use' && error.hint?.includes('insistOnAddresses') === true;
+  error instanceof ApiProblem && error.overrideParameter === 'insistOnAddresses';

@@ -75,7 +75,7 @@ export function Why({ service }: { service: Service }): ReactElement {
           <div className="stack">
             <TopologyDrawing graph={graph} title={texts.topology.way} />
             {unhealthy.slice(0, MAX_SERVERS).map((server) => (
-              <Folded key={server.id} title={server.name} summary={server.reason.replace(/^\S+ port \d+:? /, '')}>
+              <Folded key={server.id} title={server.name} summary={server.reason}>
                 <Chain causes={server.causes} />
               </Folded>
             ))}

@@ -13,8 +13,9 @@ export const troubleOf = ({ state, fresh }: { readonly state: ShownState; readon
 export const shownState = (status: { readonly state: ObservedState; readonly applying: object | null }): ShownState =>
   status.applying !== null && status.state !== 'up' ? 'applying' : status.state;
 
-/** Removes the prefix from a reason, because the state label next to it already says the same. */
-export const shownReason = ({ reason }: { readonly reason: string }): string => reason.replace(/^Being applied: /, '');
+/** The state label beside the reason already says that a change is being applied. */
+export const shownReason = (status: { readonly reason: string; readonly pending?: string }): string =>
+  status.pending ?? status.reason;
 
 const APPLYING_MS = 60_000;
 

@@ -22,6 +22,8 @@ export class ProbeRun {
   /** Also true while the first connection is being opened, because the probe can time out before that ends. */
   private isUnaccepted = false;
   private settled: { readonly result: string; readonly afterMs: number } | null = null;
+  /** Becomes the `answer` of the result if the probe passes. */
+  answer: string | undefined;
 
   constructor(
     readonly target: ProbeTarget,

@@ -16,6 +16,7 @@ export async function probe(check: HealthCheckSpec, target: ProbeTarget, tools: 
   const result = (ok: boolean, reason: string): ProbeResult => ({
     ok,
     reason: reason.slice(0, 500),
+    answer: ok ? run.answer : undefined,
     latencyMs: run.latencyMs,
     raw: run.transcript.raw,
   });
@@ -35,7 +36,13 @@ async function probeConnect(target: ProbeTarget, timeoutMs: number, tools: Probe
   const where = `${address} port ${port}`;
   try {
     await tools.dialer.connect({ address, port, sourceAddress, mark, timeoutMs });
-    return { ok: true, reason: `connected to ${where}`, latencyMs: performance.now() - begunMs, raw: null };
+    return {
+      ok: true,
+      reason: `connected to ${where}`,
+      answer: 'connected',
+      latencyMs: performance.now() - begunMs,
+      raw: null,
+    };
   } catch (error) {
     const latencyMs = performance.now() - begunMs;
     const isTimeout = codeOf(error) === 'ETIMEDOUT';

@@ -111,6 +111,8 @@ export const observedWriterRole = z.object({
   epoch: z.int().min(0),
   /** Why this node cannot take or serve the role now. Null if it is ready. */
   trouble: line(500).nullable(),
+  /** Set if the holder's trouble is that of the role's service, and not of its addresses or its term. Since 0.4. */
+  isServiceTrouble: z.boolean().optional(),
   /** Why the role is on its current holder. */
   reason: line(500),
   /** Set when the role has moved too often. There is no automatic failback until this time. */

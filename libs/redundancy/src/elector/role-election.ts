@@ -120,6 +120,7 @@ export class RoleElection {
       holderId: isHeld ? this.options.machineId : (confirmedId ?? view.holderId),
       epoch: isHeld ? heldTerm.won.epoch : view.epoch,
       trouble: trouble === null ? null : asLine(trouble),
+      ...(heldTerm !== null && this.runner.hasServiceTrouble() ? { isServiceTrouble: true } : {}),
       reason: asLine(state === 'starting' || state === 'stopping' ? reason : settledReason),
       dampedUntil: this.dampedUntil,
       switches,

@@ -56,7 +56,11 @@ export class RoleRunner {
    * The result of the driver's last check. On a standby, `view` is the state of the arbiter that the check was based
    * on.
    */
-  private lastCheck: { readonly trouble: string | null; readonly view?: ArbiterView } | null = null;
+  private lastCheck: {
+    readonly trouble: string | null;
+    readonly isFromDriver?: boolean;
+    readonly view?: ArbiterView;
+  } | null = null;
   private checkingSinceMs: number | null = null;
   private isStopped = false;
   private isSuspended = false;
@@ -191,13 +195,22 @@ export class RoleRunner {
 
   trouble(): string | null {
     const nowMs = this.nowMs();
-    if (nowMs < this.rest.fromMs + this.rest.forMs) return this.rest.reason;
+    if (this.isResting()) return this.rest.reason;
     const limitMs = this.longestCheckMs();
     if (nowMs - (this.checkingSinceMs ?? nowMs) > limitMs) {
       return this.lastCheck?.trouble ?? `The readiness check has been running for more than ${limitMs / 1000} s.`;
     }
     if (this.lastCheck === null) return this.heldTerm === null ? 'The readiness check has not run yet.' : null;
     return this.lastCheck.trouble;
+  }
+
+  /** Whether `trouble()` is what the driver found while it served the role. */
+  hasServiceTrouble(): boolean {
+    return !this.isResting() && this.lastCheck?.isFromDriver === true;
+  }
+
+  private isResting(): boolean {
+    return this.nowMs() < this.rest.fromMs + this.rest.forMs;
   }
 
   isReady(): boolean {
@@ -278,7 +291,8 @@ export class RoleRunner {
     if (heldTerm.isOver()) return;
     const [gapMs, latest] = [this.gap.extend(this.role), this.switches[0]];
     if (gapMs !== null && latest !== undefined) this.switches = this.switches.with(0, { ...latest, gapMs });
-    this.lastCheck = { trouble: this.context.gates.troubleWith(this.role.addresses, 'open') ?? trouble };
+    const gateTrouble = this.context.gates.troubleWith(this.role.addresses, 'open');
+    this.lastCheck = gateTrouble === null ? { trouble, isFromDriver: trouble !== null } : { trouble: gateTrouble };
     if (this.lastCheck.trouble === null && this.heldMs() > LONGEST_REST_MS) this.failures = 0;
   }
 

@@ -73,6 +73,8 @@ function inItem(error: DomainError, index: number): DomainError {
   return new DomainError(error.code, `Item ${index + 1}: ${error.message}`, {
     faults,
     ...(error.hint === undefined ? {} : { hint: error.hint }),
+    item: { index, detail: error.message },
+    overrideParameter: error.overrideParameter,
     cause: error,
   });
 }

@@ -192,6 +192,8 @@ export class CurrentObservations extends ObservationsService {
     return {
       state: decisive.state,
       reason: decisive.reason,
+      lasting: decisive.lasting,
+      pending: decisive.pending,
       activeConnections: decisive.activeConnections,
       pool: decisive.pool,
       kernel: decisive.kernel,
@@ -361,6 +363,8 @@ function statusOf(server: ServerCondition, change: StatusChange): RealServerStat
     inactiveConnections: server.inactiveConnections,
     persistentConnections: server.persistentConnections,
     causes: server.causes,
+    isAsDecided: server.isAsDecided,
+    answer: server.answer,
     checks: server.checks,
     drain: server.drain,
     state,

@@ -10,6 +10,8 @@ export interface Condition {
   readonly reason: string;
   /** The reason in a wording that does not change over time. Undefined if `reason` is already stable. */
   readonly lasting?: string | undefined;
+  /** While a change is being applied: what is still missing. `reason` says the same after an introduction. */
+  readonly pending?: string | undefined;
 }
 
 export interface DesiredRevision {

@@ -32,6 +32,10 @@ export interface RealServerStatus extends ObservedStatus {
    * fresh report.
    */
   readonly causes: readonly Cause[];
+  /** Whether the kernel has the weight that the director decided on. */
+  readonly isAsDecided: boolean;
+  /** What a healthy server answered to its only check, such as `200`. Absent if `reason` has more to say. */
+  readonly answer?: string | undefined;
   readonly checks: readonly ObservedCheck[];
   /** The progress of the drain. Null if the server is not draining. */
   readonly drain: ObservedDrain | null;
@@ -49,6 +53,8 @@ export interface DirectorView extends Omit<ObservedStatus, 'since'> {
 export interface VirtualServiceStatus extends ObservedStatus {
   /** The change that is currently being applied. Null if there is none, or if it is overdue. */
   readonly applying: { readonly operationId: string; readonly since: string } | null;
+  /** While a change is being applied: what is still missing. `reason` says the same after an introduction. */
+  readonly pending?: string | undefined;
   /** The active director. Null if the cluster has none for this service. */
   readonly directorId: string | null;
   readonly activeConnections: number;

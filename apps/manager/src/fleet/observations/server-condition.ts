@@ -4,6 +4,7 @@ import { usageOf } from './connections.js';
 import type { Condition } from './machine-condition.js';
 import { type NodeTrouble, partFailure, waitText } from './node-part.js';
 import type { RealServerStatus } from './observed-status.js';
+import { hasDecidedWeight, lastingReasonOf } from './reported-facts.js';
 
 /**
  * How a real server counts towards its service's state. `unchecked` has no health check; `awaited` has a change in
@@ -11,7 +12,7 @@ import type { RealServerStatus } from './observed-status.js';
  */
 export type Standing = 'answers' | 'unchecked' | 'awaited' | 'unknown' | 'failing';
 
-export interface ServerCondition extends Omit<RealServerStatus, 'at' | 'fresh'> {
+export interface ServerCondition extends Omit<RealServerStatus, 'at' | 'fresh'>, Condition {
   readonly standing: Standing;
 }
 
@@ -26,6 +27,7 @@ export interface ServerContext {
 }
 
 interface Judged extends Condition {
+  readonly answer?: string | undefined;
   readonly standing: Standing;
 }
 
@@ -35,7 +37,7 @@ export function serverCondition(
   context: ServerContext,
 ): ServerCondition {
   const { config, adminState } = desired;
-  const { state, reason, standing } = judge(desired, seen, context);
+  const { state, reason, lasting, pending, answer, standing } = judge(desired, seen, context);
   const weight = adminState === 'drain' ? 0 : (waitOf(desired, context.service)?.weight ?? config.weight);
   return {
     id: desired.id,
@@ -46,11 +48,15 @@ export function serverCondition(
     inactiveConnections: seen?.inactiveConnections ?? 0,
     persistentConnections: seen?.persistentConnections ?? 0,
     causes: seen?.causes ?? [],
+    isAsDecided: seen !== null && hasDecidedWeight(seen),
     checks: seen?.checks ?? [],
     drain: seen?.drain ?? null,
     since: seen?.health?.since ?? null,
     state,
     reason,
+    lasting,
+    pending,
+    answer,
     standing,
   };
 }
@@ -77,7 +83,9 @@ function judge(desired: DirectorRealServer, seen: ObservedRealServer | null, con
   // Port 0 stands for all ports of the service. The result of a check then names the port that was checked.
   const place = desired.port === 0 ? desired.address : `${desired.address} port ${desired.port}`;
   const missing = (reason: string): Judged =>
-    isYoung ? { state: 'unknown', standing: 'awaited', reason: `Being applied: ${reason}` } : failing(reason);
+    isYoung
+      ? { state: 'unknown', standing: 'awaited', reason: `Being applied: ${reason}`, pending: reason }
+      : failing(reason);
   if (desired.adminState === 'disabled') return failing('Disabled by the admin.');
   const waits = waitOf(desired, service);
   if (waits !== null && desired.config.weight === 0) {
@@ -86,7 +94,10 @@ function judge(desired: DirectorRealServer, seen: ObservedRealServer | null, con
   }
   if (seen === null) return missing(`${place} is not in the IPVS table.`);
   const { health } = seen;
-  if (health?.state === 'down') return failing(withPlace(place, health.reason));
+  if (health?.state === 'down') {
+    const lasting = withPlace(place, lastingReasonOf(seen));
+    return { state: 'down', standing: 'failing', reason: withPlace(place, health.reason), lasting };
+  }
   if (desired.adminState === 'drain' && health?.state !== 'unknown') return drained(desired, seen, service);
   const fault = trouble === null ? null : partFailure(desired, service, trouble);
   if (fault !== null) return failing(fault);
@@ -104,7 +115,7 @@ function judge(desired: DirectorRealServer, seen: ObservedRealServer | null, con
       reason: `Still using its previous settings. ${waitText(waits.node, trouble)}`,
     };
   }
-  if (health?.state === 'up') return { state: 'up', standing: 'answers', reason: health.reason };
+  if (health?.state === 'up') return { state: 'up', standing: 'answers', reason: health.reason, answer: seen.answer };
   const silence = trouble?.silence ?? null;
   if (silence === null) return { state: 'up', standing: 'unchecked', reason: 'Not checked.' };
   return { state: 'unknown', standing: 'unknown', reason: `${place} has no health check, and ${silence}` };

@@ -123,6 +123,16 @@ describe(serviceCondition.name, () => {
   });
 
   it.each([
+    ['today', 'refused 3 times', { lastingReason: 'refused' }],
+    ['release 0.3', 'refused (3 in a row)', {}],
+  ])('has a lasting reason without the count of failures, with an agent of %s', (_release, reason, fields) => {
+    const down = seen('1', 'down');
+    const own = { ...down, ...fields, health: { ...down.health, reason } } as ObservedRealServer;
+    const { lasting } = serviceCondition(desired(wanted('1')), observed(own), director);
+    expect(lasting).toBe('No real server answers. 10.0.0.1 port 80: refused');
+  });
+
+  it.each([
     ['connection refused: 10.0.0.1 port 80 (3 in a row)', '10.0.0.1 port 80: connection refused (3 in a row)'],
     ['no answer from 10.0.0.1 port 80 in 1000 ms', '10.0.0.1 port 80: no answer in 1000 ms'],
     ['10.0.0.1 port 80 answered 500 to GET /', '10.0.0.1 port 80 answered 500 to GET /'],

@@ -53,8 +53,8 @@ export function serviceCondition(
   const known = { activeConnections, pool, kernel: observed?.config ?? null, servers };
   if (observed === null || observed.presence === 'missing') {
     if (isYoung) {
-      const reason = `Being applied: ${directorName} does not have it yet.`;
-      return { ...known, state: 'unknown', isAwaited: true, reason };
+      const pending = `${directorName} does not have it yet.`;
+      return { ...known, state: 'unknown', isAwaited: true, reason: `Being applied: ${pending}`, pending };
     }
     const why = refusal === null ? '' : ` ${refusal.message}`;
     return { ...known, state: 'down', isAwaited: false, reason: `Not active on ${directorName}.${why}` };
@@ -72,8 +72,16 @@ export function serviceCondition(
     ({ desired: wanted, adminState }) => adminState === 'enabled' && (wanted?.weight ?? 0) > 0,
   );
   const isAwaited = expected.some(({ standing }) => standing === 'awaited');
-  const { reason, ...condition } = rollUp(expected, servers.length - expected.length, pool);
-  return { ...known, isAwaited, ...condition, reason: [reason, ...sorryWaits(desired, troubles)].join(' ') };
+  const { state, reason, lasting, pending } = rollUp(expected, servers.length - expected.length, pool);
+  const complete = (text: string): string => [text, ...sorryWaits(desired, troubles)].join(' ');
+  return {
+    ...known,
+    isAwaited,
+    state,
+    reason: complete(reason),
+    lasting: lasting && complete(lasting),
+    pending: pending && complete(pending),
+  };
 }
 
 /** Describes the sorry servers that are not ready to serve. */
@@ -91,7 +99,7 @@ function sorryWaits(
 
 const PANIC = 'Traffic is still sent to failing servers, in case the checks are wrong.';
 
-type Judged = Pick<ServerCondition, 'standing' | 'reason'>;
+type Judged = Pick<ServerCondition, 'standing' | 'reason' | 'lasting' | 'pending'>;
 
 /**
  * Derives the state of the service as its visitors experience it. The state depends on the servers that should get
@@ -117,14 +125,18 @@ function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool
   );
   const counts =
     resting === 0 ? inUse : withResting(expected.length, resting, inUse, filterByStanding('answers').length);
-  const first = filterByStanding('failing')[0]?.reason ?? bad[0]?.reason ?? '';
-  const why = pool?.state === 'panic' ? `${endSentence(first)} ${PANIC}` : first;
+  const first = filterByStanding('failing')[0] ?? bad[0];
+  const explain = (state: Condition['state'], summary: string): Condition => {
+    const because = (why: string): string =>
+      `${summary} ${pool?.state === 'panic' ? `${endSentence(why)} ${PANIC}` : why}`;
+    return { state, reason: because(first?.reason ?? ''), lasting: first?.lasting && because(first.lasting) };
+  };
   if (serving.length === 0) {
     const undecided = awaited[0] ?? filterByStanding('unknown')[0];
-    if (undecided !== undefined) return { state: 'unknown', reason: undecided.reason };
-    return { state: 'down', reason: `No real server answers. ${why}` };
+    if (undecided !== undefined) return { state: 'unknown', reason: undecided.reason, pending: undecided.pending };
+    return explain('down', 'No real server answers.');
   }
-  return bad.length === 0 ? { state: 'up', reason: counts } : { state: 'degraded', reason: `${counts} ${why}` };
+  return bad.length === 0 ? { state: 'up', reason: counts } : explain('degraded', counts);
 }
 
 /** Counts only checked servers as answering: `2 of 4 real servers answer, 1 is not checked.` */

@@ -117,8 +117,6 @@ function taken(strangers: readonly Holder[]): DomainError {
   return new DomainError(
     'address-in-use',
     others.length === 0 ? said : `Other hosts on the network segment already use ${list}.`,
-    {
-      hint,
-    },
+    { hint, overrideParameter: 'insistOnAddresses' },
   );
 }

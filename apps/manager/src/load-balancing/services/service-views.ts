@@ -100,6 +100,7 @@ function toServiceView(
       at,
       fresh,
       applying: status?.applying ?? null,
+      ...(status?.pending === undefined ? {} : { pending: status.pending }),
       directorId: status?.directorId ?? null,
       activeConnections: status?.activeConnections ?? 0,
       servers: { total: servers.length, up },

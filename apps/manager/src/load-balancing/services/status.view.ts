@@ -44,6 +44,7 @@ function viewOf(status: RealServerStatus | null): RealServerStatusView {
     causes: [...(status?.causes ?? [])],
     checks: [...(status?.checks ?? [])],
     drain: status?.drain ?? null,
+    ...(status?.answer === undefined ? {} : { answer: status.answer }),
   };
 }
 

@@ -119,6 +119,9 @@ export class VirtualServiceStatusView extends ObservedStatusView {
   @ApiProperty({ type: ApplyingView, nullable: true })
   applying!: ApplyingView | null;
 
+  /** While a change is being applied: what is still missing. `reason` says the same after an introduction. */
+  pending?: string;
+
   /** The director whose report this status is based on. Null if the cluster has no director. */
   directorId!: string | null;
 

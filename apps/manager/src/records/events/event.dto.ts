@@ -1,5 +1,6 @@
 import { ApiProperty, ApiPropertyOptional, IntersectionType } from '@nestjs/swagger';
 import { IsIn, Matches } from 'class-validator';
+import { OBSERVED_STATES, type ObservedState } from '#libs/domain';
 import { IsTruth } from '../../platform/http/bodies/change.dto.js';
 import { PageQuery } from '../../platform/http/lists/list.dto.js';
 import { MOMENT } from '../../platform/http/lists/moment.js';
@@ -93,6 +94,10 @@ export class EventView {
 
   @ApiProperty({ example: 'node-1 is unknown: node-1 has been silent for 11 s.' })
   message!: string;
+
+  /** The new state, in the events `node-state-changed` and `service-state-changed`. */
+  @ApiPropertyOptional({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
+  state?: ObservedState;
 
   /** The commands that the node ran in response. */
   @ApiProperty({ type: [String] })

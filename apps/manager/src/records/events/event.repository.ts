@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import type { ObservedState } from '#libs/domain';
 import { Clock } from '../../platform/config/clock.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -13,6 +14,7 @@ import {
   type RecordedEvent,
 } from './event.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { readEarlierState } from './earlier-state.js';
 
 interface EventRow {
   readonly position: string;
@@ -23,6 +25,7 @@ interface EventRow {
   readonly subject_id: string;
   readonly subject_name: string;
   readonly message: string;
+  readonly state: ObservedState | null;
   readonly steps: string[];
 }
 
@@ -49,12 +52,12 @@ export class EventRepository {
    */
   async insert(tx: EntityManager, event: NewEvent): Promise<string> {
     await lockUntilCommit(tx, 'event-order');
-    const { type, severity, subject, message, steps = [], isEcho = false, at = this.clock.now() } = event;
+    const { type, severity, subject, message, state = null, steps = [], isEcho = false, at = this.clock.now() } = event;
     const [row] = await rowsOf<{ position: string }>(
       tx,
-      `INSERT INTO event (at, type, severity, subject_type, subject_id, subject_name, message, steps, is_echo)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9) RETURNING position`,
-      [at, type, severity, subject.type, subject.id, subject.name, message, JSON.stringify(steps), isEcho],
+      `INSERT INTO event (at, type, severity, subject_type, subject_id, subject_name, message, steps, is_echo, state)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) RETURNING position`,
+      [at, type, severity, subject.type, subject.id, subject.name, message, JSON.stringify(steps), isEcho, state],
     );
     return row?.position ?? '';
   }
@@ -120,5 +123,5 @@ export class EventRepository {
 function toEvent(row: EventRow): RecordedEvent {
   const { position, at, type, severity, message, steps } = row;
   const subject = { type: row.subject_type, id: row.subject_id, name: row.subject_name };
-  return { position, at, type, severity, subject, message, steps };
+  return { position, at, type, severity, subject, message, steps, state: row.state ?? readEarlierState(row) };
 }

@@ -1,4 +1,5 @@
 import { TOP_LEVEL_TYPES } from '#libs/kinds';
+import type { ObservedState } from '#libs/domain';
 
 export const EVENT_TYPES = [
   'agent-started',
@@ -55,6 +56,8 @@ export interface NewEvent {
   readonly severity: EventSeverity;
   readonly subject: EventSubject;
   readonly message: string;
+  /** The new state, in the events `node-state-changed` and `service-state-changed`. */
+  readonly state?: ObservedState | undefined;
   /** When the event happened. Defaults to now. */
   readonly at?: Date;
   /** The commands that the node ran in response. */
@@ -64,6 +67,6 @@ export interface NewEvent {
 }
 
 /** A stored event. Positions increase in the order in which events become visible to readers. */
-export interface RecordedEvent extends Required<Omit<NewEvent, 'isEcho'>> {
+export interface RecordedEvent extends Required<Omit<NewEvent, 'isEcho' | 'state'>>, Pick<NewEvent, 'state'> {
   readonly position: string;
 }

@@ -48,6 +48,7 @@ interface Node
   extends Partial<ObservedWriterRole>, Partial<Pick<ObservedArbiter, 'hasQuorum' | 'heartbeats' | 'partnership'>> {
   readonly ageMs?: number;
   readonly bypassedDiskFault?: string;
+  readonly isDiskOnlyFault?: boolean;
   readonly isInMaintenance?: boolean;
 }
 interface Given extends Partial<Record<(typeof NODES)[number], Node>> {
@@ -61,7 +62,15 @@ interface Given extends Partial<Record<(typeof NODES)[number], Node>> {
 /** Builds a healthy cluster in which `a` holds the role, and applies the given overrides. */
 function sceneOf(given: Given): RolesSnapshot {
   const observe = (id: (typeof NODES)[number]) => {
-    const { ageMs = 0, hasQuorum = true, heartbeats = [], partnership, bypassedDiskFault, ...own } = given[id] ?? {};
+    const {
+      ageMs = 0,
+      hasQuorum = true,
+      heartbeats = [],
+      partnership,
+      bypassedDiskFault,
+      isDiskOnlyFault,
+      ...own
+    } = given[id] ?? {};
     const roleReport: ObservedWriterRole = {
       id: 'mail',
       state: id === 'a' ? 'active' : 'standby',
@@ -77,7 +86,7 @@ function sceneOf(given: Given): RolesSnapshot {
     const report = {
       addresses: [],
       writerRoles: [roleReport],
-      storeReplica: { id: 'mail', bypassedDiskFault },
+      storeReplica: { id: 'mail', bypassedDiskFault, isDiskOnlyFault },
       arbiter: { hasQuorum, heartbeats, partnership, voter: 'follower', trouble: null },
     };
     return { report: report as unknown as MachineReport, observedAt: new Date(NOW.getTime() - ageMs) };
@@ -152,6 +161,15 @@ describe('a store whose holder has lost its disk', () => {
     ]);
     expect(roleAlarms(snapshot, roles).map(({ code }) => code)).not.toContain('role-unserved');
     expect(forecastRoles(snapshot, 'b').hazards).toEqual([expect.stringContaining('b has the last current copy')]);
+  });
+
+  it.each([
+    ['active', { isDiskOnlyFault: true, isServiceTrouble: true, trouble: 'In other words.' }],
+    ['failing', { isDiskOnlyFault: false, isServiceTrouble: true, trouble: fault }],
+    ['failing', { isDiskOnlyFault: true, trouble: fault }],
+  ])('is %s by the fields of %j, whatever the wording', (state, fields) => {
+    const snapshot = sceneOf({ kind: 'store', a: { ...fields, bypassedDiskFault: fault } });
+    expect(roleViews(snapshot)).toMatchObject([{ state }]);
   });
 
   it('is failing if the holder has other trouble too', () => {

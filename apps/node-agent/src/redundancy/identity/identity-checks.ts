@@ -24,7 +24,7 @@ export class IdentityChecks {
     const failures = tasks.flatMap(({ key, check }) => {
       const status = engine.status(key);
       // The count of failures is left out, because each new text is reported and logged as a change.
-      const reason = status?.reason.replace(/ \(\d+ in a row\)$/, '');
+      const reason = status?.lastingReason;
       const name = check.name === 'check' ? check.kind : check.name;
       return status?.state === 'down' ? [`Its health check ${name} fails: ${reason ?? ''}.`] : [];
     });

@@ -255,6 +255,7 @@ describe('a holder whose disk has failed', () => {
     const trouble = await rig.serve(1);
     expect(trouble).toContain('has failed');
     expect(rig.report()?.bypassedDiskFault).toBe(trouble);
+    expect(rig.report()?.isDiskOnlyFault).toBe(true);
   });
 
   it("does not report that if the partner's disk is out of reach too", async () => {
@@ -270,6 +271,7 @@ describe('a holder whose disk has failed', () => {
     rig.disk = Promise.reject(new Error('Input/output error'));
     rig.disk.catch(() => undefined);
     expect(await rig.serve(10)).toContain('Writes to the store fail');
+    expect(rig.report()?.isDiskOnlyFault).toBe(false);
   });
 });
 

@@ -35,6 +35,11 @@ const WATCH_MS = 250;
 const PROMOTION_MS = 10_000;
 const ENDED = 'The store no longer has a replica.';
 
+/** Why the store is not served, or the fault of a disk that DRBD works around. */
+type Trouble = string | { readonly bypassedFault: string } | null;
+
+const isBypassed = (trouble: Trouble) => typeof trouble === 'object' && trouble !== null;
+
 const describeDiskFault = ({ store }: Replica): string => `${sourceOf(store)} has failed: see dmesg.`;
 
 /** A DRBD primary without a usable disk reads and writes over the replication link. */
@@ -50,6 +55,7 @@ export class StoreDriver implements RoleDriver {
   private holding: Holding | null = null;
   /** Why a store that this node has given up cannot be unmounted yet. */
   private releaseHang: string | null = null;
+  private isDiskOnlyFault = false;
 
   constructor(private readonly options: StoreDriverOptions) {
     this.chores = new Chores(options);
@@ -102,6 +108,16 @@ export class StoreDriver implements RoleDriver {
   }
 
   async serve(role: Role): Promise<string | null> {
+    let trouble: Trouble = null;
+    try {
+      trouble = await this.checkUnlessHanging(role);
+      return isBypassed(trouble) ? trouble.bypassedFault : trouble;
+    } finally {
+      this.isDiskOnlyFault = isBypassed(trouble);
+    }
+  }
+
+  private async checkUnlessHanging(role: Role): Promise<Trouble> {
     const hang = this.disk.findHang();
     if (hang !== null) return hang;
     const check = this.mutex.run(() => this.checkService(role));
@@ -183,12 +199,14 @@ export class StoreDriver implements RoleDriver {
       isInSync: record?.currentIds.length === 2,
       syncPercent: status?.syncPercent ?? null,
       isHeir: replica.isEnding && (record?.isFinal ?? this.isPlain(replica)),
-      ...(usesPartnerDisk(status) ? { bypassedDiskFault: describeDiskFault(replica) } : {}),
+      ...(usesPartnerDisk(status)
+        ? { bypassedDiskFault: describeDiskFault(replica), isDiskOnlyFault: this.isDiskOnlyFault }
+        : {}),
       ...(this.copy.growthFault === null ? {} : { growthFault: oneLine(this.copy.growthFault, 300) }),
     };
   }
 
-  private async checkService(role: Role): Promise<string | null> {
+  private async checkService(role: Role): Promise<Trouble> {
     const { drbd, service } = this.options;
     const [replica, record] = [this.replica(), this.holding?.recordWriter.confirmed ?? null];
     if (replica?.id !== role.id) return null;
@@ -201,7 +219,7 @@ export class StoreDriver implements RoleDriver {
     if (status?.isSuspended === true) return 'Writes wait until the arbiter knows that the replica is behind.';
     const trouble = await service.trouble(replica.store.name);
     if (trouble === null && this.kept() !== null) this.disk.writeIfDue(replica.store.name);
-    return trouble ?? this.disk.writeFault ?? diskFault;
+    return trouble ?? this.disk.writeFault ?? (diskFault === null ? null : { bypassedFault: diskFault });
   }
 
   private replica(): Replica | null {

@@ -30,6 +30,7 @@ export async function probeDns(check: HealthCheckOf<'dns'>, run: ProbeRun): Prom
   const status = rcodeOf(packet);
   const records = (packet.answers ?? []).map((answer) => ({ type: answer.type, text: recordText(answer) }));
   run.transcript.add('<', [status, ...records.map(({ type, text }) => `${type} ${text}`)].join('\n'));
+  run.answer = status;
   const answered = `${run.where} answered ${status} to ${question}`;
   const { expectRecord } = check;
   // An authoritative server refuses names outside its zones. So if no name is configured, any reply proves that it

@@ -39,6 +39,7 @@ export async function probeHttp(check: HttpCheck, tls: TlsSettings | null, run: 
   }
   const asked = `${check.method} ${question.target}`;
   const status = response.statusCode ?? 0;
+  run.answer = String(status);
   const answered = `${address} port ${question.port} answered ${status} to ${asked}`;
   if (!check.statuses.some(({ from, to }) => status >= from && status <= to)) {
     run.fail(

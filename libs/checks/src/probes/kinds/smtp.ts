@@ -14,6 +14,7 @@ export async function probeSmtp(check: HealthCheckOf<'smtp'>, run: ProbeRun): Pr
     await stream.startTls(check.tls);
     hello = await sendHello(stream, run, check.helloName);
   }
+  run.answer = String(hello.code);
   return stream.quit('QUIT', `${run.where} answered ${hello.code} to EHLO`);
 }
 

@@ -19,7 +19,10 @@ export async function probeTcp(check: HealthCheckOf<'tcp'>, run: ProbeRun): Prom
     run.step('what was sent');
   }
   const { expect } = check;
-  if (expect === null) return `connected to ${run.where}`;
+  if (expect === null) {
+    run.answer = 'connected';
+    return `connected to ${run.where}`;
+  }
   const text = (): string => stream.unread.toString('utf8');
   const answered = (): string => `${run.where} answered "${excerpt(text())}"`;
   if (check.inverse) {

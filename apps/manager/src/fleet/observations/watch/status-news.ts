@@ -19,9 +19,6 @@ const HINTS: Partial<Record<EventSubject['type'], string>> = {
 /** A degraded node is running and reporting, so the usual hint would mislead. */
 const DEGRADED_NODE_HINT = 'If this lasts, run "directorate-agent doctor" on the node, and read its log.';
 
-/** Strips the failure count, which would otherwise change the alarm's text after every check. */
-const steady = ({ lasting, reason }: Condition): string => lasting ?? reason.replace(/ \(\d+ in a row\)/g, '');
-
 /**
  * Builds the event for a state change, and the alarm while the state is not `up`. The first observation is not a
  * change. `isMeant` marks an intentional state, which raises no alarm.
@@ -32,14 +29,14 @@ export function newsOf(
   isChange: boolean,
   isMeant = false,
 ): { readonly event: NewEvent | null; readonly alarm: NewAlarm | null } {
-  const { state, reason } = condition;
+  const { state, reason, lasting = reason } = condition;
   const severity = isMeant ? 'info' : SEVERITIES[state];
   const is = `${subject.name} is ${state}`;
   const type = subject.type === 'node' ? 'node-state-changed' : 'service-state-changed';
   const code = subject.type === 'node' ? 'node-state' : 'service-state';
   const hint = subject.type === 'node' && state === 'degraded' ? DEGRADED_NODE_HINT : (HINTS[subject.type] ?? '');
   return {
-    event: isChange ? { type, severity, subject, message: `${is}: ${reason}` } : null,
-    alarm: severity === 'info' ? null : { code, severity, subject, message: `${is}: ${steady(condition)}`, hint },
+    event: isChange ? { type, severity, subject, state, message: `${is}: ${reason}` } : null,
+    alarm: severity === 'info' ? null : { code, severity, subject, message: `${is}: ${lasting}`, hint },
   };
 }

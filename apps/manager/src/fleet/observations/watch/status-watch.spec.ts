@@ -12,6 +12,7 @@ class Rig {
   service = { id: 'S', name: 'web', isEnabled: true };
   state: ObservedState = 'up';
   reason = 'because';
+  lasting: string | undefined;
   applying: object | null = null;
   servers = [{ adminState: 'enabled', desired: { weight: 1 } }];
   isDeleted = false;
@@ -40,8 +41,8 @@ class Rig {
       statusesOf: () =>
         Promise.resolve(new Map(this.machines.map(({ id }) => [id, { state: this.nodeState, reason: 'because' }]))),
       everyService: () => {
-        const { state, reason, applying, servers } = this;
-        const status = { state, reason, applying, servers, fresh: true };
+        const { state, reason, lasting, applying, servers } = this;
+        const status = { state, reason, lasting, applying, servers, fresh: true };
         return Promise.resolve(this.isDeleted ? [] : [{ service: { ...this.service }, status }]);
       },
     };
@@ -127,10 +128,12 @@ describe(StatusWatch.name, () => {
   it('updates a raised alarm to the current state', async () => {
     rig.state = 'degraded';
     rig.reason = 'refused (3 in a row)';
+    rig.lasting = 'refused';
     expect(await rig.look()).toContain('raise warning: web is degraded: refused');
     rig.reason = 'refused (4 in a row)';
     expect(await rig.look()).toEqual([]);
     rig.reason = 'silent';
+    rig.lasting = undefined;
     expect(await rig.look()).toEqual(['restate: web is degraded: silent']);
     rig.state = 'down';
     expect(await rig.look()).toContain('raise error: web is down: silent');

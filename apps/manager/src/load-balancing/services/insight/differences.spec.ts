@@ -27,7 +27,12 @@ describe(serverDifferences.name, () => {
   });
 
   it('explains a weight that was changed on purpose, and reports any other as drift', () => {
-    const quiescent = serverDifferences({ desired: config, kernel: { ...config, weight: 0 }, causes: decided });
+    const quiescent = serverDifferences({
+      desired: config,
+      kernel: { ...config, weight: 0 },
+      causes: decided,
+      isAsDecided: true,
+    });
     expect(quiescent).toMatchObject([{ field: 'weight', isDrift: false, explanation: decided[0]?.text }]);
     const changed = serverDifferences({ desired: config, kernel: { ...config, weight: 7 }, causes: drifted });
     expect(changed).toMatchObject([{ field: 'weight', desired: 3, kernel: 7, isDrift: true, explanation: null }]);
@@ -38,7 +43,7 @@ describe(serverDifferences.name, () => {
 
   it('does not use an intended weight change to explain other fields', () => {
     const kernel = { ...config, forwardingMethod: 'tunneling' as const, upperThreshold: 5 };
-    const found = serverDifferences({ desired: config, kernel, causes: decided });
+    const found = serverDifferences({ desired: config, kernel, causes: decided, isAsDecided: true });
     expect(found.map(({ field, isDrift }) => [field, isDrift])).toEqual([
       ['forwardingMethod', true],
       ['upperThreshold', true],

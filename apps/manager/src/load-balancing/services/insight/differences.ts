@@ -17,20 +17,14 @@ interface Sides {
   readonly desired: RealServerConfig | null;
   readonly kernel: RealServerConfig | null;
   readonly causes: readonly Cause[];
+  readonly isAsDecided?: boolean;
 }
-
-/**
- * Matches the end of a director's explanation when the kernel has the weight that the director decided on. Older agents
- * send the same text.
- */
-const AS_DECIDED = /, as decided\.$/;
 
 /**
  * Lists the fields of a real server that differ in the kernel. A director may change the weight on purpose, but no
  * other setting.
  */
-export function serverDifferences({ desired, kernel, causes }: Sides): Difference[] {
-  const isAsDecided = causes.some(({ stage, text }) => stage === 'kernel' && AS_DECIDED.test(text));
+export function serverDifferences({ desired, kernel, causes, isAsDecided = false }: Sides): Difference[] {
   const decision = causes.findLast(({ stage }) => stage === 'weight' || stage === 'pool' || stage === 'drain');
   const explanation = isAsDecided && decision !== undefined ? decision.text : null;
   const differs = (field: string, one: unknown, other: unknown, why: string | null): Difference => ({

@@ -77,7 +77,7 @@ export class Insight {
     const own = serverStatusIn(status, id);
     const desired = own?.desired ?? null;
     const kernel = own?.kernel ?? null;
-    const differences = own !== null && status.fresh ? serverDifferences({ desired, kernel, causes: own.causes }) : [];
+    const differences = own !== null && status.fresh ? serverDifferences(own) : [];
     return {
       id,
       name: formatEndpoint(server),

@@ -270,6 +270,9 @@ export class ObservedStatusView {
 }
 
 export class RealServerStatusView extends ObservedStatusView {
+  /** What a healthy server answered to its only check, such as `200`. Absent if `reason` has more to say. */
+  answer?: string;
+
   /** The settings in the kernel. Null if the server is not in the IPVS table. */
   @ApiProperty({ type: KernelServerView, nullable: true })
   kernel!: KernelServerView | null;

@@ -17,6 +17,14 @@ export class ProblemFault {
   hint?: string;
 }
 
+export class ProblemItem {
+  @ApiProperty({ type: 'integer', description: 'The position in `items`, counted from 0.' })
+  index!: number;
+
+  @ApiProperty({ description: 'Why the item was refused.' })
+  detail!: string;
+}
+
 /** RFC 9457 problem details. */
 export class Problem implements ProblemBody {
   @ApiProperty({ example: '/problems/invalid-input', description: 'A page that explains the code.' })
@@ -42,6 +50,15 @@ export class Problem implements ProblemBody {
 
   @ApiPropertyOptional({ type: [ProblemFault] })
   errors?: ProblemFault[];
+
+  @ApiPropertyOptional({
+    example: 'insistOnAddresses',
+    description: 'With `address-in-use`: the query parameter that overrides this refusal, if there is one.',
+  })
+  overrideParameter?: string;
+
+  @ApiPropertyOptional({ type: ProblemItem, description: 'The item of a change set that was refused.' })
+  item?: ProblemItem;
 
   @ApiProperty({ example: '4bf92f3577b34da6a3ce929d0e0e4736' })
   traceId!: string;

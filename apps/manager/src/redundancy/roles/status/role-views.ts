@@ -7,6 +7,7 @@ import { inForce, NO_ORDERS } from '../../model/orders.js';
 import { continuesWithout, lacksWitness } from './partnership-views.js';
 import { decisiveReport, minuteText, nodeIn, reportIn, type RolesSnapshot, roleReportIn } from './roles-snapshot.js';
 import { voterViews } from './voter-views.js';
+import { hasOnlyBypassedFault } from '../../../fleet/observations/reported-facts.js';
 
 type BaseRoleView = Omit<WriterRoleView, 'isProtected' | 'unprotectedReasons'>;
 type Fates = ReturnType<typeof whatIf>;
@@ -141,10 +142,10 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
   return { state: 'failing', reason: troubleText(name, role, own.trouble) };
 }
 
-/** Whether the only trouble of a store's holder is a failed disk that DRBD works around. */
 function isOnPartnerDisk(snapshot: RolesSnapshot, holderId: string, roleId: string): boolean {
   const copy = reportIn(snapshot, holderId)?.storeReplica;
-  return copy?.id === roleId && copy.bypassedDiskFault === (roleReportIn(snapshot, holderId, roleId)?.trouble ?? null);
+  const role = roleReportIn(snapshot, holderId, roleId) ?? null;
+  return copy?.id === roleId && role !== null && hasOnlyBypassedFault(copy, role);
 }
 
 const troubleText = (node: string, { name }: WriterRole, trouble: string): string =>

@@ -46,6 +46,7 @@ interface WatchedCheck {
 const NOT_PROBED: HealthStatus = {
   state: 'unknown',
   reason: 'not probed yet',
+  lastingReason: 'not probed yet',
   since: new Date(0),
   consecutive: 0,
   lastLatencyMs: null,
@@ -133,24 +134,32 @@ export class HealthWatch {
     });
   }
 
-  private healthOf({ tasks, server }: Watched): ServerHealth {
+  private healthOf(watched: Watched): ServerHealth {
+    const health = this.combineChecksOf(watched, 'reason');
+    const statuses = watched.tasks.map(({ key }) => this.engine.status(key) ?? NOT_PROBED);
+    if (health.state !== 'down') {
+      const { state, reason, since, checks } = health;
+      return { state, reason, since, checks, answer: statuses.length === 1 ? statuses[0]?.answer : undefined };
+    }
+    const down = { ...health, lastingReason: this.combineChecksOf(watched, 'lastingReason').reason };
+    const isUnreachable = statuses.every(({ state }) => state === 'down') && statuses.some((one) => one.isUnreachable);
+    return isUnreachable ? { ...down, isUnreachable } : down;
+  }
+
+  private combineChecksOf({ tasks, server }: Watched, wording: 'reason' | 'lastingReason'): ServerHealth {
     const checks = tasks.map(({ key, name, check }): ObservedCheck => {
       const status = this.engine.status(key) ?? NOT_PROBED;
       return {
         name,
         kind: check.kind,
         state: status.state,
-        reason: status.reason.slice(0, 300),
+        reason: status[wording].slice(0, 300),
         since: status.since.toISOString(),
         consecutive: status.consecutive,
         lastLatencyMs: status.lastLatencyMs,
       };
     });
-    const health = combineChecks(checks, server.health.combine, NOT_PROBED.since.toISOString());
-    const isUnreachable =
-      checks.every(({ state }) => state === 'down') &&
-      tasks.some(({ key }) => this.engine.status(key)?.isUnreachable === true);
-    return isUnreachable ? { ...health, isUnreachable } : health;
+    return combineChecks(checks, server.health.combine, NOT_PROBED.since.toISOString());
   }
 
   private applyCheckChange({ key }: CheckChange): void {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { beatsOf, runsOf, parseStateChange } from './beats.js';
+import { beatsOf, runsOf } from './beats.js';
 
 const terms = { now: 1000, count: 5, slotMs: 100 };
 
@@ -31,17 +31,6 @@ describe(beatsOf.name, () => {
       { at: 780, state: 'up' },
     ] as const;
     expect(beatsOf(turns, { state: 'up', since: 780 }, terms)).toEqual(['up', 'up', 'down', 'up', 'up']);
-  });
-});
-
-describe(parseStateChange.name, () => {
-  it.each([
-    ['shop is down: no server answers', 'down'],
-    ['shop is up: All 2 real servers answer.', 'up'],
-    ['shop is strange: really', undefined],
-    ['shop was changed', undefined],
-  ])('reads %j', (message, state) => {
-    expect(parseStateChange({ at: '2026-11-21T10:00:00Z', message })?.state).toBe(state);
   });
 });
 

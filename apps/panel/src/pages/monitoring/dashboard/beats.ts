@@ -8,13 +8,6 @@ export interface StateChange {
 
 /** The states in order from worst to best. */
 const WORST = ['down', 'unknown', 'degraded', 'up'] as const;
-const isState = (text: string | undefined): text is ObservedState => WORST.some((state) => state === text);
-
-/** Extracts the state from an event message such as `shop is down: …`. Returns null for any other message. */
-export function parseStateChange({ at, message }: { at: string; message: string }): StateChange | null {
-  const state = / is (\w+): /.exec(message)?.[1];
-  return isState(state) ? { at: new Date(at).getTime(), state } : null;
-}
 
 interface BeatOptions {
   readonly now: number;

@@ -14,7 +14,7 @@ import { shownState, troubleOf } from '../../../ui/shown-state.js';
 import { StateLabel } from '../../../ui/state-label.js';
 import { inOrder } from '../../../ui/sorting.js';
 import { useNow } from '../../../ui/time.js';
-import { beatsOf, runsOf, parseStateChange, type StateChange } from './beats.js';
+import { beatsOf, runsOf, type StateChange } from './beats.js';
 
 type Service = Schemas['VirtualServiceView'];
 const t = texts.dashboard;
@@ -44,7 +44,9 @@ function useStateChanges({ id, status }: Service): readonly StateChange[] {
     queryFn: async () => {
       const query = { type: 'service-state-changed', subjectId: id, limit: MAX_STATE_CHANGES } as const;
       const { items } = await answerOf(api.GET('/api/v1/events', { params: { query } }));
-      return items.map(parseStateChange).filter((change) => change !== null);
+      return items.flatMap((event) =>
+        event.state === undefined ? [] : { at: Date.parse(event.at), state: event.state },
+      );
     },
     staleTime: Infinity,
     // No history is needed if the state has not changed during the displayed period.
