@@ -40,13 +40,14 @@ function compareOperations(context, where, before, after) {
     if (now === undefined) breaks.push(`${where} request: no ${type} any more`);
     else compareSchemas(context, 'request', `${where} request`, schema, now.schema);
   }
-  for (const [status, response] of Object.entries(before.responses)) {
-    if (!status.startsWith('2')) continue;
-    const now = after.responses[status];
-    if (now === undefined) {
-      breaks.push(`${where} ${status}: is gone`);
+  for (const status of Object.keys(before.responses)) {
+    if (after.responses[status] === undefined) {
+      // No client breaks if an error no longer occurs.
+      if (status.startsWith('2')) breaks.push(`${where} ${status}: is gone`);
       continue;
     }
+    const response = resolveResponse(context.older, before.responses[status]);
+    const now = resolveResponse(context.newer, after.responses[status]);
     for (const [name] of Object.entries(response.headers ?? {})) {
       if (now.headers?.[name] === undefined) breaks.push(`${where} ${status}: without the header ${name}`);
     }
@@ -56,6 +57,13 @@ function compareOperations(context, where, before, after) {
       else compareSchemas(context, 'answer', `${where} ${status}`, schema, content.schema);
     }
   }
+}
+
+function resolveResponse(document, response) {
+  if (response.$ref === undefined) return response;
+  const shared = document.components.responses?.[response.$ref.slice('#/components/responses/'.length)];
+  if (shared === undefined) throw new Error(`The API document lacks ${response.$ref}.`);
+  return shared;
 }
 
 function compareParameters(context, where, before, after) {

@@ -123,3 +123,34 @@ describe('alternatives', () => {
     expect(breaksBetween(older, newer)).toEqual(['POST /things request/transport/host: is gone']);
   });
 });
+
+describe.each([201, 429])('a response %i in components.responses', (status) => {
+  const response = () => ({ headers: { 'Retry-After': {} }, content: { 'application/json': { schema: spec() } } });
+  const withResponse = (own, responses = {}) => {
+    const made = document();
+    made.paths['/things'].post.responses[status] = own;
+    made.components.responses = responses;
+    return made;
+  };
+  const sharing = (Shared) => withResponse({ $ref: '#/components/responses/Shared' }, { Shared });
+
+  it('equals the same response in the operation', () => {
+    expect(breaksBetween(withResponse(response()), sharing(response()))).toEqual([]);
+  });
+
+  it.each([
+    ['spelled it out', withResponse],
+    ['shared it too', sharing],
+  ])('has its breaks found if the older document %s', (_how, older) => {
+    const broken = { ...response(), headers: {} };
+    delete broken.content['application/json'].schema.properties.port;
+    expect(breaksBetween(older(response()), sharing(broken))).toEqual([
+      `POST /things ${status}/port: is gone`,
+      `POST /things ${status}: without the header Retry-After`,
+    ]);
+  });
+
+  it('must exist', () => {
+    expect(() => breaksBetween(withResponse(response()), sharing(undefined))).toThrow('responses/Shared');
+  });
+});

@@ -5,6 +5,10 @@ import { routesOf } from '../../../apps/manager/src/platform/http/route-table.js
 import { TestManager } from '../harness/manager.js';
 import { Stores } from '../harness/stores.js';
 
+interface Response {
+  readonly $ref?: string;
+  readonly content?: Record<string, { readonly schema?: object }>;
+}
 interface Operation {
   readonly operationId?: string;
   readonly summary?: string;
@@ -12,13 +16,14 @@ interface Operation {
   readonly security?: readonly object[];
   readonly parameters?: readonly { readonly name: string; readonly in: string }[];
   readonly requestBody?: { readonly content: Record<string, { readonly schema: object }> };
-  readonly responses: Record<string, { readonly content?: Record<string, { readonly schema?: object }> }>;
+  readonly responses: Record<string, Response>;
 }
 interface Document {
   readonly openapi: string;
   readonly paths: Record<string, Record<string, Operation>>;
   readonly components: {
     readonly schemas: Record<string, { readonly properties?: Record<string, object> }>;
+    readonly responses: Record<string, Response>;
     readonly securitySchemes: object;
   };
 }
@@ -42,6 +47,11 @@ const operations = (): (Operation & { readonly path: string; readonly method: st
   Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method })),
   );
+
+const resolve = (response: Response | undefined): Response | undefined =>
+  response?.$ref === undefined
+    ? response
+    : document.components.responses[response.$ref.replace('#/components/responses/', '')];
 
 /** The operations that need no authentication, such as those in which a client presents its credentials. */
 const OPEN = [
@@ -90,7 +100,7 @@ describe('the OpenAPI document', () => {
       if (!path.startsWith('/api/v1')) continue;
       for (const status of ['401', '429', '500', '503']) {
         expect(
-          responses[status]?.content?.['application/problem+json']?.schema,
+          resolve(responses[status])?.content?.['application/problem+json']?.schema,
           `${operationId} ${status}`,
         ).toBeDefined();
       }

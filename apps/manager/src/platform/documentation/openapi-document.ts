@@ -4,6 +4,7 @@ import { namedSchemas } from '../schemas/named-schemas.js';
 import { withConventions } from './conventions.js';
 import { withPlainPatterns } from './plain-patterns.js';
 import { VERSION } from './version.js';
+import { withSharedResponses } from './shared-responses.js';
 
 const DESCRIPTION = `The complete API of Directorate. The panel and the CLI use it too.
 
@@ -31,9 +32,8 @@ export function openApiDocument(app: INestApplication): OpenAPIObject {
     operationIdFactory: (controller, method) => `${controllerName(controller)}.${method}`,
   });
   const { schemas, ...others } = document.components ?? {};
-  return withPlainPatterns(
-    withConventions({ ...document, components: { ...others, schemas: { ...schemas, ...namedSchemas() } } }),
-  );
+  const components = { ...others, schemas: { ...schemas, ...namedSchemas() } };
+  return withPlainPatterns(withSharedResponses(withConventions({ ...document, components })));
 }
 
 /** `VirtualServicesController` → `virtualServices`. */

@@ -15,6 +15,9 @@ const ALWAYS: readonly ErrorCode[] = [
   'unavailable',
 ];
 
+/** Carries the codes of an error response to `withSharedResponses`, which names the response after them. */
+export const ERROR_CODES_KEY = 'x-error-codes';
+
 /** Documents the errors of a route: one response per status, listing its error codes. */
 export function Refuses(...codes: readonly ErrorCode[]): MethodDecorator {
   const byStatus = new Map<number, ErrorCode[]>();
@@ -24,13 +27,15 @@ export function Refuses(...codes: readonly ErrorCode[]): MethodDecorator {
   }
   return applyDecorators(
     ApiExtraModels(Problem),
-    ...[...byStatus].map(([status, known]) =>
-      ApiResponse({
+    ...[...byStatus].map(([status, known]) => {
+      const response = {
         status,
+        [ERROR_CODES_KEY]: known,
         description: known.map((code) => `\`${code}\`: ${ERROR_CATALOGUE[code].title}.`).join(' '),
         content: { 'application/problem+json': { schema: { $ref: getSchemaPath(Problem) } } },
-      }),
-    ),
+      };
+      return ApiResponse(response);
+    }),
   );
 }
 
