@@ -228,9 +228,8 @@ export class GatewayLink implements LinkState {
         detail: this.elsewhere === null ? 'no gateway holds it yet' : 'another gateway holds it',
       };
     }
-    const { trouble } = this.transport;
-    if (trouble !== null)
-      return { state: trouble === 'it is connecting' ? 'connecting' : 'failed', detail: oneLine(trouble) };
+    const { trouble, isConnecting = false } = this.transport;
+    if (trouble !== null) return { state: isConnecting ? 'connecting' : 'failed', detail: oneLine(trouble) };
     const paused = this.breaker.trouble ?? this.exhaustion();
     return paused === null ? { state: 'connected', detail: 'it works' } : { state: 'paused', detail: oneLine(paused) };
   }

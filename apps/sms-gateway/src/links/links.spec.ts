@@ -97,6 +97,12 @@ describe(GatewayLink.name, () => {
     expect(one.observed(new Date())).toMatchObject({ state, detail });
   });
 
+  it('reports a modem that is still connecting as connecting, not as failed', () => {
+    const one = new GatewayLink(link(), false, 1);
+    one.hold(Object.assign(new FakeTransport(), { trouble: '/dev/ttyUSB0: it is connecting', isConnecting: true }));
+    expect(one.observed(new Date()).state).toBe('connecting');
+  });
+
   it('does not pause because a single message fails repeatedly', async () => {
     const one = new GatewayLink(link(), false, 1);
     const transport = new FakeTransport();

@@ -48,6 +48,8 @@ export type SendOutcome = Verdict & {
 export interface Transport {
   /** Why the transport cannot send, or null if it can. */
   readonly trouble: string | null;
+  /** True until the first attempt to connect has ended. Until then, `trouble` is not a failure. */
+  readonly isConnecting?: boolean;
   /** The maximum number of messages in flight. */
   readonly window: number;
   readonly binds: number;

@@ -39,6 +39,10 @@ export class ModemTransport implements Transport {
     });
   }
 
+  get isConnecting(): boolean {
+    return this.modems.some(({ isConnecting }) => isConnecting);
+  }
+
   get trouble(): string | null {
     const troubles = this.modems.map(({ trouble }) => trouble);
     return troubles.includes(null) ? null : troubles.join('; ');

@@ -79,6 +79,13 @@ const ready = (transport: ModemTransport): Promise<void> =>
   vi.waitFor(() => expect(transport.trouble).toBeNull(), LONG);
 
 describe.each(['at', 'gammu'] as const)('modems with the driver %s', { timeout: 60_000 }, (driver) => {
+  it('counts as connecting until its first attempt has failed', async () => {
+    const transport = place().open({ devices: [{ path: '/nonexistent/modem', pin: null }] });
+    expect(transport.isConnecting).toBe(true);
+    await expect.poll(() => transport.isConnecting, LONG).toBe(false);
+    expect(transport.trouble).not.toBeNull();
+  });
+
   it('send texts in parts, report delivery, and forward each part of a reply at once', async () => {
     const { modem, told, open } = place();
     const transport = open({ driver });

@@ -46,6 +46,7 @@ export class Modem {
   /** The SIM's phone number, or an empty string if the SIM does not know it. */
   number = '';
   isBusy = false;
+  isConnecting = true;
   private readonly days: SimDays;
   private driver: Driver | null = null;
   private isClosing = false;
@@ -122,7 +123,7 @@ export class Modem {
   private async run(): Promise<void> {
     for (let attempt = 0; !this.isClosing; attempt += 1) {
       try {
-        this.driver = await this.open();
+        this.driver = await this.open().finally(() => (this.isConnecting = false));
         if (this.hasEnded) this.driver.close();
         attempt = 0;
         this.options.onChange();

@@ -33,6 +33,7 @@ const VERSION = 0x34;
  * closed.
  */
 export class ProviderBind {
+  isConnecting = true;
   private sender: Session | null = null;
   private sessions: Session[] = [];
   private readonly sockets = new Set<Socket>();
@@ -120,7 +121,7 @@ export class ProviderBind {
   private async run(): Promise<void> {
     for (let attempt = 0; !this.isClosing; attempt += 1) {
       try {
-        await this.bindAll();
+        await this.bindAll().finally(() => (this.isConnecting = false));
         attempt = 0;
         this.events.onChange();
         this.fault = await Promise.race(this.sessions.map((session) => session.closed));

@@ -38,6 +38,10 @@ export class SmppTransport implements Transport {
     );
   }
 
+  get isConnecting(): boolean {
+    return this.all[0]?.isConnecting === true;
+  }
+
   get trouble(): string | null {
     return this.all.some(({ trouble }) => trouble === null) ? null : (this.all[0]?.trouble ?? null);
   }
