@@ -4,7 +4,7 @@ import {
   FrameReader,
   journalAnswers,
   journalReply,
-  NOT_A_GATEWAY,
+  isExpulsion,
   type JournalAnswer,
   type JournalReply,
   type JournalRequest,
@@ -172,7 +172,6 @@ export class JournalClient {
       } catch (error) {
         this.trouble = `${address}: ${messageOf(error)}`;
         this.hasTried = true;
-        this.isExpelled ||= this.trouble.endsWith(NOT_A_GATEWAY);
         // A manager without its database refuses the `open` request, but leaves the connection open.
         this.connection?.destroy();
       }
@@ -275,6 +274,7 @@ export class JournalClient {
     if (reply.fault.code === 'unavailable') {
       if (call.verb === 'claim') this.lostClaims.add(reply.call);
       this.refusal = reply.fault.message;
+      this.isExpelled ||= isExpulsion(reply.fault);
       call.reject(new JournalUnavailable(reply.fault.message));
     } else call.reject(new Error(`the journal refused the ${call.verb} request: ${reply.fault.message}`));
   }

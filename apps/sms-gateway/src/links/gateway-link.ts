@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LEASE_UNCONFIRMED, type ObservedSmsLink, type SmsClass, type SmsLink } from '#libs/contracts';
+import { isLeasePending, type WithheldLink, type ObservedSmsLink, type SmsClass, type SmsLink } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { LinkState } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
@@ -24,7 +24,7 @@ export class GatewayLink implements LinkState {
   /** The epoch of the link's lease at the arbiter, if the cluster has an arbiter. */
   epoch: number | undefined;
   /** Why this gateway may not bind, although the journal has granted it the link. */
-  withheld: string | null = null;
+  withheld: WithheldLink | null = null;
   /** True while this gateway has a valid lease for the link from the journal. */
   isLeased = false;
   private termEnd: NodeJS.Timeout | undefined;
@@ -74,7 +74,7 @@ export class GatewayLink implements LinkState {
 
   get trouble(): string | null {
     if (this.transport === null) {
-      return this.elsewhere === null ? (this.withheld ?? 'no gateway holds it now') : this.elsewhere.trouble;
+      return this.elsewhere === null ? (this.withheld?.reason ?? 'no gateway holds it now') : this.elsewhere.trouble;
     }
     return this.transport.trouble ?? this.breaker.trouble ?? this.exhaustion();
   }
@@ -221,7 +221,7 @@ export class GatewayLink implements LinkState {
 
   private condition(): Pick<ObservedSmsLink, 'state' | 'detail'> {
     if (this.withheld !== null && !this.isHeld)
-      return { state: this.withheld === LEASE_UNCONFIRMED ? 'connecting' : 'failed', detail: oneLine(this.withheld) };
+      return { state: isLeasePending(this.withheld) ? 'connecting' : 'failed', detail: oneLine(this.withheld.reason) };
     if (this.transport === null) {
       return {
         state: 'standby',

@@ -100,7 +100,7 @@ export class LinkSet {
       if (link.queued > 0) link.hasBacklog = true;
       if (link.isShared && link.isHeld) continue;
       if (!link.isShared) {
-        link.withheld = withheld.find(({ linkId }) => linkId === link.id)?.reason ?? null;
+        link.withheld = withheld.find(({ linkId }) => linkId === link.id) ?? null;
         link.isLeased = terms.has(link.id) && !this.released.has(link.id);
         link.limitTo(terms.get(link.id), () => this.dropUnprotected());
         if (link.isLeased) {

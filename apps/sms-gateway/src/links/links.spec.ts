@@ -89,11 +89,12 @@ describe(GatewayLink.name, () => {
   });
 
   it.each([
-    ['the arbiter has not confirmed the lease yet', 'connecting'],
-    ['the arbiter is unreachable: timeout', 'failed'],
-  ])('reports a lease that is withheld because %s as %s', (detail, state) => {
+    ['the arbiter has not confirmed the lease yet', 'connecting', {}],
+    ['it is pending', 'connecting', { isPending: true }],
+    ['the arbiter is unreachable: timeout', 'failed', {}],
+  ])('reports a lease that is withheld because %s as %s', (detail, state, fields) => {
     const one = new GatewayLink(link(), false, 1);
-    one.withheld = detail;
+    one.withheld = { linkId: 'a', reason: detail, ...fields };
     expect(one.observed(new Date())).toMatchObject({ state, detail });
   });
 

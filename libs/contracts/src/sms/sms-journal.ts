@@ -19,6 +19,11 @@ export const NOT_A_GATEWAY = 'this node is not an SMS gateway of the cluster';
 /** Why a link is withheld for a moment after it was granted. Every other reason is a failure. */
 export const LEASE_UNCONFIRMED = 'the arbiter has not confirmed the lease yet';
 
+// Release 0.3 has only these two sentences in place of the fields, in both directions, so their wording must stay.
+export const isExpulsion = (fault: z.infer<typeof journalFault>): boolean =>
+  fault.isExpelled ?? fault.message === NOT_A_GATEWAY;
+export const isLeasePending = (link: WithheldLink): boolean => link.isPending ?? link.reason === LEASE_UNCONFIRMED;
+
 const milliseconds = z.int().min(0);
 const epoch = z.int().min(1);
 const BATCH = 2000;
@@ -107,6 +112,9 @@ export const journalRequest = z.discriminatedUnion('verb', [
 
 const counted = z.array(z.object({ id, count: z.int() }));
 
+/** `isPending`: the arbiter has not answered yet, which is not a failure. */
+const withheldLink = z.object({ linkId: id, reason: z.string(), isPending: z.boolean().optional() });
+
 /** Answers by verb. */
 export const journalAnswers = {
   open: z.object({
@@ -163,7 +171,7 @@ export const journalAnswers = {
     /** `term` is set if the arbiter has confirmed the lease. `forMs` counts from when the beat was sent. */
     leases: z.array(z.object({ linkId: id, machineId: id, term: z.object({ epoch, forMs: milliseconds }).optional() })),
     /** The links that this gateway would hold if the arbiter confirmed them. */
-    withheld: z.array(z.object({ linkId: id, reason: z.string() })).optional(),
+    withheld: z.array(withheldLink).optional(),
     /** The links that this gateway holds but should release to a preferred node. */
     yields: z.array(id),
     /** The state of each link, as reported by its holder. */
@@ -185,16 +193,21 @@ export const journalAnswers = {
   close: z.object({}),
 } as const;
 
+const journalFault = z.object({
+  code: z.enum(['epoch-closed', 'unavailable', 'invalid']),
+  message: line(1000),
+  /** The node is not a gateway of the cluster. This is not a code, because earlier gateways refuse unknown codes. */
+  isExpelled: z.boolean().optional(),
+});
+
 /** The journal's reply to a call. A message without a call notifies the gateway that there is work for it. */
 export const journalReply = z.union([
   z.object({ call, answer: z.unknown() }),
-  z.object({
-    call,
-    fault: z.object({ code: z.enum(['epoch-closed', 'unavailable', 'invalid']), message: line(1000) }),
-  }),
+  z.object({ call, fault: journalFault }),
   z.object({ news: z.enum(['messages', 'notices']) }),
 ]);
 
+export type WithheldLink = z.infer<typeof withheldLink>;
 export type JournalRequest = z.infer<typeof journalRequest>;
 export type JournalVerb = JournalRequest['verb'];
 export type JournalAnswer<Verb extends JournalVerb> = z.infer<(typeof journalAnswers)[Verb]>;

@@ -30,6 +30,8 @@ const compiledRequest = z.compile(journalRequest);
 const TRIES = 3;
 const REPEATABLE = new Set(['40001', '40P01']);
 
+class NotAGateway extends Error {}
+
 /** The connection of one gateway. The client certificate identifies its node. */
 export class JournalConnection {
   private readonly machineId: string;
@@ -92,13 +94,13 @@ export class JournalConnection {
         return;
       }
       this.options.complain(`the ${verb} request of ${this.machineId} failed: ${message}`);
-      this.reply({ call, fault: { code: 'unavailable', message } });
+      this.reply({ call, fault: { code: 'unavailable', message, isExpelled: error instanceof NotAGateway } });
     }
   }
 
   private async open(epoch: number | null, knowsOptions = false): Promise<JournalAnswer<'open'>> {
     const { handler, leaseMs, mayJoin } = this.options;
-    if (!(await mayJoin(this.machineId))) throw new Error(NOT_A_GATEWAY);
+    if (!(await mayJoin(this.machineId))) throw new NotAGateway(NOT_A_GATEWAY);
     this.session = await handler.open(this.machineId, epoch, this.notify);
     this.session.knowsOptions = knowsOptions;
     return { epoch: this.session.epoch, leaseMs, joinsParts: true };

@@ -262,7 +262,9 @@ export class JournalHandler {
     return {
       leases: held.filter(({ refusal }) => refusal === undefined),
       yields: own.map(({ linkId }) => linkId).filter((linkId) => !isRightful(linkId)),
-      withheld: own.flatMap(({ linkId, refusal }) => (refusal === undefined ? [] : { linkId, reason: refusal })),
+      withheld: own.flatMap(({ linkId, refusal, isPending = false }) =>
+        refusal === undefined ? [] : { linkId, reason: refusal, isPending },
+      ),
     };
   }
 

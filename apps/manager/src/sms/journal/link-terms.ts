@@ -15,6 +15,8 @@ interface Holding {
 interface Verdict {
   readonly term?: { readonly epoch: number; readonly forMs: number };
   readonly refusal?: string;
+  /** The refusal only means that the arbiter has not answered yet. */
+  readonly isPending?: boolean;
 }
 
 const PREFIX = 'sms-links/';
@@ -66,7 +68,8 @@ export class LinkTerms {
     const term = this.terms.get(linkId);
     const forMs = Math.floor((this.lease?.untilMs ?? 0) - performance.now());
     if (term?.machineId === machineId && forMs > 0) return { term: { epoch: term.epoch, forMs } };
-    return { refusal: this.arbiterError ?? this.refusals.get(linkId) ?? LEASE_UNCONFIRMED };
+    const refusal = this.arbiterError ?? this.refusals.get(linkId);
+    return refusal === undefined ? { refusal: LEASE_UNCONFIRMED, isPending: true } : { refusal };
   }
 
   /** Whether a gateway that presents this epoch may claim messages for the link. */
