@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
 import type { readCpanelMail } from '#libs/mail';
 import type { examineHtaccessFiles } from '#libs/sites';
 import type { readCpanelSettings } from '../site-imports/databases/cpanel-settings.js';
@@ -6,6 +7,14 @@ import { translateFiles, UNTRANSLATED } from '../sites/htaccess/translate-files.
 import { isolateParser, ParserLimitExceeded } from './isolate-parser.js';
 
 const MOVED = { home: '/home/u', root: 'public_html', pages: '/srv/www/shop/html' };
+
+/** Returns proc_pid_status(5) of this process's child that runs Node.js. */
+function readParserStatus(): string | undefined {
+  const read = (path: string): string => readFileSync(`/proc/${path}`, 'utf8');
+  const children = read('thread-self/children').match(/\d+/g);
+  const pid = children?.find((child) => read(`${child}/cmdline`).startsWith(process.execPath));
+  return pid && read(`${pid}/status`);
+}
 
 describe(isolateParser.name, () => {
   const parseSettings = isolateParser<typeof readCpanelSettings>('readCpanelSettings', 'the settings', {
@@ -21,6 +30,15 @@ describe(isolateParser.name, () => {
     expect(await Promise.race([parsing, timer])).toBe('timer');
     await expect(parsing).rejects.toThrow(ParserLimitExceeded);
     expect((await parseCrontab('@daily ü')).cronJobs).toEqual([{ schedule: '@daily', command: 'ü' }]);
+  });
+
+  it.runIf(process.getuid?.() === 0)('runs a parser without privileges', async () => {
+    const parsing = parseCrontab('0 0 31 2 * x\n'.repeat(300_000)).catch(() => null);
+    const status = await vi.waitUntil(readParserStatus, { timeout: 30_000 });
+    await parsing;
+    expect(status).toMatch(/^Uid:(\t65533){4}\nGid:(\t65533){4}$/m);
+    expect(status).toMatch(/^CapPrm:\t0+$/m);
+    expect(status).toMatch(/^NoNewPrivs:\t1$/m);
   });
 
   it('passes maps to a parser, and its refusal to the caller', async () => {

@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
 import { DomainError } from '#libs/errors';
-import { SpawnRunner, wrapCommand, CommandFailed, OutputLimitExceeded } from '#libs/host';
+import { SpawnRunner, wrapCommand, CommandFailed, OutputLimitExceeded, embedFile } from '#libs/host';
 import { Mutex } from './mutex.js';
 import { loadParserProgram, type ParserName } from './parser-programs.js';
 
@@ -10,6 +10,9 @@ export interface ParserLimits {
   readonly memoryMegabytes: number;
 }
 
+const RUN_PARSER = embedFile(import.meta.url, './run-parser.js');
+/** Debian reserves this id. As `nobody`, a parser could read the mail relay's password from a running msmtp. */
+const PARSER_USER = { uid: 65_533, gid: 65_533 };
 const DEFAULT_LIMITS: ParserLimits = { cpuSeconds: 15, memoryMegabytes: 256 };
 const TIMEOUT_MS = 300_000;
 const RESULT_BYTES = 4 * 2 ** 20;
@@ -19,17 +22,6 @@ const LIMIT_SIGNALS = ['SIGXCPU', 'SIGABRT', 'SIGTRAP'];
 const isOverLimit = (error: unknown): boolean =>
   error instanceof OutputLimitExceeded ||
   (error instanceof CommandFailed && LIMIT_SIGNALS.includes(error.signal ?? ''));
-
-const RUN_PARSER = `require('node:stream/consumers').buffer(process.stdin).then((input) => {
-  const [program, args] = require('node:v8').deserialize(input);
-  const { run } = new Function('require', program + ';return parser')(require);
-  try {
-    process.stdout.write(JSON.stringify({ result: run(...args) }));
-  } catch (error) {
-    if (error.name !== 'DomainError') throw error;
-    process.stdout.write(JSON.stringify({ refusal: { ...error, message: error.message } }));
-  }
-})`;
 
 type Outcome<Result> =
   | { readonly result: Result }
@@ -43,7 +35,7 @@ export class ParserLimitExceeded extends DomainError {
 }
 
 /**
- * Returns a function that runs a parser in a process of its own, one call at a time. The agent's event loop renews the
+ * Returns a function that runs a parser in an unprivileged process, one call at a time. The agent's event loop renews the
  * leases, so it must not parse a customer's files. `subject` names these files in messages. The result must be JSON.
  */
 export function isolateParser<Parser extends (...args: never[]) => unknown>(
@@ -52,9 +44,14 @@ export function isolateParser<Parser extends (...args: never[]) => unknown>(
   { cpuSeconds, memoryMegabytes }: ParserLimits = DEFAULT_LIMITS,
 ): (...args: Parameters<Parser>) => Promise<ReturnType<Parser>> {
   const turns = new Mutex();
-  const node = [process.execPath, `--max-old-space-size=${memoryMegabytes}`, '-e', RUN_PARSER];
-  const limits = [`--cpu=${cpuSeconds}:${cpuSeconds + 5}`, '--core=0'];
-  const command = wrapCommand({ program: '/usr/bin/prlimit', args: [...limits, ...node] }, { deathSignal: 'KILL' });
+  const nodeArgs = ['--input-type=module', `--max-old-space-size=${memoryMegabytes}`, '-e', RUN_PARSER];
+  const prefix = ['/usr/bin/prlimit', `--cpu=${cpuSeconds}:${cpuSeconds + 5}`, '--core=0'];
+  const identity = process.getuid?.() === 0 ? { user: PARSER_USER } : {};
+  // setpriv comes last, because it can still execute a Node.js in a directory that only root may enter.
+  const command = wrapCommand(
+    { program: process.execPath, args: nodeArgs },
+    { prefix, deathSignal: 'KILL', ...identity },
+  );
   return (...args) =>
     turns.run(async () => {
       const stdin = serialize([await loadParserProgram(name), args]);
