@@ -1,8 +1,10 @@
 import type { VirtualServiceKey } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { renderStep, type IpvsStep } from '#libs/ipvs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandResult, CommandRunner, HostCommand } from '../command/command-runner.js';
+import { SpawnRunner } from '../command/spawn-runner.js';
+import { IpvsModules } from './ipvs-modules.js';
 import { IpvsadmDriver } from './ipvsadm-driver.js';
 
 const key = (port: number): VirtualServiceKey => ({ kind: 'address', protocol: 'tcp', address: '10.0.0.1', port });
@@ -22,6 +24,7 @@ class Ipvsadm implements CommandRunner {
   constructor(private readonly refusedPorts: readonly number[]) {}
 
   run(command: HostCommand): Promise<CommandResult> {
+    if (command.program !== 'ipvsadm') return Promise.resolve(answer());
     this.calls.push(command);
     const refused = (text: string): boolean => this.refusedPorts.some((port) => text.includes(`10.0.0.1:${port} `));
     const text = `${command.args.join(' ')} `;
@@ -45,7 +48,21 @@ describe(IpvsadmDriver.name, () => {
     await expect(new IpvsadmDriver({ run }).table()).rejects.toThrow('apt install linux-image-amd64');
   });
 
+  it('says what to do where ipvsadm is not installed', async () => {
+    const runner = new SpawnRunner(() => {
+      throw Object.assign(new Error('spawn ipvsadm ENOENT'), { code: 'ENOENT' });
+    });
+    await expect(new IpvsadmDriver(runner).table()).rejects.toThrow('apt install ipvsadm');
+  });
+
   describe('apply', () => {
+    it('loads the FTP helper, which neither ipvsadm nor the kernel does', async () => {
+      const load = vi.spyOn(IpvsModules.prototype, 'load');
+      onTestFinished(() => load.mockRestore());
+      await new IpvsadmDriver(new Ipvsadm([])).apply([add(21)]);
+      expect(load).toHaveBeenCalledWith('ip_vs_ftp');
+    });
+
     it('runs a few steps one by one', async () => {
       const runner = new Ipvsadm([2]);
       const { applied, failures } = await new IpvsadmDriver(runner).apply(steps(3));

@@ -69,6 +69,7 @@ export class IpvsadmDriver implements IpvsPort {
   }
 
   async apply(steps: readonly IpvsStep[]): Promise<IpvsApplyResult> {
+    await this.modules.loadFor(steps);
     if (steps.length < BATCH_FROM || !steps.every(canRender)) return this.applyEach(steps);
     const { exitCode, stderr } = await this.runner.run({
       program: PROGRAM,
