@@ -128,7 +128,7 @@ async function main(args: readonly string[]): Promise<number> {
   }
   if (command === 'import')
     return print(await importPages(config, systemClock, log, { words: rest, from: values.from }));
-  const host = createLinuxHost();
+  const host = createLinuxHost(config.ipvsDriver);
   if (command === 'doctor') {
     const findings = await examineNode({ config, host, clock: systemClock, log });
     const isHealthy = findings.every(({ state }) => state !== 'fault');

@@ -137,8 +137,8 @@ export class LabAgent {
     throw new DomainError('command-timeout', `${who} is not ready after ${LIMIT_MS} ms: ${run.lastLine}`);
   }
 
-  async start(): Promise<void> {
-    await this.launch();
+  async start(extras?: AgentExtras): Promise<void> {
+    await this.launch(extras);
     await this.untilReady();
   }
 

@@ -34,6 +34,12 @@ describe(readAgentConfig.name, () => {
     expect(config.pagePort).toBe(0);
   });
 
+  it('reads the IPVS driver, and names the choices for an unknown one', () => {
+    const read = (value: string): string => readAgentConfig({ DIRECTORATE_AGENT_IPVS_DRIVER: value }).ipvsDriver;
+    expect([read(''), read('ipvsadm')]).toEqual(['netlink', 'ipvsadm']);
+    expect(() => read('ipvs')).toThrow('DIRECTORATE_AGENT_IPVS_DRIVER: must be netlink or ipvsadm');
+  });
+
   it('reports all errors at once', () => {
     expect(
       faultsOf({

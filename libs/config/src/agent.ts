@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { AGENT_PORT, device } from '#libs/contracts';
-import { MACHINE_ROLES, type MachineRole } from '#libs/domain';
+import { IPVS_DRIVERS, type IpvsDriver, MACHINE_ROLES, type MachineRole } from '#libs/domain';
 import { absolutePath, addressList, pathList, portFrom, wordsOf } from './agent-fields.js';
 import { type BackupPlace, parseBackupPlace } from './backup-place.js';
 import { parsed } from './parsed.js';
@@ -40,6 +40,8 @@ export interface AgentConfig {
   readonly managerSettingsFile: string;
   /** Network device for virtual IPs; null: the device of the first address. */
   readonly device: string | null;
+  /** How a director reads and changes the IPVS table. `netlink` falls back to `ipvsadm` if it is unavailable. */
+  readonly ipvsDriver: IpvsDriver;
   /** The device that resets this node after it has lost a tie-break. */
   readonly watchdogPath: string;
   /** How this node backs up the stores that it serves. Null disables backups. */
@@ -85,6 +87,7 @@ const agentEnvironment = z
       .default('/var/lib/directorate-db'),
     DIRECTORATE_AGENT_MANAGER_SETTINGS: absolutePath.default('/etc/directorate/manager.env'),
     DIRECTORATE_AGENT_DEVICE: device.nullable().default(null),
+    DIRECTORATE_AGENT_IPVS_DRIVER: z.enum(IPVS_DRIVERS, `must be ${IPVS_DRIVERS.join(' or ')}`).default('netlink'),
     DIRECTORATE_AGENT_WATCHDOG: absolutePath.default('/dev/watchdog'),
     DIRECTORATE_AGENT_BACKUP_TO: parsed(parseBackupPlace).nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE: absolutePath.default('/etc/directorate/backup-password'),
@@ -108,6 +111,7 @@ const agentEnvironment = z
     databasesDir: env.DIRECTORATE_AGENT_DATABASES_DIR,
     managerSettingsFile: env.DIRECTORATE_AGENT_MANAGER_SETTINGS,
     device: env.DIRECTORATE_AGENT_DEVICE,
+    ipvsDriver: env.DIRECTORATE_AGENT_IPVS_DRIVER,
     watchdogPath: env.DIRECTORATE_AGENT_WATCHDOG,
     backup:
       env.DIRECTORATE_AGENT_BACKUP_TO === null

@@ -8,6 +8,10 @@ export type Protocol = (typeof PROTOCOLS)[number];
 export const ADDRESS_FAMILIES = ['ipv4', 'ipv6'] as const;
 export type AddressFamily = (typeof ADDRESS_FAMILIES)[number];
 
+/** The ways in which an agent can read and change the kernel's IPVS table. */
+export const IPVS_DRIVERS = ['netlink', 'ipvsadm'] as const;
+export type IpvsDriver = (typeof IPVS_DRIVERS)[number];
+
 /** Schedulers of ipvsadm(8) and the kernel's ip_vs_* modules; a kernel may lack some. */
 export const SCHEDULERS = [
   'rr', 'wrr', 'lc', 'wlc', 'lblc', 'lblcr', 'dh', 'sh', 'sed', 'nq', 'fo', 'ovf', 'mh', 'twos',

@@ -1,9 +1,10 @@
 import type { SyncDaemon } from '#libs/contracts';
-import type { IpvsTable, VirtualServiceKey } from '#libs/domain';
+import type { IpvsDriver, IpvsTable, VirtualServiceKey } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import type { ConnectionFilter, IpvsConnection, IpvsStep, IpvsTimeouts } from '#libs/ipvs';
 import type { CommandRunner } from './command/command-runner.js';
 import { openNetlinkDriver } from './netlink/netlink-driver.js';
+import { IpvsModules } from './ipvs/ipvs-modules.js';
 import type { IpvsApplyResult, IpvsCapabilities, IpvsInfo, IpvsPort, IpvsStatistics } from './ipvs/ipvs-port.js';
 import { IpvsadmDriver } from './ipvs/ipvsadm-driver.js';
 import { SchedulerChanges } from './ipvs/scheduler-changes.js';
@@ -12,18 +13,19 @@ import { SchedulerChanges } from './ipvs/scheduler-changes.js';
 const AGAIN_MS = 10_000;
 
 /**
- * Uses netlink if it is available, and `ipvsadm` otherwise. The choice is made on first use, so that nodes that are not
- * directors load no modules.
+ * Uses the configured driver, and falls back to `ipvsadm` while netlink is unavailable. The driver is opened on first
+ * use, so that nodes that are not directors load no modules.
  */
 export class ChosenIpvs implements IpvsPort {
   private readonly ipvsadm: IpvsadmDriver;
   private readonly schedulerChanges: SchedulerChanges;
-  private netlink: Promise<IpvsPort | null> | null = null;
+  private opened: Promise<IpvsPort | null> | null = null;
   private triedMs = Number.NEGATIVE_INFINITY;
   private loggedReason = '';
 
   constructor(
     private readonly runner: CommandRunner,
+    private readonly configured: IpvsDriver,
     private readonly warn: (line: string) => void,
   ) {
     this.ipvsadm = new IpvsadmDriver(runner);
@@ -92,16 +94,27 @@ export class ChosenIpvs implements IpvsPort {
 
   private async driver(): Promise<IpvsPort> {
     const now = performance.now();
-    if (this.netlink === null || ((await this.netlink) === null && now - this.triedMs > AGAIN_MS)) {
+    if (this.opened === null || ((await this.opened) === null && now - this.triedMs > AGAIN_MS)) {
       this.triedMs = now;
-      this.netlink = this.open();
+      this.opened = this.open();
     }
-    return (await this.netlink) ?? this.ipvsadm;
+    return (await this.opened) ?? this.ipvsadm;
   }
 
   private async open(): Promise<IpvsPort | null> {
+    await this.schedulerChanges.begin();
+    return this.configured === 'ipvsadm' ? this.openIpvsadm() : this.openNetlink();
+  }
+
+  private async openIpvsadm(): Promise<IpvsPort> {
+    // The kernel's settings are read from /proc, where they exist only once the module is loaded. If loading fails, the
+    // first call of ipvsadm reports why.
+    await new IpvsModules(this.runner).load('ip_vs').catch(() => false);
+    return this.ipvsadm;
+  }
+
+  private async openNetlink(): Promise<IpvsPort | null> {
     try {
-      await this.schedulerChanges.begin();
       const driver = await openNetlinkDriver(this.runner);
       if (driver === null) this.warnOfFallback('the kernel has no IPVS');
       return driver;

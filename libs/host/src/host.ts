@@ -1,3 +1,4 @@
+import type { IpvsDriver } from '#libs/domain';
 import { SpawnRunner } from './command/spawn-runner.js';
 import type { CommandRunner } from './command/command-runner.js';
 import { LinuxFiles, type FilePort } from './files/file-port.js';
@@ -33,13 +34,16 @@ export interface Host {
 }
 
 /** Creates the real host. `warn` receives a message when a slower or less safe fallback has to be used. */
-export function createLinuxHost(warn: (line: string) => void = toStandardError): Host {
+export function createLinuxHost(
+  ipvsDriver: IpvsDriver = 'netlink',
+  warn: (line: string) => void = toStandardError,
+): Host {
   const commands = new SpawnRunner();
   const modules = new LinuxModules(commands);
   const files = new LinuxFiles();
   return {
     commands,
-    ipvs: new ChosenIpvs(commands, warn),
+    ipvs: new ChosenIpvs(commands, ipvsDriver, warn),
     network: new LinuxNetwork(commands),
     marking: new LinuxMarking(commands),
     sites: new LinuxSites(commands),

@@ -1,7 +1,8 @@
-import { parseCounters, rowOf } from '#libs/ipvs';
-import type { ForwardingMethod } from '#libs/domain';
+import { formatEndpoint, parseCounters, parseTable, planTable, renderStep, rowOf } from '#libs/ipvs';
+import type { ForwardingMethod, IpvsDriver } from '#libs/domain';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { RESPONDER_PORT } from '../support/agent.js';
+import { readRecordedRules, switchDriver, untilDriver } from '../support/ipvs-driver.js';
 import { DIRECTOR, MANAGER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
 import {
   eventually,
@@ -32,6 +33,26 @@ const WAYS: readonly Way[] = [
 const MARK = 86;
 const FAMILIES = ['ipv4', 'ipv6'] as const;
 type Family = (typeof FAMILIES)[number];
+
+/** One TCP service for each way and address family. */
+const SERVICES = WAYS.flatMap((way, index) =>
+  FAMILIES.map((family) => ({
+    ...way,
+    name: `forwarding-${way.name}-${family}`,
+    address: virtualIp(family, index + 1),
+    port: RESPONDER_PORT,
+  })),
+);
+type Service = (typeof SERVICES)[number];
+
+/** A probe that times out on a slow host must not change a weight, because tables are compared. */
+const PATIENT_HEALTH = { initialState: 'up', checks: [{ kind: 'tcp', fall: 100 }] };
+
+/** Keeps the lines of ipvsadm rules that belong to `SERVICES`. */
+const selectRules = (text: string): string[] =>
+  text.split('\n').filter((line) => SERVICES.some((service) => line.includes(`-t ${formatEndpoint(service)}`)));
+
+const readRules = async (cluster: ScenarioCluster): Promise<string[]> => selectRules(await cluster.ipvsadm('-Sn'));
 
 /** Polls until the counters show packets, because the kernel updates them only every two seconds. */
 async function proveCounters(cluster: ScenarioCluster, address: string): Promise<number> {
@@ -104,41 +125,79 @@ async function proveMark(cluster: ScenarioCluster, measure: Measure): Promise<vo
   await removeService(cluster, carrierId);
 }
 
-async function proveWay(
-  cluster: ScenarioCluster,
-  { name: way, method, spec = {} }: Way,
-  family: Family,
-  measure: Measure,
-): Promise<void> {
-  const address = virtualIp(family, WAYS.findIndex(({ name }) => name === way) + 1);
+async function proveWay(cluster: ScenarioCluster, service: Service, measure: Measure): Promise<void> {
+  const { name, address, port, method, spec = {} } = service;
   const servers = [NODE_A, NODE_B].map((member) => ({ member, spec }));
-  const name = `forwarding-${way}-${family}`;
-  const serviceId = await makeService(cluster, { name, address, port: RESPONDER_PORT, method, servers });
+  const serviceId = await makeService(cluster, { name, address, port, method, servers, health: PATIENT_HEALTH });
   await untilUp(cluster, serviceId);
-  const first = await echo(cluster, address, RESPONDER_PORT);
-  const second = await echo(cluster, address, RESPONDER_PORT);
+  const first = await echo(cluster, address, port);
+  const second = await echo(cluster, address, port);
   const packets = await proveCounters(cluster, address);
   await proveOwner(cluster, address);
   measure(
-    `${way} ${family}: 32 bytes equal twice (${first} and ${second} ms), ${packets} packets counted, only the director answers for ${address}`,
+    `${name}: 32 bytes equal twice (${first} and ${second} ms), ${packets} packets counted, only the director answers for ${address}`,
   );
-  await removeService(cluster, serviceId);
+}
+
+async function proveRemoval(cluster: ScenarioCluster, { name, address }: Service): Promise<void> {
+  const { id } = await cluster.api.get<{ id: string }>(`/virtual-services/by-name/${name}`);
+  await removeService(cluster, id);
   await cluster.untilTable(`${name} to leave the kernel`, PATIENCE_MS, (table) => {
     return !table.includes(`${address}:`) && !table.includes(`[${address}]:`);
   });
   await cleanNode(cluster, address);
 }
 
-/** Runs all forwarding methods at once on the same nodes, to show that they do not interfere. */
+/** Runs all forwarding methods at once on the same nodes, to show that they do not interfere. Returns their rules. */
+async function proveWays(cluster: ScenarioCluster, measure: Measure): Promise<string[]> {
+  await together(SERVICES.map((service) => proveWay(cluster, service, measure)));
+  // A new server has weight 0 until its node is prepared.
+  await cluster.untilTable('every real server to have its weight', PATIENCE_MS, (table) => {
+    return selectRules(table).filter((rule) => rule.includes(' -w 1')).length === 2 * SERVICES.length;
+  });
+  return readRules(cluster);
+}
+
+/** Checks that the other driver keeps the existing rules as they are, and can delete them. */
+async function proveSwitch(cluster: ScenarioCluster, driver: IpvsDriver, measure: Measure): Promise<void> {
+  const before = await readRules(cluster);
+  await switchDriver(cluster, driver);
+  // To add these services, the restarted agent compares the whole table with its document.
+  await together([...FAMILIES.map((family) => proveDatagrams(cluster, family, measure)), proveMark(cluster, measure)]);
+  expectEqual(await readRules(cluster), before, `the rules after the switch to ${driver}`);
+  if (driver === 'ipvsadm') expectEqual(selectRules(await readRecordedRules(cluster)), [], 'the rewritten rules');
+  // A service that was deleted and added again would have lost its counters.
+  await Promise.all(SERVICES.map(({ address }) => proveCounters(cluster, address)));
+  measure(`the switch to this driver kept all ${before.length} rules and their counters`);
+  await together(SERVICES.map((service) => proveRemoval(cluster, service)));
+}
+
+/** Checks that the agent passed each of the kernel's rules to ipvsadm. */
+async function proveWrittenByIpvsadm(cluster: ScenarioCluster, rules: string[], measure: Measure): Promise<void> {
+  const recorded = selectRules(await readRecordedRules(cluster));
+  const added = parseTable(recorded.filter((rule) => /^-[Aa] /.test(rule)).join('\n'));
+  // A server may be added with weight 0, and get its weight from a later command.
+  const laterSteps = planTable(parseTable(rules.join('\n')), added, { owns: () => true });
+  const missing = laterSteps.map((step) => renderStep(step).join(' ')).filter((rule) => !recorded.includes(rule));
+  expectEqual(missing, [], 'the rules that ipvsadm did not write');
+  measure(`all ${rules.length} rules were written by ipvsadm`);
+}
+
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
-  const ways = WAYS.flatMap((way) => FAMILIES.map((family) => proveWay(cluster, way, family, measure)));
-  const datagrams = FAMILIES.map((family) => proveDatagrams(cluster, family, measure));
-  await together([...ways, ...datagrams, proveMark(cluster, measure)]);
+  const measureNetlink: Measure = (text) => measure(`netlink: ${text}`);
+  const measureIpvsadm: Measure = (text) => measure(`ipvsadm: ${text}`);
+  const byNetlink = await proveWays(cluster, measureNetlink);
+  await untilDriver(cluster, 'netlink');
+  await proveSwitch(cluster, 'ipvsadm', measureIpvsadm);
+  const byIpvsadm = await proveWays(cluster, measureIpvsadm);
+  await proveWrittenByIpvsadm(cluster, byIpvsadm, measureIpvsadm);
+  expectEqual(byIpvsadm, byNetlink, 'the rules of ipvsadm, compared with those of netlink');
+  await proveSwitch(cluster, 'netlink', measureNetlink);
 }
 
 export const forwarding: Scenario = {
   name: 'forwarding',
   about:
-    'direct routing, masquerading, tunneling by ipip, gue and gre over IPv4 and IPv6; TCP, UDP, marks: bytes come back, counters count, nodes stay silent',
+    'direct routing, masquerading, tunneling by ipip, gue and gre over IPv4 and IPv6; TCP, UDP, marks: bytes come back, counters count, nodes stay silent; with netlink and with ipvsadm',
   run,
 };

@@ -5,6 +5,7 @@ import type { AgentConfig } from '#libs/config';
 export function agentConfigIn(base: string, port: number): AgentConfig {
   return {
     stateDir: join(base, 'state'),
+    ipvsDriver: 'netlink',
     watchdogPath: join(base, 'watchdog'),
     controlSocket: join(base, 'state', 'agent.sock'),
     roles: ['director'],

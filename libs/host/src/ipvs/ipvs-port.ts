@@ -1,5 +1,5 @@
 import type { SyncDaemon } from '#libs/contracts';
-import type { IpvsTable, VirtualServiceKey } from '#libs/domain';
+import type { IpvsDriver, IpvsTable, VirtualServiceKey } from '#libs/domain';
 import type {
   ConnectionFilter,
   IpvsConnection,
@@ -25,7 +25,7 @@ export interface IpvsStatistics {
 }
 
 export interface IpvsInfo {
-  readonly driver: 'netlink' | 'ipvsadm';
+  readonly driver: IpvsDriver;
   /** The IPVS version as the kernel prints it, such as `1.2.1`. */
   readonly version: string;
   readonly connectionTableSize: number;

@@ -1,4 +1,5 @@
 import {
+  PERSISTENCE_MAX_SECONDS,
   WEIGHT_MAX,
   type ForwardingMethod,
   type IpvsRealServer,
@@ -82,6 +83,12 @@ export const EVERY_KIND: IpvsTable = [
     tunneled('fd97::31', null),
   ]),
   service(tcp(83), [server('10.97.0.31', 83, 'masquerading', { weight: WEIGHT_MAX, upperThreshold: 65_535 })]),
+  // These addresses are wider than the columns of ipvsadm's listings.
+  service(
+    tcp(65_535, 'fd97:1111:2222:3333:4444:5555:6666:8080'),
+    [server('fd97:1111:2222:3333:4444:5555:6666:3131', 65_535, 'tunneling', { upperThreshold: 9, lowerThreshold: 7 })],
+    { persistence: { timeoutSeconds: PERSISTENCE_MAX_SECONDS, prefixLength: 1, engine: null } },
+  ),
   service(mark(7, 'ipv4'), [server('10.97.0.31', 0)]),
   service(mark(7, 'ipv6'), [server('fd97::31', 0)], {
     persistence: { timeoutSeconds: 60, prefixLength: 128, engine: null },

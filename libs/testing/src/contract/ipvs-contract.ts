@@ -74,6 +74,21 @@ export const ipvsContract: readonly ContractCase<IpvsPort>[] = [
     },
   },
   {
+    name: 'removes flags, engines, tunnel options and thresholds in place, and sets them again',
+    run: async (ipvs) => {
+      const withoutOptions = EVERY_KIND.map(({ key, config: { scheduler, persistence }, realServers }) =>
+        service(
+          key,
+          realServers.map(({ address, port, config }) => server(address, port, config.forwardingMethod)),
+          { scheduler, persistence: persistence === null ? null : { ...persistence, engine: null } },
+        ),
+      );
+      await reach(ipvs, EVERY_KIND);
+      await reach(ipvs, withoutOptions);
+      await reach(ipvs, EVERY_KIND);
+    },
+  },
+  {
     name: 'exchanges servers without an empty moment',
     run: async (ipvs) => {
       await reach(ipvs, []);
