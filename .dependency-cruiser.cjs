@@ -161,6 +161,34 @@ module.exports = {
       to: { path: '^(lab|test|bench)/' },
     },
     {
+      name: 'lab-knows-no-tests',
+      comment: 'The tests and benchmarks use the lab, never the other way round.',
+      severity: 'error',
+      from: { path: '^lab/' },
+      to: { path: '^(test|bench)/' },
+    },
+    {
+      name: 'suites-are-islands',
+      comment: 'Code that several test suites use belongs in lab/src or test/shared.',
+      severity: 'error',
+      from: { path: '^test/([^/]+)/', pathNot: ['^test/browser/', '^test/units/catalogue\\.ts$'] },
+      to: {
+        path: '^test/[^/]+/',
+        pathNot: [
+          '^test/($1|shared|units)/',
+          // These files list what a suite runs, so that others can check that no command of the manual is left out.
+          '^test/(install/(chapters|manual)|manual/exceptions)\\.ts$',
+        ],
+      },
+    },
+    {
+      name: 'browser-builds-on-e2e',
+      comment: 'The browser specs belong to the tier e2e and use its harness, but that of no other suite.',
+      severity: 'error',
+      from: { path: '^test/browser/' },
+      to: { path: '^test/(?!(browser|e2e|shared)/)' },
+    },
+    {
       name: 'lib-by-name-only',
       comment: 'Import a library through its index file.',
       severity: 'error',

@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { AccountKey, type AcmeAuthority, AcmeSession, checkName, fetchChallenge, orderCertificate } from '#libs/acme';
-import { Pebble, TestDns } from '../e2e/harness/pebble.js';
+import { Pebble, TestDns } from '../shared/servers/pebble.js';
 
 const key = new AccountKey(AccountKey.generatePem());
 const thumbprint = await key.thumbprint();

@@ -11,7 +11,7 @@ import {
   newUser,
 } from '../../apps/node-agent/src/databases/testing/database-node.js';
 import { readSource } from '../../apps/node-agent/src/site-imports/files/import-source.js';
-import { ACCOUNT, writeCpanelSettings } from '../scenarios/site-imports/cpanel-backup.js';
+import { ACCOUNT, writeCpanelSettings } from '../shared/cpanel-backup.js';
 
 const server = newServer({});
 const database = newDatabase(ACCOUNT.database);

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { simulate } from '../scenarios/simulator/commands.js';
-import { majorityHistories, tieHistories } from '../scenarios/simulator/histories.js';
-import { VoterChanges } from '../scenarios/simulator/voter-changes.js';
-import { World } from '../scenarios/simulator/world.js';
+import { simulate } from '../shared/simulator/commands.js';
+import { majorityHistories, tieHistories } from '../shared/simulator/histories.js';
+import { VoterChanges } from '../shared/simulator/voter-changes.js';
+import { World } from '../shared/simulator/world.js';
 
 const STEPS = Number(process.env['EXPLORE_STEPS'] ?? 100_000);
 const SEED = Number(process.env['EXPLORE_SEED'] ?? 1);

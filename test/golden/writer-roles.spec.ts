@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { electionSecondsFor, failoverSeconds, RESTART_SECONDS, whatIf } from '#libs/redundancy';
-import { simulate } from '../scenarios/simulator/commands.js';
-import { histories, pairHistories, tiedRoleHistories } from '../scenarios/simulator/histories.js';
-import { TwoVoters } from '../scenarios/simulator/two-voters.js';
-import { World } from '../scenarios/simulator/world.js';
+import { simulate } from '../shared/simulator/commands.js';
+import { histories, pairHistories, tiedRoleHistories } from '../shared/simulator/histories.js';
+import { TwoVoters } from '../shared/simulator/two-voters.js';
+import { World } from '../shared/simulator/world.js';
 
 const FOLDER = join(import.meta.dirname, '../scenarios/simulated');
 const STEPS = Number(process.env['EXPLORE_STEPS'] ?? 100_000);

@@ -18,7 +18,7 @@ import { rolling } from './chapters/rolling.js';
 import { service } from './chapters/service.js';
 import { shutdown } from './chapters/shutdown.js';
 import { upgrade } from './chapters/upgrade.js';
-import type { Chapter } from './support/installation.js';
+import type { Chapter } from '../../lab/src/install/installation.js';
 
 /** The order matters: each chapter starts from the state that the previous one left. */
 export const CHAPTERS: readonly Chapter[] = [

@@ -1,11 +1,11 @@
 /** The installation test itself. It runs as the first process in the namespaces that run.ts creates. */
 import { reportResult, runUnit } from '../units/report-result.js';
 import { chaptersNamed, checksManuals, MANUALS } from './chapters.js';
-import { prepare } from './support/grounds.js';
-import { type Chapter, Installation } from './support/installation.js';
-import { makeSwitch } from './support/machine.js';
-import { differences, leftOut } from './support/manual.js';
-import { readWishes } from './support/wishes.js';
+import { prepare } from '../../lab/src/install/grounds.js';
+import { type Chapter, Installation } from '../../lab/src/install/installation.js';
+import { makeSwitch } from '../../lab/src/install/machine.js';
+import { differences, leftOut } from './manual.js';
+import { readWishes } from '../../lab/src/install/wishes.js';
 
 const started = performance.now();
 

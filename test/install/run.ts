@@ -4,8 +4,8 @@
  * usage: run.js [--debian 12|13] [--packages DIR] [CHAPTER…]
  */
 import { chaptersNamed } from './chapters.js';
-import { runIsolated } from './support/isolation.js';
-import { readWishes } from './support/wishes.js';
+import { runIsolated } from '../../lab/src/install/isolation.js';
+import { readWishes } from '../../lab/src/install/wishes.js';
 
 function wishesOrUsage(): boolean {
   try {

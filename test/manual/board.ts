@@ -1,6 +1,6 @@
 /** The management board of a host that is powered on, with a certificate that the hosts of a tour trust. */
 import { readFileSync } from 'node:fs';
-import { startRedfishBoard } from '../scenarios/support/redfish-board.js';
+import { startRedfishBoard } from '../shared/servers/redfish-board.js';
 import { CERTIFICATE, KEY } from './outside.js';
 
 let isOn = true;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { EXCEPTIONS, findException } from './exceptions.js';
 import { findStep, selectCommands } from './fixture.js';
-import { type Command, findCommands, listCommands, listGuides } from '../scenarios/support/guides.js';
+import { type Command, findCommands, listCommands, listGuides } from '../shared/guides.js';
 import { TOURS } from './tours.js';
 
 const fixtures = TOURS.flatMap(({ pages }) => pages);

@@ -1,4 +1,4 @@
-import type { Command } from '../scenarios/support/guides.js';
+import type { Command } from '../shared/guides.js';
 
 interface Exception {
   /** Matches `PAGE: COMMAND`. */

@@ -1,5 +1,5 @@
 import type { Hosts, Layout } from './hosts.js';
-import { type Command, listCommands } from '../scenarios/support/guides.js';
+import { type Command, listCommands } from '../shared/guides.js';
 
 /** A shell script, or a function for what a host cannot do to itself, such as a power cut. */
 export type Preparation = string | ((hosts: Hosts) => Promise<unknown>);

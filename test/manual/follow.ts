@@ -1,5 +1,5 @@
 /** Follows the pages of one tour. It is the first process in the namespaces that run.ts creates. */
-import { eventually } from '../scenarios/support/scenario.js';
+import { eventually } from '../../lab/src/checks/expect.js';
 import { findException } from './exceptions.js';
 import { findStep, PASSWORD, type Preparation, selectCommands, type Step } from './fixture.js';
 import { Hosts, PATIENCE_MS } from './hosts.js';

@@ -6,7 +6,7 @@ import type { ManagerMachine } from '../../lab/src/cluster/managers.js';
 import { resetNetwork, unplug } from '../../lab/src/host/power.js';
 import { type ExecOptions, type ExecResult, mustRun } from '../../lab/src/index.js';
 import { bindFolder, giveOwnFolders } from '../../lab/src/machines/own-folders.js';
-import { eventually } from '../scenarios/support/scenario.js';
+import { eventually } from '../../lab/src/checks/expect.js';
 import { CERTIFICATE, createCertificate, introduceOutside, OUTSIDE, useResolver } from './outside.js';
 
 /** Where a tour sees its state directory. Every user can enter this path, and it is short enough for sockets. */

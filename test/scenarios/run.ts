@@ -5,7 +5,7 @@ import { reportResult } from '../units/report-result.js';
 import { CORE, selectScenarios, SUITES } from './runner/catalogue.js';
 import { ScenarioRunner } from './runner/runner.js';
 import { renderSummary, type ScenarioResult } from './runner/summary.js';
-import { currentAttempt, type Timing } from './support/attempt.js';
+import { currentAttempt, type Timing } from '../../lab/src/checks/attempt.js';
 import type { Suite } from './support/scenario.js';
 
 const USAGE = 'usage: npm run lab -- list | run NAME… | run core | run all';

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CHAPTERS, MANUALS } from '../install/chapters.js';
-import { PAGES } from '../install/support/manual.js';
-import { PROJECT } from '../install/support/wishes.js';
+import { PAGES } from '../install/manual.js';
+import { PROJECT } from '../../lab/src/install/wishes.js';
 import { TOURS } from '../manual/tours.js';
 import { SUITES } from '../scenarios/runner/catalogue.js';
 import { planStages, readProgress, STAGES } from '../whole-cluster/guide/progress.js';
@@ -84,7 +84,7 @@ function listChapters(): Unit[] {
     }),
   );
   const manuals = describeUnit('install', MANUALS, entry, {
-    file: 'test/install/support/manual.ts',
+    file: 'test/install/manual.ts',
     covers: PAGES.map((page) => `docs/${page}`),
     needs: listIds(CHAPTERS.filter(({ isByName }) => isByName !== true)),
   });

@@ -1,6 +1,6 @@
 /** Brings the cluster up and runs the trials. usage: main.js GROUNDS-AS-JSON [ARGUMENTS OF run.js] */
 import { messageOf } from '#libs/errors';
-import type { Grounds } from '../install/support/grounds.js';
+import type { Grounds } from '../../lab/src/install/grounds.js';
 import { runUnit } from '../units/report-result.js';
 import { Clients } from './clients/clients.js';
 import { WholeCluster } from './cluster/cluster.js';

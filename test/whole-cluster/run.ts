@@ -1,6 +1,6 @@
 /** Tests all parts of the product together, installed from the packages. See `README.md`. */
 import { messageOf } from '#libs/errors';
-import { runIsolated } from '../install/support/isolation.js';
+import { runIsolated } from '../../lab/src/install/isolation.js';
 import { planStages } from './guide/progress.js';
 import { readOptions, USAGE } from './options.js';
 import { selectTrials } from './trials/catalogue.js';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { CORE, selectScenarios } from '../../../test/scenarios/runner/catalogue.js';
 import { ScenarioRunner } from '../../../test/scenarios/runner/runner.js';
 import { renderSummary } from '../../../test/scenarios/runner/summary.js';
-import type { Timing } from '../../../test/scenarios/support/attempt.js';
+import type { Timing } from '../../../lab/src/checks/attempt.js';
 import { againstBar, type Bench } from '../bench.js';
 
 /**

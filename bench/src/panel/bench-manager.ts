@@ -5,10 +5,9 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Client } from 'pg';
-import { EmbeddedPostgres, EmbeddedRedis, freePort } from '#libs/testing';
+import { EmbeddedPostgres, EmbeddedRedis, freePort, poll } from '#libs/testing';
 import { findUser, type ProcessUser } from '#libs/host';
 import { ClusterApi, type Method } from '../../../lab/src/cluster/api.js';
-import { poll } from '../../../lab/src/cluster/poll.js';
 
 const START_LIMIT_MS = 120_000;
 const ANSWER_LIMIT_MS = 300_000;

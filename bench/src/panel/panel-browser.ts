@@ -1,5 +1,5 @@
 import type { BrowserContext, CDPSession, Page } from 'playwright-core';
-import { openBrowser } from '../../../test/browser/harness/browser.js';
+import { openBrowser } from '../../../test/shared/clients/browser.js';
 import type { BenchManager } from './bench-manager.js';
 
 export const SLOW_DOWN = 4;

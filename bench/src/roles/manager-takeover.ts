@@ -1,7 +1,7 @@
 import { LIMIT_MS, PairCluster, type Side } from '../../../test/scenarios/redundancy/manager-pair/pair-cluster.js';
 import { RESPONDER } from '../../../test/scenarios/support/agent.js';
 import type { ApiAnswer } from '../../../test/scenarios/support/api.js';
-import { eventually, expect, sleep } from '../../../test/scenarios/support/scenario.js';
+import { eventually, expect, sleep } from '../../../lab/src/checks/expect.js';
 import { type Bench, ROUNDS } from '../bench.js';
 
 const BEFORE_THE_CUT = 10;

@@ -3,7 +3,7 @@ import { ARBITER_PORTS } from '#libs/contracts';
 import { Group, MAIL, STANDBY, until, WITNESS } from '../../../test/scenarios/redundancy/group.js';
 import { RoleCluster } from '../../../test/scenarios/redundancy/role-cluster.js';
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
-import { eventually, sleep } from '../../../test/scenarios/support/scenario.js';
+import { eventually, sleep } from '../../../lab/src/checks/expect.js';
 import type { Bench, Comparison } from '../bench.js';
 
 const ROUNDS = 10;

@@ -1,7 +1,7 @@
 import { keptAt, usedAt } from '#libs/storage';
 import { ScenarioCluster } from '../../../test/scenarios/support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, type ScenarioMember, virtualIp } from '../../../test/scenarios/support/machines.js';
-import { sleep } from '../../../test/scenarios/support/scenario.js';
+import { sleep } from '../../../lab/src/checks/expect.js';
 import { asUser, SharedStorage } from '../../../test/scenarios/support/shared-storage.js';
 import { type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { DISK_FOLDER, HandMadeSites } from './hand-made.js';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { againstBar, type Bench, type BenchPlace, type Comparison, inRounds } from '../bench.js';
-import { Kannel } from '../../../test/scenarios/support/kannel.js';
+import { Kannel } from '../../../test/shared/servers/kannel.js';
 import { SmsPlace, withProvider } from './sms-place.js';
 
 const SECONDS = 3;

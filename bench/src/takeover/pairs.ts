@@ -2,7 +2,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Lab, type LabProcess, type MachineSpec } from '../../../lab/src/index.js';
 import type { Watched } from '../../../test/scenarios/programs/watcher.js';
-import { eventually, expect, sleep } from '../../../test/scenarios/support/scenario.js';
+import { eventually, expect, sleep } from '../../../lab/src/checks/expect.js';
 import type { BenchPlace } from '../bench.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { Watched } from '../../../test/scenarios/programs/watcher.js';
-import { expect, sleep } from '../../../test/scenarios/support/scenario.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import type { Bench, BenchPlace, Comparison } from '../bench.js';
 import { KINDS, Pairs } from './pairs.js';
 

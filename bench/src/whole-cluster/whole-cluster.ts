@@ -1,4 +1,4 @@
-import { runIsolated } from '../../../test/install/support/isolation.js';
+import { runIsolated } from '../../../lab/src/install/isolation.js';
 import { readFigure } from '../../../test/whole-cluster/trials/figures.js';
 import type { Bench } from '../bench.js';
 

@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { renderWordpressConfig } from '../../../test/scenarios/sites/wordpress/blog.js';
+import { renderWordpressConfig } from '../../../test/shared/clients/blog.js';
 import type { HostingCluster } from '../../../test/scenarios/sites/hosting-cluster.js';
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
-import { eventually, PATIENCE_MS } from '../../../test/scenarios/support/scenario.js';
+import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 export const HAND_MADE = { host: 'by-hand.example:8090', port: 8090 } as const;
 

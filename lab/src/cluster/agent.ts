@@ -2,9 +2,10 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { MachineRole } from '#libs/domain';
 import { DomainError } from '#libs/errors';
+import { poll } from '#libs/testing';
 import type { LabMachine, LabProcess } from '../types.js';
 import { KeptProcess } from './kept-process.js';
-import { type Note, poll } from './poll.js';
+import type { Note } from './until.js';
 
 /** The `program` of an app server on a kernel without NFS. */
 export const BIND_MOUNT_AGENT = 'dist/lab/src/cluster/bind-mount-agent.js';

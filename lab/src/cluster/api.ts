@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { createTransport, parseEndpoint, problemFrom } from '#libs/api-client';
 import { DomainError, messageOf } from '#libs/errors';
-import { type Note, poll } from './poll.js';
+import { poll } from '#libs/testing';
+import type { Note } from './until.js';
 
 /** An answer of the API, whatever its status. */
 export interface ApiAnswer<T = Record<string, unknown>> {

@@ -8,7 +8,7 @@ import { type AgentSpec, LabAgent } from './agent.js';
 import { ClusterApi, type ClusterApiOptions } from './api.js';
 import type { ManagerStack } from './manager-stack.js';
 import { Managers, type ManagersOptions } from './managers.js';
-import type { Note } from './poll.js';
+import type { Note } from './until.js';
 import type { Step } from './step.js';
 
 export interface ClusterPlan extends Omit<ManagersOptions, 'lab' | 'clusterDir'> {

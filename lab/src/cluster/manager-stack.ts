@@ -8,7 +8,7 @@ import { messageOf } from '#libs/errors';
 import { changeSettings } from '#libs/installation';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/testing';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
-import { until } from './poll.js';
+import { until } from './until.js';
 import { reachPrefix, runtimeFolders } from './reach.js';
 
 export interface ManagerStackOptions {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { HEALTH_PATH } from '#libs/sites';
-import { until } from '../cluster/poll.js';
+import { until } from '../cluster/until.js';
 import { bindFolder, giveOwnFolders } from '../machines/own-folders.js';
 import { fetchWordpressArchive } from '../programs/wordpress-archive.js';
 import type { SiteSetupOptions } from './site-setup.js';

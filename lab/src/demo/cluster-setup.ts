@@ -1,6 +1,6 @@
 import { DomainError } from '#libs/errors';
 import type { ClusterApi } from '../cluster/api.js';
-import { until } from '../cluster/poll.js';
+import { until } from '../cluster/until.js';
 import type { Step } from '../cluster/step.js';
 import { isServer, SERVICE_NAME, SERVICE_PORT, VIRTUAL_IP, type Member } from './topology.js';
 

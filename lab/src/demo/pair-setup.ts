@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client';
 import { messageOf } from '#libs/errors';
 import type { ClusterApi } from '../cluster/api.js';
 import type { Managers } from '../cluster/managers.js';
-import { until } from '../cluster/poll.js';
+import { until } from '../cluster/until.js';
 import type { Step } from '../cluster/step.js';
 import type { Lab } from '../lab.js';
 import { mustRun } from '../programs/runner.js';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { DomainError } from '#libs/errors';
 import { HEALTH_PATH, SITES_FOLDER } from '#libs/sites';
 import type { ClusterApi } from '../cluster/api.js';
-import { until } from '../cluster/poll.js';
+import { until } from '../cluster/until.js';
 import type { Step } from '../cluster/step.js';
 import type { Lab } from '../lab.js';
 import { bindFolder, giveOwnFolders } from '../machines/own-folders.js';

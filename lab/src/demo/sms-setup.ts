@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { SMS_PORTS } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { poll } from '#libs/testing';
 import type { ClusterApi } from '../cluster/api.js';
-import { poll } from '../cluster/poll.js';
 import type { Step } from '../cluster/step.js';
 import type { Lab } from '../lab.js';
 import type { ClusterSetup } from './cluster-setup.js';

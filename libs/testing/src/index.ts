@@ -16,3 +16,4 @@ export { EmbeddedPostgres, findPostgres, type EmbeddedPostgresOptions } from './
 export { EmbeddedRedis, type EmbeddedRedisOptions } from './embedded/embedded-redis.js';
 export type { RedisTls } from '#libs/installation';
 export { freePort } from './free-port.js';
+export { poll } from './poll.js';

@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { poll } from '#libs/testing';
 
 export const PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
 const LIMIT_MS = 180_000;
@@ -25,10 +25,9 @@ export function start([program, ...args], env) {
 /** Polls until `probe` returns a truthy value, and returns it. A rejection counts as "not yet". */
 export async function waitFor(what, probe) {
   console.log(`waiting for ${what}`);
-  const endMs = Date.now() + LIMIT_MS;
-  for (let cause; ; await sleep(500)) {
-    const value = await probe().catch((error) => void (cause = error));
-    if (value) return value;
-    if (Date.now() > endMs) throw new Error(`Timed out waiting for ${what}`, { cause });
-  }
+  let cause;
+  const tolerantProbe = async () => (await probe().catch((error) => void (cause = error))) || undefined;
+  const found = await poll(tolerantProbe, { limitMs: LIMIT_MS, everyMs: 500 });
+  if (found === null) throw new Error(`Timed out waiting for ${what}`, { cause });
+  return found.value;
 }

@@ -14,7 +14,7 @@ import {
   axeFaults,
   takePicture,
   tellPageOnFailure,
-} from '../harness/browser.js';
+} from '../../shared/clients/browser.js';
 import { LackingDirector } from '../harness/lacking-director.js';
 
 const OWN = 'a password of their own';

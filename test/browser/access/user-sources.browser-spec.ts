@@ -12,7 +12,7 @@ import {
   axeFaults,
   takePicture,
   tellPageOnFailure,
-} from '../harness/browser.js';
+} from '../../shared/clients/browser.js';
 
 let stores: Stores;
 let manager: TestManager;

@@ -6,7 +6,7 @@ import { RunningProcess } from '../../../apps/manager/src/administration/process
 import type { ApiClient } from '../../e2e/harness/api-client.js';
 import { TestManager } from '../../e2e/harness/manager.js';
 import { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../harness/browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 let stores: Stores;

@@ -1,7 +1,7 @@
 import type { Page, Route } from 'playwright-core';
 import { expect } from 'vitest';
-import { eventually } from '../../e2e/harness/hand-machine.js';
-import { axeFaults, colourFaults, overflow, takePicture } from './browser.js';
+import { eventually } from '../../e2e/harness/eventually.js';
+import { axeFaults, colourFaults, overflow, takePicture } from '../../shared/clients/browser.js';
 
 /** Running axe at every window width is optional, because it doubles the duration of the browser specs. */
 const IS_THOROUGH = process.env['DIRECTORATE_AXE_WIDTHS'] === 'all';

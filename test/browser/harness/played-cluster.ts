@@ -3,8 +3,8 @@ import type { ApiClient } from '../../e2e/harness/api-client.js';
 import { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS } from './browser.js';
-import { makeServices, PlayedDirector } from './played-director.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
+import { makeServices, PlayedDirector } from '../../e2e/harness/played-director.js';
 
 export interface PlayedCluster {
   readonly stores: Stores;

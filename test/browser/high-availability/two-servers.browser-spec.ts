@@ -7,7 +7,14 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
 import { PlayedServers, startManager } from '../../e2e/redundancy/played-server.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../harness/browser.js';
+import {
+  logInAs,
+  openBrowser,
+  originOf,
+  PATIENCE_MS,
+  takePicture,
+  tellPageOnFailure,
+} from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 let stores: Stores;

@@ -1,12 +1,19 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { eventually } from '../../e2e/harness/hand-machine.js';
+import { eventually } from '../../e2e/harness/eventually.js';
 import { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { SharingDirectors } from '../../e2e/harness/sharing-directors.js';
 import { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../harness/browser.js';
+import {
+  logInAs,
+  openBrowser,
+  originOf,
+  PATIENCE_MS,
+  takePicture,
+  tellPageOnFailure,
+} from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 const VIRTUAL_IP = '192.0.2.80';

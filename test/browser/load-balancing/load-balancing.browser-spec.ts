@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Locator, Page } from 'playwright-core';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { eventually } from '../../e2e/harness/hand-machine.js';
+import { eventually } from '../../e2e/harness/eventually.js';
 import type { Stores } from '../../e2e/harness/stores.js';
-import { PATIENCE_MS, takePicture, tellPageOnFailure } from '../harness/browser.js';
+import { PATIENCE_MS, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit, focusAt, manyServers, outdated, resize, slowly, TRIED } from '../harness/looks.js';
 import { playCluster } from '../harness/played-cluster.js';
-import { addNodes, type PlayedDirector } from '../harness/played-director.js';
+import { addNodes, type PlayedDirector } from '../../e2e/harness/played-director.js';
 
 interface Service {
   readonly id: string;

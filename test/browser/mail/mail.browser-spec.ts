@@ -4,7 +4,7 @@ import { MailNode, QUEUED } from '../../e2e/harness/mail-node.js';
 import { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../harness/browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 let stores: Stores;

@@ -5,7 +5,8 @@ import { formatJoinKey, parseJoinKey } from '#libs/join-key';
 import type { MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
 import { AgentProcess } from '../../e2e/harness/agent-process.js';
 import { JoinableCluster } from '../../e2e/harness/cluster.js';
-import { eventually, HandMachine } from '../../e2e/harness/hand-machine.js';
+import { eventually } from '../../e2e/harness/eventually.js';
+import { HandMachine } from '../../e2e/harness/hand-machine.js';
 import {
   openBrowser,
   originOf,
@@ -15,7 +16,7 @@ import {
   axeFaults,
   takePicture,
   tellPageOnFailure,
-} from '../harness/browser.js';
+} from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 /** The pages that no other spec checks. */

@@ -3,10 +3,10 @@ import { Transactor } from '../../../apps/manager/src/platform/database/transact
 import type { AlarmCode } from '../../../apps/manager/src/records/alarms/alarm.js';
 import { AlarmsService } from '../../../apps/manager/src/records/alarms/alarms.service.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
-import { tellPageOnFailure } from '../harness/browser.js';
+import { tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit, manyServers } from '../harness/looks.js';
 import { playCluster, type PlayedCluster } from '../harness/played-cluster.js';
-import { addNodes } from '../harness/played-director.js';
+import { addNodes } from '../../e2e/harness/played-director.js';
 
 const NOBODY = '01JXYZ00000000000000000000';
 

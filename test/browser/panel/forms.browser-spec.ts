@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { tellPageOnFailure } from '../harness/browser.js';
+import { tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 import { playCluster, type PlayedCluster } from '../harness/played-cluster.js';
 

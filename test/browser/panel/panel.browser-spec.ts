@@ -2,7 +2,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import type { MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { eventually, HandMachine } from '../../e2e/harness/hand-machine.js';
+import { eventually } from '../../e2e/harness/eventually.js';
+import { HandMachine } from '../../e2e/harness/hand-machine.js';
 import { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
@@ -15,7 +16,7 @@ import {
   axeFaults,
   takePicture,
   tellPageOnFailure,
-} from '../harness/browser.js';
+} from '../../shared/clients/browser.js';
 import { FrozenLine } from '../harness/frozen-line.js';
 import { Keys } from '../harness/keys.js';
 import { expectFit, settledFaults } from '../harness/looks.js';

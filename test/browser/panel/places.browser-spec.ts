@@ -1,10 +1,10 @@
 import type { Page, Route } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { tellPageOnFailure } from '../harness/browser.js';
+import { tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 import { playCluster } from '../harness/played-cluster.js';
-import type { PlayedDirector } from '../harness/played-director.js';
+import type { PlayedDirector } from '../../e2e/harness/played-director.js';
 
 const MAC = '52:54:00:12:34:56';
 

@@ -5,7 +5,14 @@ import { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../harness/browser.js';
+import {
+  logInAs,
+  openBrowser,
+  originOf,
+  PATIENCE_MS,
+  takePicture,
+  tellPageOnFailure,
+} from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 const AVAILABLE = 'Every role and shared virtual IP can fail over';

@@ -18,14 +18,22 @@ import type {
 import type { MachineRole } from '#libs/domain';
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { eventually, HandMachine } from '../../e2e/harness/hand-machine.js';
+import { eventually } from '../../e2e/harness/eventually.js';
+import { HandMachine } from '../../e2e/harness/hand-machine.js';
 import { TestManager } from '../../e2e/harness/manager.js';
-import { Pebble, TestDns } from '../../e2e/harness/pebble.js';
+import { Pebble, TestDns } from '../../shared/servers/pebble.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../harness/browser.js';
+import {
+  logInAs,
+  openBrowser,
+  originOf,
+  PATIENCE_MS,
+  takePicture,
+  tellPageOnFailure,
+} from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
-import { triedAs } from '../harness/played-director.js';
+import { triedAs } from '../../e2e/harness/played-director.js';
 
 const SINCE = '2026-11-21T10:00:00.000Z';
 const GIB = 1024 ** 3;

@@ -7,7 +7,7 @@ import { SmsWatch } from '../../../apps/manager/src/sms/watch/sms-watch.js';
 import { SmallCluster } from '../../e2e/harness/small-cluster.js';
 import { bringTo, connectedLink, hearGateway } from '../../e2e/sms/admin/journal-by-hand.js';
 import { newCertificate } from '../../e2e/sms/harness/certificate.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../harness/browser.js';
+import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
 const [FIRST, SECOND] = ['A', 'B'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [string, string];

@@ -10,7 +10,7 @@ import { CertificateWatch } from '../../../apps/manager/src/fleet/certificates/c
 import { AgentProcess } from '../harness/agent-process.js';
 import { problemOf } from '../harness/api-client.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { RELEASES } from '../releases/release.js';
 
 const NAME = 'panel.example';

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePort } from '#libs/testing';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { Stores } from '../harness/stores.js';
 
 const PROGRAM = fileURLToPath(new URL('../../../dist/bundle/manager.mjs', import.meta.url));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { RunningProcess } from '../../../apps/manager/src/administration/process/running-process.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { Stores } from '../harness/stores.js';
 

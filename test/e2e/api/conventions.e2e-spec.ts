@@ -7,7 +7,7 @@ import { formatJoinKey } from '#libs/join-key';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { insertMachine } from '../harness/machine-rows.js';
 import { TestManager } from '../harness/manager.js';
 import { QueryCount } from '../harness/query-count.js';

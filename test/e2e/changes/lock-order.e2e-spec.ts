@@ -9,7 +9,7 @@ import { ReportIntake } from '../../../apps/manager/src/fleet/observations/repor
 import { lockUntilCommit } from '../../../apps/manager/src/platform/database/advisory-locks.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { SmallCluster } from '../harness/small-cluster.js';
 
 const DIRECTOR = { id: ulid(), name: 'director-1', role: 'director', address: '10.77.0.2' } as const;

@@ -11,7 +11,7 @@ import { DnsWatch } from '../../../apps/manager/src/dns/dns-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { DnsNode } from '../harness/dns-node.js';
 import { TestManager } from '../harness/manager.js';
-import { Pebble } from '../harness/pebble.js';
+import { Pebble } from '../../shared/servers/pebble.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { WebNode, type WebPorts } from '../harness/web-node.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { freePort } from '#libs/testing';
-import { waitForPort } from './open-port.js';
+import { waitForPort } from '../../shared/servers/open-port.js';
 
 const BUNDLE = fileURLToPath(new URL('../../../dist/bundle/agent.mjs', import.meta.url));
 const run = promisify(execFile);

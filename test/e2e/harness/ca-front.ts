@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, request, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { Pebble } from './pebble.js';
+import type { Pebble } from '../../shared/servers/pebble.js';
 
 /** A proxy in front of Pebble for what Debian 12's Pebble lacks: rate limits, renewal information and a CAA identity. */
 export class CaFront {

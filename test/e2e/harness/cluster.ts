@@ -2,7 +2,7 @@ import { freePort } from '#libs/testing';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { closeListeners, listen } from '../../../apps/manager/src/listeners.js';
 import type { ApiClient } from './api-client.js';
-import { eventually } from './hand-machine.js';
+import { eventually } from './eventually.js';
 import { TestManager } from './manager.js';
 import { queueTls } from './queue-tls.js';
 import { Stores } from './stores.js';

@@ -199,18 +199,3 @@ export async function command<T extends CommandType>(
     return { commandId, operationId: operation.id };
   });
 }
-
-/** The minimum timeout. Timeouts are only meant to catch hangs, so they must be long enough for a busy host. */
-const LEAST_LIMIT_MS = 45_000;
-
-/** Polls until `probe` returns a truthy value, and returns the elapsed milliseconds. */
-export async function eventually(what: string, limitMs: number, probe: () => Promise<boolean>): Promise<number> {
-  const began = performance.now();
-  while (performance.now() - began < Math.max(limitMs, LEAST_LIMIT_MS)) {
-    if (await probe()) return Math.round(performance.now() - began);
-    // Each probe is a request, so a long wait polls less often and leaves the CPU to the other workers.
-    const pauseMs = Math.min(Math.max(50, (performance.now() - began) / 8), 250);
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
-  }
-  throw new Error(`${what}: not within ${Math.max(limitMs, LEAST_LIMIT_MS)} ms`);
-}

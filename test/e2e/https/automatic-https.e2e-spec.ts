@@ -18,7 +18,7 @@ import { readListenerCertificates } from '../../../apps/manager/src/platform/lis
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { CaFront } from '../harness/ca-front.js';
 import { TestManager } from '../harness/manager.js';
-import { Pebble, TestDns } from '../harness/pebble.js';
+import { Pebble, TestDns } from '../../shared/servers/pebble.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { WebNode, type WebPorts } from '../harness/web-node.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DirectorDrills } from '../../../apps/manager/src/redundancy/roles/virtual-ips/director-drills.js';
 import { WEEKDAYS } from '../../../apps/manager/src/redundancy/model/settings.dto.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { SharingDirectors } from '../harness/sharing-directors.js';

@@ -4,7 +4,8 @@ import type { MachineReport, MachineState, ObservedVirtualService } from '#libs/
 import { formatKey, parseTable } from '#libs/ipvs';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

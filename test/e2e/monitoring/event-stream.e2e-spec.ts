@@ -5,7 +5,7 @@ import { Transactor } from '../../../apps/manager/src/platform/database/transact
 import { EventsService } from '../../../apps/manager/src/records/events/events.service.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { Stores } from '../harness/stores.js';
 

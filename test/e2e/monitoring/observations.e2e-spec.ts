@@ -9,7 +9,8 @@ import { EventOverflow } from '../../../apps/manager/src/fleet/observations/repo
 import { ReportIntake } from '../../../apps/manager/src/fleet/observations/reports/report-intake.js';
 import { NodeUsage } from '../../../apps/manager/src/monitoring/sizing/node-usage.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

@@ -11,7 +11,8 @@ import { ClusterCertificates } from '../../../apps/manager/src/fleet/certificate
 import { ensureClusterPki } from '../../../apps/manager/src/fleet/certificates/cluster-pki.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 
 const DAY_MS = 86_400_000;
 const daysFromNow = (days: number): Date => new Date(Date.now() + days * DAY_MS);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 
 let cluster: JoinableCluster;
 let agent: AgentProcess;

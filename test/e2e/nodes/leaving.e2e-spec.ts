@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 
 let dir: string;
 let cluster: JoinableCluster;

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { insertMachine } from '../harness/machine-rows.js';
 import { TestManager } from '../harness/manager.js';
 import { hear, type SeenServer } from '../harness/reports.js';

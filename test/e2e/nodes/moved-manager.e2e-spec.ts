@@ -5,7 +5,8 @@ import type { ManagerEndpoints } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { command, eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { command } from '../harness/hand-machine.js';
 
 let cluster: JoinableCluster;
 let agent: AgentProcess;

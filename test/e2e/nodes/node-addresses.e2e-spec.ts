@@ -8,7 +8,8 @@ import {
   MESSAGES_VERSION,
 } from '#libs/contracts';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

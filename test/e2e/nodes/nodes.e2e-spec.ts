@@ -10,7 +10,7 @@ import { JoinRequestRepository } from '../../../apps/manager/src/nodes/requests/
 import { problemOf } from '../harness/api-client.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 
 let cluster: JoinableCluster;
 let agent: AgentProcess;

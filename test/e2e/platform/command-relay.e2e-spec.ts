@@ -4,7 +4,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { type CommandEnvelope, type MachineState, redisPrefix, reportStream, reportsTaken } from '#libs/contracts';
 import { RedisRuns } from '../../../apps/manager/src/platform/redis/redis-runs.js';
 import type { ApiClient } from '../harness/api-client.js';
-import { command, eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { command, HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

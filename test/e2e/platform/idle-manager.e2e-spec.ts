@@ -4,7 +4,7 @@ import { WATCHED_TABLES } from '../../../apps/manager/src/platform/common/table-
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { findTablesCalling } from '../../../apps/manager/src/platform/database/triggers.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { Stores } from '../harness/stores.js';
 

@@ -8,7 +8,7 @@ import { CertificateWatch } from '../../../apps/manager/src/fleet/certificates/c
 import { init } from '../../../apps/manager/src/init/init.js';
 import { RedisRuns } from '../../../apps/manager/src/platform/redis/redis-runs.js';
 import type { ApiClient } from '../harness/api-client.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { startTlsRedis, STORE_PASSWORD, STORE_USER, TlsPostgres, writePapers } from '../harness/tls-stores.js';
 

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 
 const run = promisify(execFile);
 let cluster: JoinableCluster;

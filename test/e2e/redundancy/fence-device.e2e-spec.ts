@@ -5,7 +5,7 @@ import { SpawnRunner } from '#libs/host';
 import type { Fence } from '#libs/redundancy';
 import { FenceWatch } from '../../../apps/node-agent/src/redundancy/partnership/fence-watch.js';
 import { FakeClock } from '../../../apps/node-agent/src/testing/fake-clock.js';
-import { BOARD_USER, startRedfishBoard } from '../../scenarios/support/redfish-board.js';
+import { BOARD_USER, startRedfishBoard } from '../../shared/servers/redfish-board.js';
 import { PROXMOX_ID, startProxmox, startVcenter, VCENTER_NAME, type VirtualMachine } from './hypervisors.js';
 import { SECRET, startIpmiBoard, startPowerStrip } from './power-devices.js';
 

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { createSelfSigned } from '#libs/pki';
-import { BOARD_USER } from '../../scenarios/support/redfish-board.js';
+import { BOARD_USER } from '../../shared/servers/redfish-board.js';
 
 /** `paused` keeps the memory in RAM, and `suspended` on disk. Both continue without a boot. */
 export interface VirtualMachine {

@@ -14,7 +14,7 @@ import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redund
 import { RoleSwitchView } from '../../../apps/manager/src/redundancy/model/role-records.dto.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

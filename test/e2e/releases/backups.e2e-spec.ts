@@ -13,7 +13,7 @@ import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
 import { MIGRATIONS } from '../../../migrations/index.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { runCli } from './command-line.js';
 import { ENVIRONMENT, programPath, Release, releasesWith } from './release.js';

@@ -15,7 +15,7 @@ import { AgentProcess } from '../harness/agent-process.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { JoinableCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { type ApiDocument, missingFields, readableRoutes } from './answers.js';
 import { runCli } from './command-line.js';

@@ -16,7 +16,7 @@ import { BackupWatch } from '../../../apps/manager/src/fleet/backups/backup-watc
 import { AgentProcess } from '../harness/agent-process.js';
 import { JoinableCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
 
 const run = promisify(execFile);
 let cluster: JoinableCluster;

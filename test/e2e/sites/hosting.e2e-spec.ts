@@ -20,7 +20,8 @@ import { NewSiteNodes } from '../../../apps/manager/src/sites/core/new-nodes.js'
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

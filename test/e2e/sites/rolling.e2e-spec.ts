@@ -9,7 +9,8 @@ import { ObservationStore } from '../../../apps/manager/src/fleet/observations/o
 import { RollWatch } from '../../../apps/manager/src/sites/rolling/roll-watch.js';
 import { newestDocuments } from '../harness/documents.js';
 import type { ApiClient } from '../harness/api-client.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

@@ -20,7 +20,8 @@ import { SiteReports } from '../../../apps/node-agent/src/sites/site-reports.js'
 import { SharedObjects1798500004000 } from '../../../migrations/1798500004000-shared-objects.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { newestDocuments } from '../harness/documents.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

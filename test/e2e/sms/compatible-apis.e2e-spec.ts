@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { freePort } from '#libs/testing';
-import { Kannel } from '../../scenarios/support/kannel.js';
+import { Kannel } from '../../shared/servers/kannel.js';
 import { Capture } from './harness/capture.js';
 import { Provider } from './harness/provider.js';
 import { readSubmissions } from './harness/raw-message.js';

@@ -9,7 +9,7 @@ import { freePort } from '#libs/testing';
 import { COMMANDS } from '#libs/smpp';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { Capture, dissect } from './harness/capture.js';
-import { Kannel } from '../../scenarios/support/kannel.js';
+import { Kannel } from '../../shared/servers/kannel.js';
 import { Provider } from './harness/provider.js';
 import { ask } from './harness/sms-api.js';
 import { linkTo, PASSWORD, SmsCluster } from './harness/sms-cluster.js';

@@ -4,7 +4,8 @@ import { KNOWN_SECTIONS, type MachineReport, type MachineState, type ObservedCop
 import type { MachineRole } from '#libs/domain';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
-import { eventually, HandMachine } from '../harness/hand-machine.js';
+import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';

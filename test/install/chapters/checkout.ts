@@ -1,11 +1,11 @@
 import { copyFile } from 'node:fs/promises';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { expect } from '../../scenarios/support/scenario.js';
-import { CA_FILE, type Chapter } from '../support/installation.js';
-import { Machine } from '../support/machine.js';
-import { block, command } from '../support/manual.js';
-import { untilSucceeds } from '../support/until-succeeds.js';
-import { PROJECT } from '../support/wishes.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import { CA_FILE, type Chapter } from '../../../lab/src/install/installation.js';
+import { Machine } from '../../../lab/src/install/machine.js';
+import { block, command } from '../manual.js';
+import { untilSucceeds } from '../../../lab/src/install/until-succeeds.js';
+import { PROJECT } from '../../../lab/src/install/wishes.js';
 import { BUILD_LIMIT_MS, ENVIRONMENT } from './npm.js';
 
 const [ADD_USER = '', BUILD = '', SET_UP = ''] = block('adduser --system');

@@ -1,7 +1,7 @@
 import type { Schemas } from '#libs/api-client';
-import { eventually, expectEqual, sleep, waitUnless } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { type Machine, SWITCH_ADDRESS } from '../support/machine.js';
+import { eventually, expectEqual, sleep, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { type Machine, SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 
 const SHARED_IP = '10.77.0.81';
 /**

@@ -1,7 +1,7 @@
-import { eventually } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { QEMU } from '../support/qemu-boot.js';
-import { Visits } from '../support/visits.js';
+import { eventually } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { QEMU } from '../../../lab/src/install/qemu-boot.js';
+import { Visits } from '../../../lab/src/install/visits.js';
 import { VIRTUAL_IP } from './service.js';
 
 export const director: Chapter = {

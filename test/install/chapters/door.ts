@@ -1,6 +1,6 @@
-import { eventually, expect } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { block, command } from '../support/manual.js';
+import { eventually, expect } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { block, command } from '../manual.js';
 
 const RENEWAL_HOOK = block('#!/bin/sh\ndirectorate manager set-certificate');
 const ASK_BY_INTERNAL_NAME = block('name=manager.');

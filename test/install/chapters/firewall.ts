@@ -1,6 +1,6 @@
-import { expect } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { command } from '../support/manual.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { command } from '../manual.js';
 
 const LET_PEOPLE_IN = command('ufw allow "Directorate Panel"');
 const LET_MANAGER_IN = command('ufw allow "Directorate Agent"');

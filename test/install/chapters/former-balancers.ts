@@ -1,8 +1,8 @@
-import { guideCommand, listCommands } from '../../scenarios/support/guides.js';
-import { expect } from '../../scenarios/support/scenario.js';
-import { type Chapter, type Installation, runSteps } from '../support/installation.js';
-import type { Machine } from '../support/machine.js';
-import { untilSucceeds } from '../support/until-succeeds.js';
+import { guideCommand, listCommands } from '../../shared/guides.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import { type Chapter, type Installation, runSteps } from '../../../lab/src/install/installation.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { untilSucceeds } from '../../../lab/src/install/until-succeeds.js';
 
 const PAGE = 'importing.md';
 const VIRTUAL_IP = '10.77.0.85';

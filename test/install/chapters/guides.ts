@@ -1,9 +1,9 @@
 import { findException } from '../../manual/exceptions.js';
-import { guideCommand, listCommands, listGuides } from '../../scenarios/support/guides.js';
-import { expect, expectEqual } from '../../scenarios/support/scenario.js';
-import { CA_FILE, type Chapter, type Installation, runSteps } from '../support/installation.js';
-import { Machine } from '../support/machine.js';
-import { untilSucceeds } from '../support/until-succeeds.js';
+import { guideCommand, listCommands, listGuides } from '../../shared/guides.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
+import { CA_FILE, type Chapter, type Installation, runSteps } from '../../../lab/src/install/installation.js';
+import { Machine } from '../../../lab/src/install/machine.js';
+import { untilSucceeds } from '../../../lab/src/install/until-succeeds.js';
 
 /** The ports of Debian's own FTP, mail, DNS, etcd and MariaDB services, which the guides turn off. */
 const DEBIAN_PORTS = [21, 25, 53, 110, 143, 2379, 3306, 11_333];

@@ -1,8 +1,8 @@
-import { guideCommand } from '../../scenarios/support/guides.js';
-import { eventually, expect, expectEqual, waitUnless } from '../../scenarios/support/scenario.js';
-import { type Chapter, type Installation, runSteps } from '../support/installation.js';
-import { type Machine, visitor } from '../support/machine.js';
-import { QEMU } from '../support/qemu-boot.js';
+import { guideCommand } from '../../shared/guides.js';
+import { eventually, expect, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
+import { type Chapter, type Installation, runSteps } from '../../../lab/src/install/installation.js';
+import { type Machine, visitor } from '../../../lab/src/install/machine.js';
+import { QEMU } from '../../../lab/src/install/qemu-boot.js';
 
 const VIRTUAL_IP = '10.77.0.84';
 const LIMIT_MS = 300_000;

@@ -1,8 +1,8 @@
-import { eventually, expect } from '../../scenarios/support/scenario.js';
-import { megabytes } from '../support/grounds.js';
-import { type Chapter, PASSWORD } from '../support/installation.js';
-import { block, command } from '../support/manual.js';
-import { exposure, memoryOf, processorSeconds } from '../support/unit.js';
+import { eventually, expect } from '../../../lab/src/checks/expect.js';
+import { megabytes } from '../../../lab/src/install/grounds.js';
+import { type Chapter, PASSWORD } from '../../../lab/src/install/installation.js';
+import { block, command } from '../manual.js';
+import { exposure, memoryOf, processorSeconds } from '../../../lab/src/install/unit.js';
 
 const [APT_INSTALL = '', SETUP = ''] = block(
   'apt install ./directorate-{runtime,cli,manager}_*.deb\ndirectorate-setup',

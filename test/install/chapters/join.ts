@@ -1,7 +1,7 @@
-import { expect } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { block, command } from '../support/manual.js';
-import { exposure, memoryOf } from '../support/unit.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { block, command } from '../manual.js';
+import { exposure, memoryOf } from '../../../lab/src/install/unit.js';
 
 const [APT_INSTALL = ''] = block('apt install ./directorate-{runtime,agent}_*.deb');
 const MAKE_KEY = command('directorate-agent setup');

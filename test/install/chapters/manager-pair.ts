@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import type { Schemas } from '#libs/api-client';
-import { BOARD_USER } from '../../scenarios/support/redfish-board.js';
-import { eventually, expectEqual, waitUnless } from '../../scenarios/support/scenario.js';
-import { CA_FILE, type Chapter, type Installation, PASSWORD } from '../support/installation.js';
-import { type Machine, SWITCH_ADDRESS, visitor } from '../support/machine.js';
+import { BOARD_USER } from '../../shared/servers/redfish-board.js';
+import { eventually, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
+import { CA_FILE, type Chapter, type Installation, PASSWORD } from '../../../lab/src/install/installation.js';
+import { type Machine, SWITCH_ADDRESS, visitor } from '../../../lab/src/install/machine.js';
 
 export const QUORUM_IP = '10.77.0.5';
 const BOARD = fileURLToPath(new URL('../../scenarios/programs/board.js', import.meta.url));

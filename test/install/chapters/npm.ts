@@ -1,10 +1,10 @@
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { expect, expectEqual } from '../../scenarios/support/scenario.js';
-import { CA_FILE, type Chapter, PASSWORD } from '../support/installation.js';
-import { command } from '../support/manual.js';
-import { INSTALL_STATE, PROJECT } from '../support/wishes.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
+import { CA_FILE, type Chapter, PASSWORD } from '../../../lab/src/install/installation.js';
+import { command } from '../manual.js';
+import { INSTALL_STATE, PROJECT } from '../../../lab/src/install/wishes.js';
 
 const PACK = command('npm pack');
 const INSTALL = command('npm install -g');

@@ -1,6 +1,6 @@
-import { eventually, expectEqual } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import { Visits } from '../support/visits.js';
+import { eventually, expectEqual } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import { Visits } from '../../../lab/src/install/visits.js';
 import { VIRTUAL_IP } from './service.js';
 
 export const reboot: Chapter = {

@@ -1,7 +1,7 @@
-import { expect, expectEqual } from '../../scenarios/support/scenario.js';
-import type { Chapter } from '../support/installation.js';
-import type { Machine } from '../support/machine.js';
-import { block, command } from '../support/manual.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
+import type { Chapter } from '../../../lab/src/install/installation.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { block, command } from '../manual.js';
 import { VIRTUAL_IP } from './service.js';
 
 const [REMOVE_NODE = '', PURGE_AGENT = ''] = block('directorate nodes remove node-1');

@@ -1,10 +1,10 @@
 import { copyFile, cp, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { expect } from '../../scenarios/support/scenario.js';
-import { type Chapter, PASSWORD } from '../support/installation.js';
-import { Machine } from '../support/machine.js';
-import { block, command } from '../support/manual.js';
-import { PROJECT } from '../support/wishes.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import { type Chapter, PASSWORD } from '../../../lab/src/install/installation.js';
+import { Machine } from '../../../lab/src/install/machine.js';
+import { block, command } from '../manual.js';
+import { PROJECT } from '../../../lab/src/install/wishes.js';
 
 const [BACK_UP = ''] = block('directorate-manager backup /mnt/elsewhere');
 const [MAKE_FOLDER = '', MAKE_KEY = '', NAME_PLACE = '', BACK_UP_ONCE = ''] = block(

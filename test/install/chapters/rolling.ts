@@ -1,13 +1,13 @@
 import type { Schemas } from '#libs/api-client';
 import { mustRun } from '../../../lab/src/index.js';
-import { makeCliArgv } from '../../scenarios/support/cli.js';
-import { guideCommand, toShellArgv } from '../../scenarios/support/guides.js';
-import { expect, expectEqual, type Measure } from '../../scenarios/support/scenario.js';
-import { CA_FILE, type Chapter, type Installation } from '../support/installation.js';
-import { visitor } from '../support/machine.js';
-import { publishNextRelease } from '../support/next-release.js';
-import { serveReboots } from '../support/reboots.js';
-import { PROJECT } from '../support/wishes.js';
+import { makeCliArgv } from '../../shared/clients/cli.js';
+import { guideCommand, toShellArgv } from '../../shared/guides.js';
+import { expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import { CA_FILE, type Chapter, type Installation } from '../../../lab/src/install/installation.js';
+import { visitor } from '../../../lab/src/install/machine.js';
+import { publishNextRelease } from '../../../lab/src/install/next-release.js';
+import { serveReboots } from '../../../lab/src/install/reboots.js';
+import { PROJECT } from '../../../lab/src/install/wishes.js';
 import { addWitnessAndGateway, found, QUORUM_IP, sendSms, untilPair } from './manager-pair.js';
 
 const RUN_LIMIT_MS = 1_500_000;

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { eventually, expect } from '../../scenarios/support/scenario.js';
-import type { Chapter, Installation } from '../support/installation.js';
-import { command } from '../support/manual.js';
+import { eventually, expect } from '../../../lab/src/checks/expect.js';
+import type { Chapter, Installation } from '../../../lab/src/install/installation.js';
+import { command } from '../manual.js';
 
 export const VIRTUAL_IP = '10.77.0.80';
 const REMEDY = 'apt install linux-image-amd64';

@@ -1,7 +1,7 @@
-import { eventually, expect, expectEqual, sleep, waitUnless } from '../../scenarios/support/scenario.js';
-import { type Chapter, type Installation, runSteps } from '../support/installation.js';
-import { type Machine, SWITCH_ADDRESS, visitor } from '../support/machine.js';
-import { Visits } from '../support/visits.js';
+import { eventually, expect, expectEqual, sleep, waitUnless } from '../../../lab/src/checks/expect.js';
+import { type Chapter, type Installation, runSteps } from '../../../lab/src/install/installation.js';
+import { type Machine, SWITCH_ADDRESS, visitor } from '../../../lab/src/install/machine.js';
+import { Visits } from '../../../lab/src/install/visits.js';
 
 const SHARED_IP = '10.77.0.82';
 const ALIAS = '10.77.0.83';

@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
-import { expect } from '../../scenarios/support/scenario.js';
-import { makeNewer } from '../support/grounds.js';
-import type { Chapter, Installation } from '../support/installation.js';
-import type { Machine } from '../support/machine.js';
-import { block } from '../support/manual.js';
-import { Visits } from '../support/visits.js';
+import { expect } from '../../../lab/src/checks/expect.js';
+import { makeNewer } from '../../../lab/src/install/grounds.js';
+import type { Chapter, Installation } from '../../../lab/src/install/installation.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { block } from '../manual.js';
+import { Visits } from '../../../lab/src/install/visits.js';
 import { VIRTUAL_IP } from './service.js';
 
 const SETTINGS = 'etc/default/directorate-agent';

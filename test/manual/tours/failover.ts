@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BOARD_USER } from '../../scenarios/support/redfish-board.js';
+import { BOARD_USER } from '../../shared/servers/redfish-board.js';
 import { TOLERATE_SLOW_NODES, type Tour } from '../fixture.js';
 import type { Hosts } from '../hosts.js';
 import { OUTSIDE, startServer } from '../outside.js';

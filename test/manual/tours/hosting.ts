@@ -1,4 +1,4 @@
-import { writeCpanelSettings } from '../../scenarios/site-imports/cpanel-backup.js';
+import { writeCpanelSettings } from '../../shared/cpanel-backup.js';
 import { firstOf, PASSWORD, TOLERATE_SLOW_NODES, type Tour, VERIFY_SITE } from '../fixture.js';
 import { OUTSIDE, startServer } from '../outside.js';
 

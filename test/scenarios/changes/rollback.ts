@@ -3,7 +3,8 @@ import type { OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { kernelService, untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 
 const ADDRESS = virtualIp('ipv4', 74);

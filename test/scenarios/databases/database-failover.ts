@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { databaseSocketPath } from '#libs/contracts';
-import { eventually, expectEqual, type Measure, PATIENCE_MS, type Scenario } from '../support/scenario.js';
+import { eventually, expectEqual, type Measure, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { APP_SERVERS, DATABASE_PASSWORD, type HostingCluster } from '../sites/hosting-cluster.js';
 
 const NAME = 'ledger';

@@ -1,6 +1,7 @@
 import { VISITS } from '../../../lab/src/demo/client.js';
-import { PATIENCE_MS } from '../../browser/harness/browser.js';
-import { eventually, expect, waitUnless, type Scenario, type Suite } from '../support/scenario.js';
+import { PATIENCE_MS } from '../../shared/clients/browser.js';
+import { eventually, expect, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { Demonstration } from './demonstration.js';
 import { Tour } from './tour.js';
 

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { cleanUpLeftovers } from '../../../lab/src/index.js';
 import type { ClusterPlace } from '../support/cluster.js';
-import { eventually, expect, expectEqual } from '../support/scenario.js';
+import { eventually, expect, expectEqual } from '../../../lab/src/checks/expect.js';
 
 const PORT = '18080';
 export const ORIGIN = `http://127.0.0.1:${PORT}`;

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
-import { logInAs, openBrowser, overflow, PATIENCE_MS, axeFaults, takePicture } from '../../browser/harness/browser.js';
-import { ExplainedFailure } from '../support/failures.js';
-import { eventually, expectEqual } from '../support/scenario.js';
+import { logInAs, openBrowser, overflow, PATIENCE_MS, axeFaults, takePicture } from '../../shared/clients/browser.js';
+import { ExplainedFailure } from '../../../lab/src/checks/failures.js';
+import { eventually, expectEqual } from '../../../lab/src/checks/expect.js';
 import { type Demonstration, ORIGIN } from './demonstration.js';
 
 const OWN_PASSWORD = 'a password of their own';

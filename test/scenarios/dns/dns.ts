@@ -3,7 +3,8 @@ import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
 import { createSite } from '../support/nfs-sites.js';
-import { eventually, expect, type Measure, PATIENCE_MS, type Scenario, waitUnless } from '../support/scenario.js';
+import { eventually, expect, type Measure, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 
 const [SITE_ADDRESS, DNS_ADDRESS] = [virtualIp('ipv4', 152), virtualIp('ipv4', 153)];

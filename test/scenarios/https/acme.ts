@@ -1,7 +1,8 @@
 import type { Schemas } from '#libs/api-client';
-import { eventually, expectEqual, type Measure, PATIENCE_MS, type Scenario, waitUnless } from '../support/scenario.js';
+import { eventually, expectEqual, type Measure, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { APP_SERVERS, type HostingCluster } from '../sites/hosting-cluster.js';
-import { SiteClient } from '../sites/site-client.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
 
 const [READY, ELSEWHERE, OLD_IPV6] = ['ready.example', 'elsewhere.example', 'old-ipv6.example'];
 const PAGE = { status: 200, text: 'secured' };

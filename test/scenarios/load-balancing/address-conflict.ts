@@ -1,6 +1,7 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 
 const [TAKEN, OURS] = [virtualIp('ipv4', 53), virtualIp('ipv4', 54)];
 

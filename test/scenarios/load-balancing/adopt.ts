@@ -9,9 +9,9 @@ import {
   expectEqual,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
   waitUnlessEqual,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeService, untilUp } from '../support/service.js';
 import { watchService } from '../support/service-watch.js';
 import { SideDoor } from '../support/side-door.js';

@@ -1,11 +1,12 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { OutOfTime } from '../support/failures.js';
+import { OutOfTime } from '../../../lab/src/checks/failures.js';
 import { kernelWeights, untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, NODES, virtualIp, type ScenarioMember } from '../support/machines.js';
 import { NEWCOMERS, withNeighbours } from '../support/neighbours.js';
-import { eventually, expect, expectEqual, type Measure, PATIENCE_MS, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, type Measure, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { countNames, expectNoClientErrors, HeldConnections } from '../support/traffic.js';
 

@@ -11,8 +11,8 @@ import {
   PATIENCE_MS,
   together,
   type Measure,
-  type Scenario,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeMarkService, makeService, removeService, untilUp } from '../support/service.js';
 import { echo, macOf, whoAnswersArp } from '../support/traffic.js';
 

@@ -1,6 +1,7 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { BARE } from '../support/machines.js';
-import { expect, together, type Measure, type Scenario } from '../support/scenario.js';
+import { expect, together, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 
 /**
  * Independent parts run in parallel. Each lane is one process, because starting one takes seconds in an emulated guest.

@@ -8,9 +8,9 @@ import {
   expectInTime,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
   waitUnless,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { countNames, expectNoClientErrors, steadyVisits } from '../support/traffic.js';
 

@@ -1,7 +1,8 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { DIRECTOR, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { countNames } from '../support/traffic.js';
 import { optionCases, type OptionCase } from '../support/option-cases.js';
 

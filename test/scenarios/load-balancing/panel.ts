@@ -1,11 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
-import { takePicture } from '../../browser/harness/browser.js';
+import { takePicture } from '../../shared/clients/browser.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { connectTo } from '../support/api.js';
 import { ClientBrowser } from '../support/client-browser.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, SPARE, virtualIp } from '../support/machines.js';
-import { eventually, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { countNames, steadyVisits } from '../support/traffic.js';
 
 const ADDRESS = virtualIp('ipv4', 90);

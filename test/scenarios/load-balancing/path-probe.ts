@@ -2,7 +2,8 @@ import type { ForwardingMethod } from '#libs/domain';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { eventually, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { echo } from '../support/traffic.js';
 

@@ -2,7 +2,8 @@ import type { ScenarioCluster } from '../support/cluster.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
 import { CLIENTS, NEWCOMERS, withNeighbours } from '../support/neighbours.js';
-import { expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { countNames } from '../support/traffic.js';
 

@@ -3,7 +3,8 @@ import { parseTable } from '#libs/ipvs';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { countNames, steadyVisits } from '../support/traffic.js';
 

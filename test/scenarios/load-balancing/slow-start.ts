@@ -1,9 +1,10 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { OutOfTime } from '../support/failures.js';
+import { OutOfTime } from '../../../lab/src/checks/failures.js';
 import { kernelWeights, untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import { expect, expectEqual, sleep, type Measure, type Scenario } from '../support/scenario.js';
+import { expect, expectEqual, sleep, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { SideDoor } from '../support/side-door.js';
 import { countNames } from '../support/traffic.js';

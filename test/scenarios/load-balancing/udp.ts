@@ -2,7 +2,8 @@ import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { untilWeights } from '../support/kernel.js';
 import { NODE_A, NODE_B, NODES, virtualIp } from '../support/machines.js';
-import { eventually, expect, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { DatagramStream } from '../support/traffic.js';
 

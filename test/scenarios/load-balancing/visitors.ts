@@ -2,15 +2,8 @@ import { RESPONDER, RESPONDER_PORT } from '../support/agent.js';
 import type { ApiAnswer } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_C, SPARE, virtualIp, type ScenarioMember } from '../support/machines.js';
-import {
-  eventually,
-  expect,
-  expectEqual,
-  PATIENCE_MS,
-  sleep,
-  type Measure,
-  type Scenario,
-} from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, sleep, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, realServerId, removeService, untilUp } from '../support/service.js';
 import { Visitors } from '../support/visitors.js';
 

@@ -1,6 +1,7 @@
 import { CLIENT } from '../support/machines.js';
-import { sendMail } from '../support/mail-traffic.js';
-import { eventually, expect, PATIENCE_MS, type Scenario } from '../support/scenario.js';
+import { sendMail } from '../../shared/clients/mail-traffic.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import type { HostingCluster } from '../sites/hosting-cluster.js';
 import { addSiteWithMailbox, askImap, MAIL, provideMailService } from './mail-setup.js';
 

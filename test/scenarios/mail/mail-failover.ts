@@ -1,7 +1,8 @@
 import { TOLERANCE_SECONDS } from '../redundancy/group.js';
 import { CLIENT } from '../support/machines.js';
-import { MailTraffic } from '../support/mail-traffic.js';
-import { eventually, expect, PATIENCE_MS, type Scenario } from '../support/scenario.js';
+import { MailTraffic } from '../../shared/clients/mail-traffic.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import type { HostingCluster } from '../sites/hosting-cluster.js';
 import { addSiteWithMailbox, askImap, MAIL, provideMailService, untilMailIsProtected } from './mail-setup.js';
 

@@ -1,6 +1,6 @@
 import type { Schemas } from '#libs/api-client';
 import { CLIENT, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, PATIENCE_MS, waitUnless } from '../support/scenario.js';
+import { eventually, expect, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { APP_SERVERS, type HostingCluster } from '../sites/hosting-cluster.js';
 
 export const MAIL = {

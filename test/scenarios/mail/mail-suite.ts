@@ -1,8 +1,9 @@
 import type { Schemas } from '#libs/api-client';
 import { STORAGE } from '../support/covered.js';
 import { CLIENT } from '../support/machines.js';
-import { MailTraffic } from '../support/mail-traffic.js';
-import { eventually, expect, type Scenario, type Suite, waitUnless } from '../support/scenario.js';
+import { MailTraffic } from '../../shared/clients/mail-traffic.js';
+import { eventually, expect, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { MIB } from '../storage/replica/filer-disk.js';
 import { FIRST, SECOND, StoreCluster, USER } from '../storage/replica/store-cluster.js';
 

@@ -2,7 +2,8 @@ import { formatJoinKey, parseJoinKey } from '#libs/join-key';
 import type { ApiAnswer, OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { MANAGER, NODE_C, SPARE } from '../support/machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 
 interface CheckLine {
   readonly check: string;

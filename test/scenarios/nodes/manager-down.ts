@@ -1,8 +1,9 @@
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { OutOfTime } from '../support/failures.js';
+import { OutOfTime } from '../../../lab/src/checks/failures.js';
 import { NODE_A, NODE_B, NODE_C, virtualIp } from '../support/machines.js';
-import { eventually, expect, type Measure, PATIENCE_MS, type Scenario } from '../support/scenario.js';
+import { eventually, expect, type Measure, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { expectNoClientErrors, steadyVisits } from '../support/traffic.js';
 

@@ -3,15 +3,8 @@ import { RESPONDER, responderStartLog } from '../support/agent.js';
 import type { OperationView } from '../support/api.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_B, NODE_C, type ScenarioMember } from '../support/machines.js';
-import {
-  eventually,
-  expect,
-  expectEqual,
-  PATIENCE_MS,
-  sleep,
-  type Measure,
-  type Scenario,
-} from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, sleep, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 
 const COMMANDS_PER_NODE = 20;
 const KILLS = 9;

@@ -13,8 +13,8 @@ import {
   PATIENCE_MS,
   together,
   type Measure,
-  type Scenario,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { Visitors } from '../support/visitors.js';
 

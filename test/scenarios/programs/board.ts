@@ -4,7 +4,7 @@
  * usage: node board.js <address> <port> <file>
  */
 import { existsSync } from 'node:fs';
-import { startRedfishBoard } from '../support/redfish-board.js';
+import { startRedfishBoard } from '../../shared/servers/redfish-board.js';
 
 const [address = '', port = '', file = ''] = process.argv.slice(2);
 await startRedfishBoard(address, Number(port), { isOn: () => !existsSync(file), switchOff: () => console.log('off') });

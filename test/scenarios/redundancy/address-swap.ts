@@ -1,6 +1,7 @@
 import { RESPONDER, RESPONDER_PORT } from '../support/agent.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
-import { expect, expectEqual, type Scenario, waitUnlessEqual } from '../support/scenario.js';
+import { expect, expectEqual, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { MAIL, STANDBY, TOLERANCE_SECONDS, until, WEB } from './group.js';
 import type { RoleCluster } from './role-cluster.js';
 

@@ -7,10 +7,10 @@ import {
   expect,
   expectEqual,
   type Measure,
-  type Scenario,
   sleep,
   waitUnlessEqual,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import type { RoleCluster } from './role-cluster.js';
 
 /** The regulars. Each has an identity with the same name, and MAIL's identity has the higher priority. */

@@ -7,11 +7,11 @@ import {
   expectEqual,
   expectInTime,
   sleep,
-  type Suite,
   together,
   waitUnless,
   waitUnlessEqual,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Suite } from '../support/scenario.js';
 import { addressSwap } from './address-swap.js';
 import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';

@@ -1,7 +1,8 @@
 import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, NODES, virtualIp } from '../support/machines.js';
-import { eventually, type Measure, PATIENCE_MS, type Scenario, waitUnlessEqual } from '../support/scenario.js';
+import { eventually, type Measure, PATIENCE_MS, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { SharedStorage } from '../support/shared-storage.js';
 
 const UID = '1234';

@@ -3,13 +3,12 @@ import { member } from '../support/machines.js';
 import {
   expectEqual,
   expectInTime,
-  type Scenario,
   sleep,
-  type Suite,
   together,
   waitUnless,
   waitUnlessEqual,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { Group, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, WEB, WITNESS } from './group.js';
 import { RoleCluster } from './role-cluster.js';
 

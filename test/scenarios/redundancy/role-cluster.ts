@@ -4,10 +4,10 @@ import { resetNetwork } from '../../../lab/src/host/power.js';
 import { ownTapName } from '../../../lab/src/host/ip-batch.js';
 import type { MachineSpec } from '../../../lab/src/index.js';
 import { describeAgent } from '../support/agent.js';
-import { makeCliArgv } from '../support/cli.js';
+import { makeCliArgv } from '../../shared/clients/cli.js';
 import { planCluster, startOrTakeDown } from '../support/cluster-plan.js';
 import type { ClusterPlace } from '../support/cluster.js';
-import { OutOfTime } from '../support/failures.js';
+import { OutOfTime } from '../../../lab/src/checks/failures.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
 
 /**

@@ -2,7 +2,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RESPONDER } from '../support/agent.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
-import { expectEqual, waitUnless, waitUnlessEqual } from '../support/scenario.js';
+import { expectEqual, waitUnless, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
 import { aliasesOf, groupScenario, MAIL, STANDBY, until } from './group.js';
 
 export const standbyData = groupScenario(

@@ -1,6 +1,7 @@
 import { WRITER_ROLES } from '../support/covered.js';
 import { CLIENT } from '../support/machines.js';
-import { expectEqual, type Measure, sleep, type Suite, waitUnlessEqual } from '../support/scenario.js';
+import { expectEqual, type Measure, sleep, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
+import type { Suite } from '../support/scenario.js';
 import { Group, MAIL, STANDBY, TOLERANCE_SECONDS, until } from './group.js';
 import { RoleCluster } from './role-cluster.js';
 import { fitWatchdogs, LEASE_MS, untilStatusSays } from './tie-breaking.js';

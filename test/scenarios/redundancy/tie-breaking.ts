@@ -3,7 +3,7 @@ import type { Schemas } from '#libs/api-client';
 import type { ClusterApi } from '../../../lab/src/cluster/api.js';
 import { watchdogFile } from '../support/agent.js';
 import type { ScenarioMember } from '../support/machines.js';
-import { expectEqual, waitUnless } from '../support/scenario.js';
+import { expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
 import { until } from './group.js';
 import type { RoleCluster } from './role-cluster.js';
 

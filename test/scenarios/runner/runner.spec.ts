@@ -4,17 +4,10 @@ import { basename, join } from 'node:path';
 import { DomainError } from '#libs/errors';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LabError } from '../../../lab/src/errors.js';
-import type { Timing } from '../support/attempt.js';
-import { ExplainedFailure, OutOfTime } from '../support/failures.js';
-import {
-  eventually,
-  expect as check,
-  expectInTime,
-  type Scenario,
-  type Suite,
-  together,
-  waitUnless,
-} from '../support/scenario.js';
+import type { Timing } from '../../../lab/src/checks/attempt.js';
+import { ExplainedFailure, OutOfTime } from '../../../lab/src/checks/failures.js';
+import { eventually, expect as check, expectInTime, together, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { ScenarioRunner } from './runner.js';
 import { renderSummary } from './summary.js';
 

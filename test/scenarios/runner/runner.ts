@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '#libs/errors';
-import { runAttempt, type Timing } from '../support/attempt.js';
-import { isOutOfTime } from '../support/failures.js';
+import { runAttempt, type Timing } from '../../../lab/src/checks/attempt.js';
+import { isOutOfTime } from '../../../lab/src/checks/failures.js';
 import type { Scenario, Suite } from '../support/scenario.js';
 import type { Failure, RunReport, RunStep, ScenarioResult } from './summary.js';
 

@@ -4,11 +4,12 @@ import { gunzipSync } from 'node:zlib';
 import type { Schemas } from '#libs/api-client';
 import { pipeProgram } from '#libs/host';
 import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
-import { eventually, expectEqual, type Measure, PATIENCE_MS, type Scenario, waitUnless } from '../support/scenario.js';
-import { Blog, renderWordpressConfig } from '../sites/wordpress/blog.js';
-import { ACCOUNT, writeCpanelSettings } from './cpanel-backup.js';
+import { eventually, expectEqual, type Measure, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
+import { Blog, renderWordpressConfig } from '../../shared/clients/blog.js';
+import { ACCOUNT, writeCpanelSettings } from '../../shared/cpanel-backup.js';
 import type { HostingCluster } from '../sites/hosting-cluster.js';
-import { SiteClient } from '../sites/site-client.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
 
 const SOURCE = 'cpmove-moved.tar.gz';
 const PAGES = 'homedir/public_html/blog';

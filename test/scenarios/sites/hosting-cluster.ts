@@ -10,9 +10,9 @@ import { TOLERANCE_SECONDS } from '../redundancy/group.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 import type { ClusterPlace } from '../support/cluster.js';
 import { CLIENT, DIRECTOR, MANAGER, member, virtualIp, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, PATIENCE_MS, waitUnless } from '../support/scenario.js';
-import { startTestCa, type TestCa } from '../https/test-ca.js';
-import { readWordpressLogin } from './wordpress/wordpress-login.js';
+import { eventually, expect, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import { startTestCa, type TestCa } from '../../shared/servers/test-ca.js';
+import { readWordpressLogin } from '../../shared/clients/wordpress-login.js';
 
 export const SITES_ADDRESS = virtualIp('ipv4', 79);
 export const DATABASE_PASSWORD = 'a-password-for-the-lab';
@@ -31,6 +31,8 @@ export const APP_SERVERS: readonly [ScenarioMember, ScenarioMember, ScenarioMemb
  * their store, instead of mounting NFS.
  */
 export class HostingCluster {
+  readonly sitesAddress = SITES_ADDRESS;
+
   private constructor(
     readonly nodes: RoleCluster,
     /** Outside the checkout, because the users of sites and of MariaDB must be able to enter it. */

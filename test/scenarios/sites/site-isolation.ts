@@ -1,6 +1,7 @@
-import { eventually, expectEqual, type Measure, PATIENCE_MS, type Scenario, waitUnless } from '../support/scenario.js';
+import { eventually, expectEqual, type Measure, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { DATABASE_PASSWORD, type HostingCluster } from './hosting-cluster.js';
-import { SiteClient } from './site-client.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
 
 /** Reports what the site's code can reach of the site in `?of=`. It uses the shell, which `open_basedir` does not limit. */
 const renderProbe = (own: string): string => String.raw`<?php

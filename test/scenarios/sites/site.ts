@@ -1,6 +1,6 @@
 import type { LabMachine } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { guideCommand } from '../support/guides.js';
+import { guideCommand } from '../../shared/guides.js';
 import { KEEPER, NODE_A, NODE_B, virtualIp, type ScenarioMember } from '../support/machines.js';
 import {
   eventually,
@@ -9,8 +9,8 @@ import {
   expectInTime,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 import { asUser, SharedStorage } from '../support/shared-storage.js';
 import { expectNoClientErrors } from '../support/traffic.js';

@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS, type SmsPairMode } from '#libs/contracts';
 import type { ClusterPlace } from '../support/cluster.js';
 import { CLIENT, type ScenarioMember } from '../support/machines.js';
-import { eventually, expect, waitUnlessEqual } from '../support/scenario.js';
+import { eventually, expect, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 

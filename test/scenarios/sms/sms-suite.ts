@@ -1,6 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { SMS, WRITER_ROLES } from '../support/covered.js';
-import { expectEqual, type Scenario, sleep, type Suite } from '../support/scenario.js';
+import { expectEqual, sleep } from '../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../support/scenario.js';
 import { A, ADDRESS, B, GatewayPair, heardKinds } from './gateway-pair.js';
 
 const pairModes: Scenario<GatewayPair> = {

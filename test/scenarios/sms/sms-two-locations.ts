@@ -1,6 +1,7 @@
 import { SMS } from '../support/covered.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../support/machines.js';
-import { expectEqual, type Measure, type Suite } from '../support/scenario.js';
+import { expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Suite } from '../support/scenario.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
 

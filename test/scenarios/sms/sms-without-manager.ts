@@ -1,6 +1,7 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { MANAGER, NODE_C, SPARE } from '../support/machines.js';
-import { expectEqual, expectInTime, type Measure, type Scenario } from '../support/scenario.js';
+import { expectEqual, expectInTime, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 import { startGateways, stopGateways } from './sms.js';
 

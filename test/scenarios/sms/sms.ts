@@ -1,7 +1,8 @@
 import { SMS_CHECK_SYSTEM_ID, SMS_PORTS } from '#libs/contracts';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_C, SPARE, virtualIp } from '../support/machines.js';
-import { eventually, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { makeService, removeService, untilUp } from '../support/service.js';
 import { SmsTraffic } from '../support/sms-traffic.js';
 

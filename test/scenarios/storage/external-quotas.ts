@@ -2,7 +2,7 @@ import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_B } from '../support/machines.js';
 import type { NfsStore } from '../support/nfs-store.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { asUser, type MadeSite, type SharedStorage } from '../support/shared-storage.js';
 
 const MIB = 1024 ** 2;

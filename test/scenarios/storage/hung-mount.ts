@@ -1,15 +1,8 @@
 import { HEALTH_PATH } from '#libs/sites';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
-import {
-  eventually,
-  expect,
-  expectInTime,
-  type Measure,
-  PATIENCE_MS,
-  type Scenario,
-  sleep,
-} from '../support/scenario.js';
+import { eventually, expect, expectInTime, type Measure, PATIENCE_MS, sleep } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 import { SharedStorage, stateOn } from '../support/shared-storage.js';
 

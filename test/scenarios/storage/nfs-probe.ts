@@ -2,7 +2,8 @@ import type { ExamineOptions, Finding, FindingCode } from '#libs/node-nfs';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { FILER, STORE } from '../support/machines.js';
 import { NfsStore } from '../support/nfs-store.js';
-import { expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 
 const NETWORK = '10.86.0.0/24';
 const FSID = 101;

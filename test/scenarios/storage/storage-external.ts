@@ -1,6 +1,6 @@
 import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
-import { guideCommand, toShellArgv } from '../support/guides.js';
+import { guideCommand, toShellArgv } from '../../shared/guides.js';
 import { FILER, NODE_A, NODE_B, NODES, virtualIp } from '../support/machines.js';
 import { NfsStore } from '../support/nfs-store.js';
 import {
@@ -9,10 +9,10 @@ import {
   expectEqual,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
   waitUnless,
   waitUnlessEqual,
-} from '../support/scenario.js';
+} from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 import { asUser, SharedStorage } from '../support/shared-storage.js';
 import { checkExternalQuotas } from './external-quotas.js';

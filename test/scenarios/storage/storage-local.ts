@@ -1,6 +1,7 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { KEEPER, NODE_A, NODE_B } from '../support/machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
 import { asUser, type MadeSite, QUOTA_BYTES, SharedStorage, SITES_ADDRESS } from '../support/shared-storage.js';
 

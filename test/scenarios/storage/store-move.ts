@@ -1,7 +1,8 @@
 import type { ScenarioCluster } from '../support/cluster.js';
 import { FILER, NODE_A, NODE_B, type ScenarioMember, virtualIp } from '../support/machines.js';
 import { NfsStore } from '../support/nfs-store.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario } from '../support/scenario.js';
+import { eventually, expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
+import type { Scenario } from '../support/scenario.js';
 import { asUser, type MadeSite, SharedStorage } from '../support/shared-storage.js';
 
 const DOMAIN = 'moving.example';

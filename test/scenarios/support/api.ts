@@ -1,6 +1,6 @@
 import { ClusterApi } from '../../../lab/src/cluster/api.js';
 import type { ManagerStack } from '../../../lab/src/cluster/manager-stack.js';
-import { ScenarioFailure } from './failures.js';
+import { ScenarioFailure } from '../../../lab/src/checks/failures.js';
 
 export type { ApiAnswer, OperationView } from '../../../lab/src/cluster/api.js';
 

@@ -2,9 +2,9 @@ import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { CHROMIUM, logInAs, openBrowser } from '../../browser/harness/browser.js';
+import { CHROMIUM, logInAs, openBrowser } from '../../shared/clients/browser.js';
 import type { ScenarioCluster } from './cluster.js';
-import { ExplainedFailure } from './failures.js';
+import { ExplainedFailure } from '../../../lab/src/checks/failures.js';
 import { MANAGER } from './machines.js';
 
 const STEP_LIMIT_MS = 60_000;

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { LabCluster, prepareCluster, type PreparedCluster } from '../../../lab/src/cluster/cluster.js';
 import type { LabMachine, MachineSpec } from '../../../lab/src/index.js';
 import { describeAgent, RESPONDER } from './agent.js';
-import { makeCliArgv } from './cli.js';
+import { makeCliArgv } from '../../shared/clients/cli.js';
 import { planCluster, type ScenarioPlace, startOrTakeDown } from './cluster-plan.js';
 import { CLIENT, DIRECTOR, labMachines, MANAGER, NODES, SPARE, type ScenarioMember } from './machines.js';
-import { eventually, expect } from './scenario.js';
+import { eventually, expect } from '../../../lab/src/checks/expect.js';
 
 export interface ClusterPlace extends ScenarioPlace {
   /** Further machines on the segment, without agents. */

@@ -1,7 +1,7 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually, expect, PATIENCE_MS } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 const CONFIG = '/run/dlab-keepalived.conf';
 const SILENT = ['net.ipv4.conf.all.arp_ignore=1', 'net.ipv4.conf.all.arp_announce=2'];

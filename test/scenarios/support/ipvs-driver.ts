@@ -3,7 +3,7 @@ import type { IpvsDriver } from '#libs/domain';
 import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
 import { DIRECTOR } from './machines.js';
-import { eventually, PATIENCE_MS } from './scenario.js';
+import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 const DIRECTORY = '/run/ipvsadm-recorder';
 const LOG = `${DIRECTORY}/rules`;

@@ -2,7 +2,7 @@ import type { IpvsService } from '#libs/domain';
 import { parseTable } from '#libs/ipvs';
 import type { ScenarioCluster } from './cluster.js';
 import { ALL_MEMBERS } from './machines.js';
-import { eventually } from './scenario.js';
+import { eventually } from '../../../lab/src/checks/expect.js';
 
 /**
  * Returns the service at this address as ipvsadm shows it on the director, or undefined if there is no such service.

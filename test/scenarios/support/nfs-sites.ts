@@ -1,7 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import type { ScenarioCluster } from './cluster.js';
 import { NODE_A, NODE_B } from './machines.js';
-import { eventually, PATIENCE_MS, waitUnless } from './scenario.js';
+import { eventually, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { SharedStorage } from './shared-storage.js';
 
 /** Creates the site `NAME.example` on the common store, and waits until the two nodes that can mount NFS serve it. */

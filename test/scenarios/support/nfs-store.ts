@@ -1,5 +1,5 @@
 import { mustRun, type LabMachine } from '../../../lab/src/index.js';
-import { PATIENCE_MS } from './scenario.js';
+import { PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 /** A separate file system that the server exports. It is stored in a file in the machine's memory. */
 export interface StoreExport {

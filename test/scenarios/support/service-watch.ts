@@ -1,6 +1,6 @@
 import { parseCounters, rowOf } from '#libs/ipvs';
 import type { ScenarioCluster } from './cluster.js';
-import { expect, sleep } from './scenario.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 
 const EVERY_MS = 300;
 

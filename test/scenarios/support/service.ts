@@ -1,7 +1,7 @@
 import type { ForwardingMethod, Protocol } from '#libs/domain';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually, expect, PATIENCE_MS } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 export interface ServiceInput {
   readonly name: string;

@@ -2,7 +2,7 @@ import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import type { LabMachine } from '../../../lab/src/types.js';
 import type { ScenarioCluster } from './cluster.js';
 import { KEEPER, NODE_A, NODE_B, NODES, type ScenarioMember, virtualIp } from './machines.js';
-import { eventually, expect, PATIENCE_MS } from './scenario.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 const MEBIBYTE = 1024 ** 2;
 /** The nodes whose kernel mounts stores. */

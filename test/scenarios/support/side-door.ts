@@ -1,7 +1,7 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
 import type { ScenarioMember } from './machines.js';
-import { eventually, PATIENCE_MS } from './scenario.js';
+import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 /**
  * A second responder on a node, on a port that only health checks use. Closing it makes the node look dead while the

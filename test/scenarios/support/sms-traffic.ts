@@ -4,7 +4,7 @@ import { SMS_PORTS } from '#libs/contracts';
 import type { ClusterApi } from '../../../lab/src/cluster/api.js';
 import type { LabMachine, LabProcess } from '../../../lab/src/index.js';
 import { CLIENT, type ScenarioMember } from './machines.js';
-import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from './scenario.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 
 const PROVIDER_PORT = 2776;
 const PASSWORD = 'a-secret';

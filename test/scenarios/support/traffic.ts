@@ -1,7 +1,7 @@
 import type { LabProcess } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from './cluster.js';
-import { OutOfTime } from './failures.js';
-import { eventually, expect, PATIENCE_MS } from './scenario.js';
+import { OutOfTime } from '../../../lab/src/checks/failures.js';
+import { eventually, expect, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 export interface NameCount {
   readonly counts: Readonly<Record<string, number>>;

@@ -1,6 +1,6 @@
 import type { Schemas } from '#libs/api-client';
-import { listSubjects } from '../../scenarios/support/mail-traffic.js';
-import { eventually, sleep } from '../../scenarios/support/scenario.js';
+import { listSubjects } from '../../shared/clients/mail-traffic.js';
+import { eventually, sleep } from '../../../lab/src/checks/expect.js';
 import type { ClientKind } from '../clients/attempt.js';
 import type { Clients } from '../clients/clients.js';
 import { readStored } from '../clients/visitor.js';

@@ -1,5 +1,5 @@
 import { Resolver } from 'node:dns/promises';
-import { waitUnless } from '../../scenarios/support/scenario.js';
+import { waitUnless } from '../../../lab/src/checks/expect.js';
 import { SITE, VIRTUAL_IP } from '../cluster/layout.js';
 
 /** Asks the cluster's name servers for the site's address. Like a real resolver, it repeats a lost question once. */

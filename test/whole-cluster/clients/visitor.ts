@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { waitUnless } from '../../scenarios/support/scenario.js';
+import { waitUnless } from '../../../lab/src/checks/expect.js';
 import { SITE, VIRTUAL_IP, VISITOR_ADDRESSES } from '../cluster/layout.js';
 import { SITE_ROOT_FILE } from '../cluster/site.js';
 import { fetchOnce } from './http.js';

@@ -1,5 +1,5 @@
 import { messageOf } from '#libs/errors';
-import { eventually, expect, expectEqual, sleep } from '../../scenarios/support/scenario.js';
+import { eventually, expect, expectEqual, sleep } from '../../../lab/src/checks/expect.js';
 import { compareStored, measureGapMs } from '../checks/observations.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Attempt, ClientKind } from './attempt.js';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { ClusterApi } from '../../../lab/src/cluster/api.js';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import type { Grounds } from '../../install/support/grounds.js';
-import { type Base, Machine } from '../../install/support/machine.js';
-import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
-import { INSTALL_STATE, PROJECT } from '../../install/support/wishes.js';
-import { eventually, waitUnless } from '../../scenarios/support/scenario.js';
+import type { Grounds } from '../../../lab/src/install/grounds.js';
+import { type Base, Machine } from '../../../lab/src/install/machine.js';
+import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
+import { INSTALL_STATE, PROJECT } from '../../../lab/src/install/wishes.js';
+import { eventually, waitUnless } from '../../../lab/src/checks/expect.js';
 import { ROLE_ADDRESSES, SERVERS, WITNESS } from './layout.js';
 
 /** Holds the machines' disks, the credentials and the logs. */

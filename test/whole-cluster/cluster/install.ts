@@ -1,9 +1,9 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import type { Grounds } from '../../install/support/grounds.js';
-import { CA_FILE as CA_ON_MANAGER } from '../../install/support/installation.js';
-import { Machine } from '../../install/support/machine.js';
-import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
+import type { Grounds } from '../../../lab/src/install/grounds.js';
+import { CA_FILE as CA_ON_MANAGER } from '../../../lab/src/install/installation.js';
+import { Machine } from '../../../lab/src/install/machine.js';
+import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { baseOf, CA_FILE, CLUSTER_DIRECTORY, TOKEN_FILE, WholeCluster } from './cluster.js';
 import { SERVERS, WITNESS } from './layout.js';
 

@@ -1,4 +1,4 @@
-import type { Machine } from '../../install/support/machine.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
 import type { WholeCluster } from './cluster.js';
 import { OUTAGE_TOLERANCE_SECONDS, ROLE_ADDRESSES, VRRP_ADVERT_MS } from './layout.js';
 

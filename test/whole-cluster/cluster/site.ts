@@ -1,10 +1,10 @@
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
-import { SWITCH_ADDRESS } from '../../install/support/machine.js';
-import { startTestCa } from '../../scenarios/https/test-ca.js';
-import { eventually, waitUnless } from '../../scenarios/support/scenario.js';
-import { SftpClient } from '../../scenarios/support/sftp-client.js';
+import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
+import { startTestCa } from '../../shared/servers/test-ca.js';
+import { eventually, waitUnless } from '../../../lab/src/checks/expect.js';
+import { SftpClient } from '../../shared/clients/sftp-client.js';
 import { CLUSTER_DIRECTORY, outside, RECOVERY_MS, type WholeCluster } from './cluster.js';
 import { SITE, VIRTUAL_IP } from './layout.js';
 

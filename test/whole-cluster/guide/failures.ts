@@ -1,5 +1,5 @@
-import type { Machine } from '../../install/support/machine.js';
-import { sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { sleep } from '../../../lab/src/checks/expect.js';
 import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
 import type { VisitedPair } from './visited-pair.js';
 

@@ -1,9 +1,9 @@
 /** Follows the guides from two empty hosts to the replacement of a dead server. Only addresses and keys are filled in. */
-import type { Grounds } from '../../install/support/grounds.js';
-import { Machine } from '../../install/support/machine.js';
-import { USER_MODE_LINUX } from '../../install/support/user-mode-boot.js';
-import { type Examples, guideCommand, listCommands } from '../../scenarios/support/guides.js';
-import { expect, expectEqual } from '../../scenarios/support/scenario.js';
+import type { Grounds } from '../../../lab/src/install/grounds.js';
+import { Machine } from '../../../lab/src/install/machine.js';
+import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
+import { type Examples, guideCommand, listCommands } from '../../shared/guides.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import { TESTED_COMMIT } from '../../units/report-result.js';
 import { SITE_WRITERS } from '../clients/write-during.js';
 import { baseOf, RECOVERY_MS, WholeCluster } from '../cluster/cluster.js';

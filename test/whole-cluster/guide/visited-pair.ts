@@ -1,6 +1,6 @@
 import type { Schemas } from '#libs/api-client';
-import type { Machine } from '../../install/support/machine.js';
-import { eventually, expect, expectEqual, waitUnless } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { eventually, expect, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
 import { findTwoWriters } from '../checks/observations.js';
 import { watchRoleAddresses } from '../clients/arp.js';
 import type { ArpReply } from '../clients/attempt.js';

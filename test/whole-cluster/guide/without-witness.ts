@@ -1,7 +1,7 @@
 /** The two ways in which a pair fails over without a witness. */
-import { type Machine, SWITCH_ADDRESS } from '../../install/support/machine.js';
-import { BOARD_USER, startRedfishBoard } from '../../scenarios/support/redfish-board.js';
-import { eventually, expect } from '../../scenarios/support/scenario.js';
+import { type Machine, SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
+import { BOARD_USER, startRedfishBoard } from '../../shared/servers/redfish-board.js';
+import { eventually, expect } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import type { VisitedPair } from './visited-pair.js';
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
-import type { Machine } from '../../install/support/machine.js';
-import { INSTALL_STATE } from '../../install/support/wishes.js';
-import { Blog } from '../../scenarios/sites/wordpress/blog.js';
-import { SiteClient } from '../../scenarios/sites/site-client.js';
-import { readWordpressLogin } from '../../scenarios/sites/wordpress/wordpress-login.js';
-import { eventually, waitUnless } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { INSTALL_STATE } from '../../../lab/src/install/wishes.js';
+import { Blog } from '../../shared/clients/blog.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
+import { readWordpressLogin } from '../../shared/clients/wordpress-login.js';
+import { eventually, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Writer } from '../clients/write-during.js';
 import { CLUSTER_DIRECTORY, outside, RECOVERY_MS } from '../cluster/cluster.js';
 import { VIRTUAL_IP } from '../cluster/layout.js';
@@ -15,8 +15,13 @@ const DOMAIN = 'blog.example';
 
 export const fetchWordpress = (): Promise<string> => fetchWordpressArchive(join(INSTALL_STATE, '..'));
 
-const surroundings = { client: outside, directory: CLUSTER_DIRECTORY, ca: { rootFile: SITE_ROOT_FILE } };
-const blog = new Blog(new SiteClient(surroundings, DOMAIN, VIRTUAL_IP));
+const surroundings = {
+  sitesAddress: VIRTUAL_IP,
+  client: outside,
+  directory: CLUSTER_DIRECTORY,
+  ca: { rootFile: SITE_ROOT_FILE },
+};
+const blog = new Blog(new SiteClient(surroundings, DOMAIN));
 
 /** Installs WordPress and logs in. That is the only login, so its session must survive every failure. */
 export async function hostWordpress(server: Machine): Promise<void> {

@@ -1,4 +1,4 @@
-import { eventually, expect, sleep, waitUnless } from '../../scenarios/support/scenario.js';
+import { eventually, expect, sleep, waitUnless } from '../../../lab/src/checks/expect.js';
 import { Audit } from '../checks/audit.js';
 import {
   extendToDelivery,

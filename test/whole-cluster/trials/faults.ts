@@ -1,6 +1,6 @@
 import { mustRun } from '../../../lab/src/index.js';
-import type { Machine } from '../../install/support/machine.js';
-import { sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { sleep } from '../../../lab/src/checks/expect.js';
 import { outside, type WholeCluster } from '../cluster/cluster.js';
 import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
 import { NOTICE_MS } from './experiment.js';

@@ -1,6 +1,6 @@
 import { keptAt, usedAt } from '#libs/storage';
-import type { Machine } from '../../install/support/machine.js';
-import { expect, sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import { compareStored } from '../checks/observations.js';
 import { SITE } from '../cluster/layout.js';
 import type { Experiment, Trial } from './experiment.js';

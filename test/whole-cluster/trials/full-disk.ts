@@ -1,4 +1,4 @@
-import { sleep } from '../../scenarios/support/scenario.js';
+import { sleep } from '../../../lab/src/checks/expect.js';
 import { OUTAGE_TOLERANCE_SECONDS } from '../cluster/layout.js';
 import type { Trial } from './experiment.js';
 import { fillDiskDuring } from './faults.js';

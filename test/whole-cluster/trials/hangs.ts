@@ -1,6 +1,6 @@
 /** Unlike random faults, these hit a chosen node, and last until the cluster has dealt with them. */
-import type { Machine } from '../../install/support/machine.js';
-import { eventually, expect, sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { eventually, expect, sleep } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { VRRP_ADVERT_MS } from '../cluster/layout.js';
 import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experiment.js';

@@ -1,6 +1,6 @@
 import { DRBD, keptAt } from '#libs/storage';
-import type { Machine } from '../../install/support/machine.js';
-import { eventually, sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { eventually, sleep } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import { ROLE_ADDRESSES, VIRTUAL_IP } from '../cluster/layout.js';
 import { NOTICE_MS, type Trial } from './experiment.js';

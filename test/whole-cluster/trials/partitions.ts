@@ -1,4 +1,4 @@
-import { expect, sleep } from '../../scenarios/support/scenario.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import type { Trial } from './experiment.js';
 import { cutOffDuring } from './faults.js';
 

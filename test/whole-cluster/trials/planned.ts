@@ -1,8 +1,8 @@
 /** Planned events, which must not cost a visitor anything. */
 import { basename } from 'node:path';
-import { makeNewer } from '../../install/support/grounds.js';
-import type { Machine } from '../../install/support/machine.js';
-import { expect, sleep } from '../../scenarios/support/scenario.js';
+import { makeNewer } from '../../../lab/src/install/grounds.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experiment.js';
 import { recordFigure } from './figures.js';
 

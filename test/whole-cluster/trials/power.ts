@@ -1,5 +1,5 @@
-import type { Machine } from '../../install/support/machine.js';
-import { eventually, sleep } from '../../scenarios/support/scenario.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { eventually, sleep } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Experiment, Impact, Trial } from './experiment.js';
 

@@ -1,4 +1,4 @@
-import { expect, sleep } from '../../scenarios/support/scenario.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import { WEB_SERVICE } from '../cluster/layout.js';
 import type { Trial } from './experiment.js';
 import { listFailedRequests } from './planned.js';

@@ -1,6 +1,6 @@
 import type { ScenarioCluster } from '../../../../test/scenarios/support/cluster.js';
 import { member, virtualIp } from '../../../../test/scenarios/support/machines.js';
-import { eventually, expectEqual } from '../../../../test/scenarios/support/scenario.js';
+import { eventually, expectEqual } from '../../../../lab/src/checks/expect.js';
 import { countNames } from '../../../../test/scenarios/support/traffic.js';
 import type { Person } from './person.js';
 

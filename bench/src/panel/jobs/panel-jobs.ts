@@ -1,4 +1,4 @@
-import { takePicture } from '../../../../test/browser/harness/browser.js';
+import { takePicture } from '../../../../test/shared/clients/browser.js';
 import { ClientBrowser } from '../../../../test/scenarios/support/client-browser.js';
 import { ScenarioCluster } from '../../../../test/scenarios/support/cluster.js';
 import { DIRECTOR } from '../../../../test/scenarios/support/machines.js';

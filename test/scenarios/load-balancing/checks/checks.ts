@@ -3,7 +3,8 @@ import { KNOWN, PORTS } from './server-files.js';
 import { tryChecks } from './try-checks.js';
 import type { ScenarioCluster } from '../../support/cluster.js';
 import { NODE_C, virtualIp } from '../../support/machines.js';
-import { eventually, type Measure, type Scenario } from '../../support/scenario.js';
+import { eventually, type Measure } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { makeService, removeService, untilUp } from '../../support/service.js';
 
 const LIMIT_MS = 30_000;

@@ -1,6 +1,6 @@
 import type { ProbeResult } from '#libs/checks';
 import type { ProgramRunner } from '../../../../lab/src/index.js';
-import { eventually, expect, type Measure } from '../../support/scenario.js';
+import { eventually, expect, type Measure } from '../../../../lab/src/checks/expect.js';
 import { behindTls, hanging, healthy, local, refusing, startTls, wrongAnswers, type CheckCase } from './check-cases.js';
 import type { CheckedServers } from './checked-servers.js';
 

@@ -1,7 +1,8 @@
 import { parseConnection } from '#libs/ipvs';
 import { RESPONDER_PORT } from '../../support/agent.js';
 import { CLIENT, type ScenarioMember } from '../../support/machines.js';
-import { eventually, expect, expectEqual, type Measure, type Scenario, sleep } from '../../support/scenario.js';
+import { eventually, expect, expectEqual, type Measure, sleep } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { type DirectorPair, VIRTUAL_IPS } from './director-pair.js';
 
 const { ipv4, ipv6, inTurn, persistent, marked } = VIRTUAL_IPS;

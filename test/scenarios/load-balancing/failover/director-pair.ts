@@ -4,7 +4,7 @@ import { RESPONDER_PORT } from '../../support/agent.js';
 import type { ApiAnswer } from '../../support/api.js';
 import { type ClusterPlace, ScenarioCluster } from '../../support/cluster.js';
 import { DIRECTOR, member, type ScenarioMember, virtualIp } from '../../support/machines.js';
-import { eventually, expect, waitUnless } from '../../support/scenario.js';
+import { eventually, expect, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { untilUp } from '../../support/service.js';
 import { echo } from '../../support/traffic.js';
 

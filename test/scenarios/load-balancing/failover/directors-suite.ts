@@ -7,8 +7,8 @@ import {
   expectInTime,
   type Measure,
   sleep,
-  type Suite,
-} from '../../support/scenario.js';
+} from '../../../../lab/src/checks/expect.js';
+import type { Suite } from '../../support/scenario.js';
 import { connectionsSurvive } from './connections-survive.js';
 import { ADVERT_MS, DirectorPair } from './director-pair.js';
 import { isolatedDirector } from './isolated-director.js';

@@ -1,5 +1,6 @@
 import type { ScenarioMember } from '../../support/machines.js';
-import { eventually, expect, type Measure, type Scenario, sleep } from '../../support/scenario.js';
+import { eventually, expect, type Measure, sleep } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { type DirectorPair, SERVERS, VIRTUAL_IPS } from './director-pair.js';
 
 /** keepalived repeats its announcement five seconds after it has taken the addresses. */

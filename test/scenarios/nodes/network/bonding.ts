@@ -2,7 +2,8 @@ import type { Schemas } from '#libs/api-client';
 import { mustRun } from '../../../../lab/src/index.js';
 import type { ScenarioCluster } from '../../support/cluster.js';
 import { NODE_A } from '../../support/machines.js';
-import { eventually, PATIENCE_MS, type Scenario, waitUnlessEqual } from '../../support/scenario.js';
+import { eventually, PATIENCE_MS, waitUnlessEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 
 async function run(cluster: ScenarioCluster): Promise<void> {
   const shell = (script: string): Promise<unknown> => mustRun(cluster.machine(NODE_A), ['sh', '-ec', script]);

@@ -1,6 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { MANAGER } from '../../support/machines.js';
-import { eventually, expectEqual, type Scenario } from '../../support/scenario.js';
+import { eventually, expectEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { SERVER, type TwoNetworks, WAIT_MS } from './two-networks.js';
 
 const ADDED = '10.86.0.131/24';

@@ -1,6 +1,7 @@
 import { giveOwnFolders } from '../../../../lab/src/machines/own-folders.js';
 import { heartbeatAddress as publicAddress } from '../../redundancy/role-cluster.js';
-import { expect, expectEqual, type Scenario } from '../../support/scenario.js';
+import { expect, expectEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { FIRST, MEMBERS, ROUTER, SERVER, type TwoNetworks, VIRTUAL_IP } from './two-networks.js';
 
 /** Counts incoming packets. Of what nodes send each other, only VRRP and requests for a resync may be public. */

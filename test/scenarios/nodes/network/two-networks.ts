@@ -5,7 +5,7 @@ import { RESPONDER, RESPONDER_PORT } from '../../support/agent.js';
 import { startOrTakeDown } from '../../support/cluster-plan.js';
 import type { ClusterPlace } from '../../support/cluster.js';
 import { CLIENT, MANAGER, member, type ScenarioMember } from '../../support/machines.js';
-import { eventually, expect, waitUnless } from '../../support/scenario.js';
+import { eventually, expect, waitUnless } from '../../../../lab/src/checks/expect.js';
 
 /** A node that lists its public address, on eth1, before its private address, on eth0. */
 function publicFirst(one: ScenarioMember): ScenarioMember {

@@ -1,6 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { heartbeatAddress as publicAddress } from '../../redundancy/role-cluster.js';
-import { eventually, expect, expectEqual, type Scenario } from '../../support/scenario.js';
+import { eventually, expect, expectEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { FIRST, ROUTER, SECOND, type TwoNetworks, VIRTUAL_IP, WAIT_MS } from './two-networks.js';
 
 const VIRTUAL_MAC = '00:00:5e:00:01:33';

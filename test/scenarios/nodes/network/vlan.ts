@@ -1,5 +1,6 @@
 import { heartbeatAddress as publicAddress } from '../../redundancy/role-cluster.js';
-import { eventually, type Scenario } from '../../support/scenario.js';
+import { eventually } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { FIRST, MEMBERS, ROUTER, SECOND, type TwoNetworks, VIRTUAL_IP, WAIT_MS } from './two-networks.js';
 
 const VLAN = 'trunk.20';

@@ -8,7 +8,7 @@ import { RoleCluster } from '../role-cluster.js';
 import { connectTo } from '../../support/api.js';
 import type { ClusterPlace } from '../../support/cluster.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../../support/machines.js';
-import { eventually, waitUnless } from '../../support/scenario.js';
+import { eventually, waitUnless } from '../../../../lab/src/checks/expect.js';
 
 export const PAIR_IP = '10.86.0.15';
 export const LIMIT_MS = 300_000;

@@ -2,7 +2,8 @@ import { RESPONDER } from '../../support/agent.js';
 import type { ApiAnswer } from '../../support/api.js';
 import { WRITER_ROLES } from '../../support/covered.js';
 import { CLIENT, MANAGER, type ScenarioMember } from '../../support/machines.js';
-import { eventually, expect, expectEqual, type Scenario, type Suite } from '../../support/scenario.js';
+import { eventually, expect, expectEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../../support/scenario.js';
 import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
 import { smsOneBind } from '../../sms/sms-one-bind.js';
 

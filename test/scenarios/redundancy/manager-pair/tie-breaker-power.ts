@@ -2,7 +2,8 @@ import { MAIL, watch } from '../group.js';
 import { fitWatchdogs, LEASE_MS, untilStatusSays } from '../tie-breaking.js';
 import { WRITER_ROLES } from '../../support/covered.js';
 import { CLIENT } from '../../support/machines.js';
-import { expect, expectEqual, type Measure, sleep, type Suite } from '../../support/scenario.js';
+import { expect, expectEqual, type Measure, sleep } from '../../../../lab/src/checks/expect.js';
+import type { Suite } from '../../support/scenario.js';
 import { PAIR_IP, PairCluster } from './pair-cluster.js';
 import { served, setUp, standbyDies } from './without-witness.js';
 

@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { MAIL, until, watch } from '../group.js';
 import { WRITER_ROLES } from '../../support/covered.js';
 import { CLIENT } from '../../support/machines.js';
-import { BOARD_USER } from '../../support/redfish-board.js';
+import { BOARD_USER } from '../../../shared/servers/redfish-board.js';
 import {
   eventually,
   expect,
   expectEqual,
   type Measure,
   sleep,
-  type Suite,
   waitUnlessEqual,
-} from '../../support/scenario.js';
+} from '../../../../lab/src/checks/expect.js';
+import type { Suite } from '../../support/scenario.js';
 import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
 import { served, setUp, standbyDies, statusAt } from './without-witness.js';
 

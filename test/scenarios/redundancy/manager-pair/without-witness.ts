@@ -1,7 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { aliasesOf, MAIL, watch } from '../group.js';
 import { RESPONDER } from '../../support/agent.js';
-import { eventually, expectEqual, type Measure, waitUnless } from '../../support/scenario.js';
+import { eventually, expectEqual, type Measure, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { PAIR_IP, type PairCluster, type Side } from './pair-cluster.js';
 
 type Role = Schemas['WriterRoleView'];

@@ -7,7 +7,7 @@ import { giveOwnFolders } from '../../../../lab/src/machines/own-folders.js';
 import { RoleCluster } from '../../redundancy/role-cluster.js';
 import type { ClusterPlace } from '../../support/cluster.js';
 import { CLIENT, member, type ScenarioMember, virtualIp } from '../../support/machines.js';
-import { eventually, expect, PATIENCE_MS, waitUnlessEqual } from '../../support/scenario.js';
+import { eventually, expect, PATIENCE_MS, waitUnlessEqual } from '../../../../lab/src/checks/expect.js';
 
 const appServer = (name: string, host: number): ScenarioMember => ({
   ...member(name, host, 'app-server', 'host'),

@@ -1,15 +1,15 @@
 import type { Schemas } from '#libs/api-client';
-import { OutOfTime } from '../../support/failures.js';
+import { OutOfTime } from '../../../../lab/src/checks/failures.js';
 import {
   eventually,
   expect,
   expectEqual,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
   sleep,
   waitUnless,
-} from '../../support/scenario.js';
+} from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { type CronCluster, SERVERS, SITES } from './cron-cluster.js';
 
 const JOBS = 250;

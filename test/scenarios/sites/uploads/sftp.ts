@@ -5,9 +5,10 @@ import type { Schemas } from '#libs/api-client';
 import type { ScenarioCluster } from '../../support/cluster.js';
 import { NODE_A, NODE_B, virtualIp } from '../../support/machines.js';
 import { createSite, fetchPage } from '../../support/nfs-sites.js';
-import { eventually, expect, type Measure, PATIENCE_MS, type Scenario } from '../../support/scenario.js';
+import { eventually, expect, type Measure, PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
 import { removeSiteService } from '../../support/service.js';
-import { SftpClient } from '../../support/sftp-client.js';
+import { SftpClient } from '../../../shared/clients/sftp-client.js';
 import { QUOTA_BYTES } from '../../support/shared-storage.js';
 
 const ADDRESS = virtualIp('ipv4', 96);

@@ -1,9 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { eventually, expect, expectEqual, type Measure, PATIENCE_MS, type Scenario } from '../../support/scenario.js';
-import { Blog } from './blog.js';
+import { eventually, expect, expectEqual, type Measure, PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
+import { Blog } from '../../../shared/clients/blog.js';
 import type { HostingCluster } from '../hosting-cluster.js';
-import { SiteClient } from '../site-client.js';
+import { SiteClient } from '../../../shared/clients/site-client.js';
 
 const DOMAIN = '1stop.example';
 const PASSWORD = String.raw`it's "$HOME" \ & ?> ä!`;

@@ -6,14 +6,14 @@ import {
   expectEqual,
   type Measure,
   PATIENCE_MS,
-  type Scenario,
   waitUnless,
   waitUnlessEqual,
-} from '../../support/scenario.js';
-import { SftpClient } from '../../support/sftp-client.js';
-import { Blog } from './blog.js';
+} from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
+import { SftpClient } from '../../../shared/clients/sftp-client.js';
+import { Blog } from '../../../shared/clients/blog.js';
 import { APP_SERVERS, type HostingCluster } from '../hosting-cluster.js';
-import { SiteClient } from '../site-client.js';
+import { SiteClient } from '../../../shared/clients/site-client.js';
 
 const [SITE, DOMAIN] = ['blog', 'blog.example'];
 const UPLOAD = 'a file in the media library\n';

@@ -1,7 +1,8 @@
 import { keptAt } from '#libs/storage';
 import type { Round } from '../../programs/store-holder.js';
 import { STORAGE } from '../../support/covered.js';
-import { expect, expectEqual, type Scenario, type Suite } from '../../support/scenario.js';
+import { expect, expectEqual } from '../../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../../support/scenario.js';
 import { MIB } from './filer-disk.js';
 import { FilerPair } from './filer-pair.js';
 

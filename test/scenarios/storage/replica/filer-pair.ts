@@ -6,7 +6,7 @@ import type { DocumentSections, KeptStore } from '#libs/contracts';
 import { Lab, type LabProcess, mustRun } from '../../../../lab/src/index.js';
 import type { Orders, Round } from '../../programs/store-holder.js';
 import type { ClusterPlace } from '../../support/cluster.js';
-import { eventually, waitUnless } from '../../support/scenario.js';
+import { eventually, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { filerDisk, MIB } from './filer-disk.js';
 
 const FILERS = ['a', 'b'] as const;

@@ -1,6 +1,6 @@
 import { embedFile } from '#libs/host';
 import type { LabMachine, LabProcess } from '../../../../lab/src/index.js';
-import { eventually, expect, expectEqual } from '../../support/scenario.js';
+import { eventually, expect, expectEqual } from '../../../../lab/src/checks/expect.js';
 
 const PROGRAM = embedFile(import.meta.url, './line-writer.pl');
 

@@ -1,5 +1,6 @@
 import { STORAGE, WRITER_ROLES } from '../../support/covered.js';
-import { expect, type Scenario, type Suite } from '../../support/scenario.js';
+import { expect } from '../../../../lab/src/checks/expect.js';
+import type { Scenario, Suite } from '../../support/scenario.js';
 import { FIRST, SECOND, StoreCluster } from './store-cluster.js';
 import { followAllForms, followGuide } from './store-guide.js';
 

@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../../../lab/src/index.js';
 import { heartbeatAddress, RoleCluster } from '../../redundancy/role-cluster.js';
 import type { ClusterPlace } from '../../support/cluster.js';
 import { member, type ScenarioMember } from '../../support/machines.js';
-import { eventually, expect, waitUnless } from '../../support/scenario.js';
+import { eventually, expect, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { DISK, filerDisk, MIB } from './filer-disk.js';
 import { LineWriter } from './line-writer.js';
 

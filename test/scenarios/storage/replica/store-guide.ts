@@ -1,7 +1,7 @@
 import { mustRun } from '../../../../lab/src/index.js';
-import { guideCommand, listCommands, replaceExamples, toShellArgv } from '../../support/guides.js';
+import { guideCommand, listCommands, replaceExamples, toShellArgv } from '../../../shared/guides.js';
 import { CLIENT, MANAGER } from '../../support/machines.js';
-import { PATIENCE_MS } from '../../support/scenario.js';
+import { PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
 import { ADDRESS, FIRST, SECOND, type StoreCluster } from './store-cluster.js';
 
 const PAGE = 'storage.md';

@@ -10,12 +10,12 @@ import type {
 } from '#libs/contracts';
 import { ulid } from 'ulid';
 import { expect } from 'vitest';
-import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { TestDatabase } from '../../e2e/harness/database.js';
-import { HandMachine } from '../../e2e/harness/hand-machine.js';
-import { insertMachine } from '../../e2e/harness/machine-rows.js';
-import type { TestManager } from '../../e2e/harness/manager.js';
-import type { Stores } from '../../e2e/harness/stores.js';
+import type { ApiClient } from './api-client.js';
+import { TestDatabase } from './database.js';
+import { HandMachine } from './hand-machine.js';
+import { insertMachine } from './machine-rows.js';
+import type { TestManager } from './manager.js';
+import type { Stores } from './stores.js';
 
 const SINCE = '2026-11-21T10:00:00.000Z';
 const REPORT_MS = 400;

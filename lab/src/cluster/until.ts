@@ -1,37 +1,11 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
+import { poll } from '#libs/testing';
 
 const UNTIL_POLL_MS = 500;
 const UNTIL_LIMIT_MS = 300_000;
 
 /** Reports progress within a step. */
 export type Note = (text: string) => void;
-
-export interface PollOptions {
-  readonly limitMs: number;
-  readonly everyMs: number;
-  readonly signal?: AbortSignal | undefined;
-}
-
-/**
- * Calls `probe` until it returns a value, and returns that value with the elapsed milliseconds. Returns null on
- * timeout. The wait times out only after a call that began at or after the time limit, because the result of an earlier
- * call may be outdated.
- */
-export async function poll<T>(
-  probe: () => Promise<T | undefined | false>,
-  { limitMs, everyMs, signal }: PollOptions,
-): Promise<{ value: T; ms: number } | null> {
-  const begunMs = performance.now();
-  for (;;) {
-    signal?.throwIfAborted();
-    const isLast = performance.now() - begunMs >= limitMs;
-    const value = await probe();
-    if (value !== undefined && value !== false) return { value, ms: Math.round(performance.now() - begunMs) };
-    if (isLast) return null;
-    await sleep(everyMs);
-  }
-}
 
 /**
  * Polls until `obstacle` returns null. Until then, `obstacle` returns what is still being waited for. Each new text is

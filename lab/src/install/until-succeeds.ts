@@ -1,4 +1,4 @@
-import { eventually, PATIENCE_MS } from '../../scenarios/support/scenario.js';
+import { eventually, PATIENCE_MS } from '../checks/expect.js';
 import type { Machine } from './machine.js';
 
 /** Repeats a command line until it exits with 0. */

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { type ExecOptions, type LabProcess, LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { eventually, expect, sleep } from '../../scenarios/support/scenario.js';
+import { type ExecOptions, type LabProcess, LocalPrograms, mustRun, Runner } from '../index.js';
+import { eventually, expect, sleep } from '../checks/expect.js';
 import { controlCgroup, makeCgroups } from './cgroups.js';
 import { type BootMethod, type Emulated, OwnKernel } from './own-kernel.js';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { tiedToOwner } from '../../../lab/src/index.js';
+import { tiedToOwner } from '../index.js';
 import { removeCgroups } from './cgroups.js';
 import { INSTALL_STATE } from './wishes.js';
 

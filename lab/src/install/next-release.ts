@@ -1,6 +1,6 @@
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
+import { LocalPrograms, mustRun, Runner } from '../index.js';
 import type { Machine } from './machine.js';
 import { INSTALL_STATE, PROJECT } from './wishes.js';
 

@@ -1,5 +1,5 @@
-import type { LabProcess } from '../../../lab/src/index.js';
-import { eventually, expect } from '../../scenarios/support/scenario.js';
+import type { LabProcess } from '../index.js';
+import { eventually, expect } from '../checks/expect.js';
 import { visitor } from './machine.js';
 
 /**

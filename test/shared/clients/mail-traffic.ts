@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mustRun, type ProgramRunner } from '../../../lab/src/index.js';
-import { eventually, expectEqual, PATIENCE_MS } from './scenario.js';
+import { eventually, expectEqual, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 const SENDERS = 2;
 const LIST_SUBJECTS = `import imaplib, sys

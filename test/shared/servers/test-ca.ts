@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import { mustRun, type ProgramRunner } from '../../../lab/src/index.js';
-import { eventually, PATIENCE_MS } from '../support/scenario.js';
+import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
 export interface TestCa {
   /** The spec of a certificate authority. */

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
-import { expect, expectEqual } from '../../support/scenario.js';
-import type { Page, SiteClient } from '../site-client.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
+import type { Page, SiteClient } from './site-client.js';
 
 const ADMIN = { name: 'owner', password: 'a password for the lab' };
 const COMMENTS_PER_PAGE = 100;

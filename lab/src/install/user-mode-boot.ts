@@ -1,8 +1,8 @@
 import { appendFile, cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { fetchUserModeLinux, type UserModeLinux } from '../../../lab/src/kernel/user-mode-linux.js';
+import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { fetchUserModeLinux, type UserModeLinux } from '../kernel/user-mode-linux.js';
 import type { BootMethod } from './own-kernel.js';
 import { INSTALL_STATE } from './wishes.js';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { sleep } from '../../scenarios/support/scenario.js';
+import { sleep } from '../checks/expect.js';
 import type { Installation } from './installation.js';
 
 /**

@@ -1,4 +1,4 @@
-import { eventually, type Measure } from '../../scenarios/support/scenario.js';
+import { eventually, type Measure } from '../checks/expect.js';
 import type { Grounds } from './grounds.js';
 import { Machine } from './machine.js';
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
+import { LocalPrograms, mustRun, Runner } from '../index.js';
 import type { Base } from './machine.js';
 import { INSTALL_STATE, PROJECT, type Wishes } from './wishes.js';
 

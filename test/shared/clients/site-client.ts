@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { ProgramRunner } from '../../../lab/src/index.js';
-import { SITES_ADDRESS } from './hosting-cluster.js';
 
 export interface Page {
   /** 0 if no server answered. */
@@ -8,9 +7,10 @@ export interface Page {
   readonly text: string;
 }
 
-/** Where a visitor runs curl and keeps its files, and which CA it trusts. */
+/** Where a visitor runs curl and keeps its files, which virtual IP it visits, and which CA it trusts. */
 interface Surroundings {
   readonly client: ProgramRunner;
+  readonly sitesAddress: string;
   readonly directory: string;
   readonly ca: { readonly rootFile: string };
 }
@@ -21,7 +21,7 @@ export class SiteClient {
     private readonly cluster: Surroundings,
     private readonly domain: string,
     /** The address of one node, to get past the director. */
-    private readonly address = SITES_ADDRESS,
+    private readonly address = cluster.sitesAddress,
   ) {}
 
   /** The path of one of the client's own files. */

@@ -1,7 +1,7 @@
 import { cp, mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { commandLine, quoted } from '../../../lab/src/programs/shell.js';
+import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { commandLine, quoted } from '../programs/shell.js';
 
 const host = new Runner(new LocalPrograms());
 const DISK = '8G';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROJECT } from './wishes.js';
+import { PROJECT } from '../../lab/src/install/wishes.js';
 
 /** The manuals from which the test takes its commands, so that the manuals and the test cannot diverge. */
 export const PAGES = [

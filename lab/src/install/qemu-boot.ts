@@ -1,10 +1,10 @@
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
-import { cpioArchive, type CpioEntry, DIRECTORY_MODE, FILE_MODE, PROGRAM_MODE } from '../../../lab/src/kernel/cpio.js';
-import { cachedGuestKernel, type GuestKernel, installGuestKernel } from '../../../lab/src/kernel/guest-kernel.js';
-import { moduleOrder } from '../../../lab/src/kernel/module-order.js';
-import { bareGuestArgv } from '../../../lab/src/qemu/arguments.js';
+import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { cpioArchive, type CpioEntry, DIRECTORY_MODE, FILE_MODE, PROGRAM_MODE } from '../kernel/cpio.js';
+import { cachedGuestKernel, type GuestKernel, installGuestKernel } from '../kernel/guest-kernel.js';
+import { moduleOrder } from '../kernel/module-order.js';
+import { bareGuestArgv } from '../qemu/arguments.js';
 import type { BootMethod } from './own-kernel.js';
 import { INSTALL_STATE } from './wishes.js';
 
