@@ -1,3 +1,4 @@
+import { selectByName } from '../units/runner.js';
 import { checkout } from './chapters/checkout.js';
 import { director } from './chapters/director.js';
 import { directorPair } from './chapters/director-pair.js';
@@ -49,16 +50,15 @@ export const CHAPTERS: readonly Chapter[] = [
  * every command of the manuals.
  */
 export const MANUALS = 'manuals';
+export const MANUALS_CHECK = { name: MANUALS, about: 'the default chapters run every command of the manuals' };
 
 export const checksManuals = (names: readonly string[]): boolean => names.length === 0 || names.includes(MANUALS);
 
 /** Returns the named chapters with their prerequisites, or the default chapters. Throws for an unknown name. */
 export function chaptersNamed(names: readonly string[]): readonly Chapter[] {
-  const known = [...CHAPTERS.map(({ name }) => name), MANUALS];
-  const strange = names.find((name) => !known.includes(name));
-  if (strange !== undefined) throw new Error(`There is no chapter ${strange}. Choose from ${known.join(', ')}.`);
+  const named = selectByName('chapter', [...CHAPTERS, MANUALS_CHECK], names);
   return CHAPTERS.filter(
-    ({ name, isGround, isByName }) =>
-      isGround === true || names.includes(name) || (checksManuals(names) && isByName !== true),
+    (chapter) =>
+      chapter.isGround === true || named.includes(chapter) || (checksManuals(names) && chapter.isByName !== true),
   );
 }

@@ -1,17 +1,13 @@
 /** The installation test itself. It runs as the first process in the namespaces that run.ts creates. */
-import { reportResult, runUnit } from '../units/report-result.js';
-import { chaptersNamed, checksManuals, MANUALS } from './chapters.js';
+import { say, UnitRunner } from '../units/runner.js';
+import { chaptersNamed, checksManuals, MANUALS_CHECK } from './chapters.js';
 import { prepare } from '../../lab/src/install/grounds.js';
-import { type Chapter, Installation } from '../../lab/src/install/installation.js';
+import { Installation } from '../../lab/src/install/installation.js';
 import { makeSwitch } from '../../lab/src/install/machine.js';
 import { differences, leftOut } from './manual.js';
 import { readWishes } from '../../lab/src/install/wishes.js';
 
-const started = performance.now();
-
-function say(line: string): void {
-  console.log(`${((performance.now() - started) / 1000).toFixed(1).padStart(7)} s  ${line}`);
-}
+const runner = new UnitRunner('install');
 
 /** Collects the machines' logs after a failure, before the machines are removed. */
 async function traces({ manager, nodes }: Installation): Promise<string> {
@@ -22,66 +18,32 @@ async function traces({ manager, nodes }: Installation): Promise<string> {
   return (await Promise.all(journals)).join('\n');
 }
 
-async function runOne(installation: Installation, chapter: Chapter): Promise<string | null> {
-  const begun = performance.now();
-  say(`▶ ${chapter.name}: ${chapter.about}`);
-  try {
-    await runUnit(`install:${chapter.name}`, () => chapter.run(installation, (text) => say(`    ${text}`)));
-    say(`✓ ${chapter.name} (${((performance.now() - begun) / 1000).toFixed(1)} s)`);
-    return null;
-  } catch (error) {
-    const failure = `✗ ${chapter.name}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
-    say(failure);
-    say(await traces(installation));
-    return failure;
-  }
-}
-
-function compareWithManuals(): string[] {
+function compareWithManuals(): void {
   for (const line of leftOut()) say(`not run here: ${line}`);
   const { untested, untold } = differences();
   const failures = [
-    ...untested.map((one) => `✗ no chapter runs this command from the manuals: ${one}`),
-    ...untold.map((one) => `✗ left out here, but in no manual any more: ${one}`),
+    ...untested.map((one) => `no chapter runs this command from the manuals: ${one}`),
+    ...untold.map((one) => `left out here, but in no manual any more: ${one}`),
   ];
-  reportResult({ id: `install:${MANUALS}`, hasPassed: failures.length === 0, seconds: 0 });
-  return failures;
+  if (failures.length > 0) throw new Error(failures.join('\n'));
 }
 
-async function runAll(): Promise<boolean> {
+async function runAll(): Promise<void> {
   const wishes = readWishes(process.argv.slice(2));
   const chapters = chaptersNamed(wishes.chapters);
   const grounds = await prepare(wishes, say);
   await makeSwitch();
   say(`Boot three machines with Debian ${wishes.debian}`);
   const installation = await Installation.make(grounds);
-  const failures: string[] = [];
-  let tried = 0;
-  for (const chapter of chapters) {
-    tried += 1;
-    const failure = await runOne(installation, chapter);
-    if (failure === null) continue;
-    failures.push(failure);
-    if (chapter.isGround) break;
+  for (const [index, chapter] of chapters.entries()) {
+    if (await runner.run(chapter, () => chapter.run(installation, (text) => say(`    ${text}`)))) continue;
+    say(await traces(installation));
+    if (chapter.isGround !== true) continue;
+    for (const { name } of chapters.slice(index + 1)) say(`Not tried: ${name}`);
+    break;
   }
-  if (checksManuals(wishes.chapters)) failures.push(...compareWithManuals());
-  for (const failure of failures) console.log(failure);
-  if (tried < chapters.length)
-    console.log(
-      `Not tried: ${chapters
-        .slice(tried)
-        .map(({ name }) => name)
-        .join(', ')}`,
-    );
-  console.log(`${tried - failures.length} passed, ${failures.length} failed`);
-  return failures.length === 0;
+  if (checksManuals(wishes.chapters)) await runner.run(MANUALS_CHECK, compareWithManuals);
 }
 
-runAll().then(
-  (isGood) => process.exit(isGood ? 0 : 1),
-  (error: unknown) => {
-    console.error(error instanceof Error ? error.message : error);
-    console.log('0 passed, 1 failed');
-    process.exit(1);
-  },
-);
+await runAll().catch((error: unknown) => runner.addFailure('the machines', error));
+process.exit(runner.printSummary());

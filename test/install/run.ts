@@ -1,23 +1,12 @@
-/**
- * The installation test, which installs the packages on fresh Debian machines.
- *
- * usage: run.js [--debian 12|13] [--packages DIR] [CHAPTER…]
- */
-import { chaptersNamed } from './chapters.js';
+/** The installation test, which installs the packages on fresh Debian machines. */
 import { runIsolated } from '../../lab/src/install/isolation.js';
 import { readWishes } from '../../lab/src/install/wishes.js';
+import { runProgram } from '../units/runner.js';
+import { CHAPTERS, chaptersNamed, MANUALS_CHECK } from './chapters.js';
 
-function wishesOrUsage(): boolean {
-  try {
-    chaptersNamed(readWishes(process.argv.slice(2)).chapters);
-    return true;
-  } catch (error) {
-    console.error(error instanceof Error ? error.message : error);
-    console.error('usage: npm run test:install -- [--debian 12|13] [--packages DIR] [CHAPTER…]');
-    return false;
-  }
-}
-
-process.exitCode = wishesOrUsage()
-  ? await runIsolated(new URL('inside.js', import.meta.url), process.argv.slice(2))
-  : 2;
+process.exitCode = await runProgram({
+  usage: 'usage: npm run test:install -- list | [--debian 12|13] [--packages DIR] [CHAPTER…]',
+  units: [...CHAPTERS, MANUALS_CHECK],
+  select: (args) => chaptersNamed(readWishes(args).chapters),
+  run: (_chapters, args) => runIsolated(new URL('inside.js', import.meta.url), args),
+});

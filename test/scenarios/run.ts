@@ -2,19 +2,14 @@
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { reportResult } from '../units/report-result.js';
+import { runProgram, say } from '../units/runner.js';
 import { CORE, selectScenarios, SUITES } from './runner/catalogue.js';
 import { ScenarioRunner } from './runner/runner.js';
 import { renderSummary, type ScenarioResult } from './runner/summary.js';
 import { currentAttempt, type Timing } from '../../lab/src/checks/attempt.js';
 import type { Suite } from './support/scenario.js';
 
-const USAGE = 'usage: npm run lab -- list | run NAME… | run core | run all';
 const projectDir = fileURLToPath(new URL('../../..', import.meta.url));
-const started = performance.now();
-
-function say(line: string): void {
-  console.log(`${((performance.now() - started) / 1000).toFixed(1).padStart(7)} s  ${line}`);
-}
 
 function reportIfSlow(name: string, { what, ms, limitMs }: Timing): void {
   if (ms > limitMs) say(`    ${name}: slow: ${what} took ${ms} ms; the bench core-times allows ${limitMs} ms`);
@@ -46,19 +41,15 @@ async function runSuites(suites: readonly Suite<unknown>[]): Promise<number> {
   return report.results.every(({ failure }) => failure === null) ? 0 : 1;
 }
 
-async function main([verb, ...words]: readonly string[]): Promise<number> {
-  if (verb === 'run' && words.length > 0) return runSuites(selectScenarios(words));
-  if (verb === 'list') {
-    for (const { name, about } of SUITES.flatMap(({ scenarios }) => scenarios)) {
-      console.log(`${name.padEnd(20)} ${CORE.includes(name) ? 'core' : '    '}  ${about}`);
-    }
-    return 0;
-  }
-  throw new RangeError(USAGE);
-}
-
-process.exitCode = await main(process.argv.slice(2)).catch((error: unknown) => {
-  if (!(error instanceof RangeError)) throw error;
-  console.error(error.message);
-  return 2;
+process.exitCode = await runProgram({
+  usage: 'usage: npm run lab -- list | run NAME… | run core | run all',
+  units: SUITES.flatMap(({ scenarios }) => scenarios).map(({ name, about }) => ({
+    name,
+    about: `${CORE.includes(name) ? 'core' : '    '}  ${about}`,
+  })),
+  select: ([verb, ...words]) => {
+    if (verb !== 'run' || words.length === 0) throw new RangeError('Name the scenarios after the word run.');
+    return selectScenarios(words);
+  },
+  run: runSuites,
 });

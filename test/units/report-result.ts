@@ -16,15 +16,3 @@ export function reportResult(result: UnitResult): void {
   const file = process.env['DIRECTORATE_RESULTS_FILE'];
   if (file !== undefined) appendFileSync(file, `${JSON.stringify(result)}\n`);
 }
-
-/** Runs a unit and reports its result. The unit's error is thrown again. */
-export async function runUnit(id: string, work: () => Promise<unknown>, commit?: string): Promise<void> {
-  const begunMs = performance.now();
-  let hasPassed = false;
-  try {
-    await work();
-    hasPassed = true;
-  } finally {
-    reportResult({ id, hasPassed, seconds: (performance.now() - begunMs) / 1000, commit });
-  }
-}

@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
+       npm run whole-cluster -- list
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials

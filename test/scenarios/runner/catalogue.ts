@@ -1,3 +1,4 @@
+import { selectByName } from '../../units/runner.js';
 import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
@@ -62,17 +63,14 @@ export const CORE: readonly string[] = [
  * several scenarios.
  */
 export function selectScenarios(words: readonly string[]): Suite<unknown>[] {
-  const known = SUITES.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  const known = SUITES.flatMap(({ scenarios }) => scenarios);
   const names = words.flatMap((word) => {
-    if (word === 'all') return known;
+    if (word === 'all') return known.map(({ name }) => name);
     return word === 'core' ? CORE : [word];
   });
-  const unknown = names.filter((name) => !known.includes(name));
-  if (unknown.length > 0) {
-    throw new RangeError(`There is no scenario ${unknown.join(', ')}. \`npm run lab -- list\` shows their names.`);
-  }
+  const selected = selectByName('scenario', known, names);
   return SUITES.map((suite) => ({
     ...suite,
-    scenarios: suite.scenarios.filter(({ name }) => names.includes(name)),
+    scenarios: suite.scenarios.filter((scenario) => selected.includes(scenario)),
   })).filter(({ scenarios }) => scenarios.length > 0);
 }

@@ -1,3 +1,5 @@
+import { renderTotals } from '../../units/runner.js';
+
 export interface Failure {
   /** The reason for the failure, in one line. */
   readonly reason: string;
@@ -41,6 +43,6 @@ export function renderSummary({ steps, results }: RunReport): string[] {
     }),
     ...failed.map(({ name, details }) => `✗ ${name}: ${details}`),
     ...flaky.map(({ name, retryReasons }) => `flaky: ${name}: ${retryReasons.join('; ')}`),
-    `${results.length - failed.length} passed, ${failed.length} failed`,
+    renderTotals(results.length - failed.length, failed.length),
   ];
 }

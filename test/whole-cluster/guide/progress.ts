@@ -1,6 +1,7 @@
 /** The stages of the guides for two servers, and the record from which a later run continues on the same disks. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { selectByName } from '../../units/runner.js';
 import { CLUSTER_DIRECTORY } from '../cluster/cluster.js';
 
 /** Each stage starts from the state that the previous one left. `isRepeatable` is false if the stage adds a node. */
@@ -37,10 +38,8 @@ export const discardProgress = (): void => rmSync(RECORD, { force: true });
  * named: a stage cannot be undone, so the run then starts from empty hosts. Throws for an unknown name.
  */
 export function planStages(names: readonly string[], finished: readonly string[]): readonly Stage[] {
-  const known: readonly string[] = STAGES.map(({ name }) => name);
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new RangeError(`There is no stage ${unknown}. Choose from ${known.join(', ')}.`);
+  const named = selectByName('stage', STAGES, names);
   if (names.length === 0) return STAGES;
   const start = names.some((name) => finished.includes(name)) ? 0 : finished.length;
-  return STAGES.slice(start, known.findLastIndex((name) => names.includes(name)) + 1);
+  return STAGES.slice(start, STAGES.findLastIndex((stage) => named.includes(stage)) + 1);
 }

@@ -1,3 +1,4 @@
+import { selectByName } from '../../units/runner.js';
 import type { Options } from '../options.js';
 import { cables } from './cables.js';
 import { chaos } from './chaos.js';
@@ -37,10 +38,5 @@ export function selectTrials({ trials, chaos: { kinds } }: Options): readonly Tr
   if (unknownKind !== undefined) {
     throw new RangeError(`There is no fault ${unknownKind}. Choose from ${Object.keys(FAULTS).join(', ')}.`);
   }
-  if (trials.length === 0) return DEFAULT_TRIALS;
-  return trials.map((name) => {
-    const trial = TRIALS.find((one) => one.name === name);
-    if (trial !== undefined) return trial;
-    throw new RangeError(`There is no trial ${name}. Choose from ${TRIALS.map((one) => one.name).join(', ')}.`);
-  });
+  return trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
 }
