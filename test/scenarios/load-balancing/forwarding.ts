@@ -1,5 +1,6 @@
 import { formatEndpoint, parseCounters, parseTable, planTable, renderStep, rowOf } from '#libs/ipvs';
 import type { ForwardingMethod, IpvsDriver } from '#libs/domain';
+import { mustRun } from '../../../lab/src/index.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import { readRecordedRules, switchDriver, untilDriver } from '../support/ipvs-driver.js';
@@ -48,9 +49,18 @@ type Service = (typeof SERVICES)[number];
 /** A probe that times out on a slow host must not change a weight, because tables are compared. */
 const PATIENT_HEALTH = { initialState: 'up', checks: [{ kind: 'tcp', fall: 100 }] };
 
-/** Keeps the lines of ipvsadm rules that belong to `SERVICES`. */
+const datagramAddress = (family: Family): string => virtualIp(family, 11);
+const MARKED_ADDRESS = virtualIp('ipv4', 12);
+
+/** The options that name each service with real servers in a rule of ipvsadm. */
+const KEYS = [
+  ...SERVICES.map((service) => `-t ${formatEndpoint(service)}`),
+  ...FAMILIES.map((family) => `-u ${formatEndpoint({ address: datagramAddress(family), port: RESPONDER_PORT })}`),
+  `-f ${MARK}`,
+];
+
 const selectRules = (text: string): string[] =>
-  text.split('\n').filter((line) => SERVICES.some((service) => line.includes(`-t ${formatEndpoint(service)}`)));
+  text.split('\n').filter((line) => KEYS.some((key) => `${line} `.includes(`${key} `)));
 
 const readRules = async (cluster: ScenarioCluster): Promise<string[]> => selectRules(await cluster.ipvsadm('-Sn'));
 
@@ -83,13 +93,8 @@ async function cleanNode(cluster: ScenarioCluster, address: string): Promise<voi
 }
 
 async function proveDatagrams(cluster: ScenarioCluster, family: Family, measure: Measure): Promise<void> {
-  const address = virtualIp(family, 11);
-  const servers = [{ member: NODE_A }, { member: NODE_B }];
-  const input = { name: `forwarding-udp-${family}`, address, port: RESPONDER_PORT, protocol: 'udp' } as const;
-  const serviceId = await makeService(cluster, { ...input, method: 'direct-routing', servers });
-  await echo(cluster, address, RESPONDER_PORT, 'datagram');
+  await echo(cluster, datagramAddress(family), RESPONDER_PORT, 'datagram');
   measure(`UDP ${family} by direct routing: 32 bytes equal`);
-  await removeService(cluster, serviceId);
 }
 
 /**
@@ -108,28 +113,18 @@ async function proveWayToManager(cluster: ScenarioCluster): Promise<void> {
 
 /** Packets that the director's firewall marks are balanced, whatever their address and port. */
 async function proveMark(cluster: ScenarioCluster, measure: Measure): Promise<void> {
-  const address = virtualIp('ipv4', 12);
-  const carrier = { name: 'forwarding-mark-carrier', address, port: 1, method: 'masquerading', servers: [] } as const;
-  const carrierId = await makeService(cluster, carrier);
-  const serviceId = await makeMarkService(cluster, 'forwarding-mark', MARK, [NODE_A, NODE_B]);
-  const rules = `table ip scenario { chain marks { type filter hook prerouting priority mangle; ip daddr ${address} tcp dport ${RESPONDER_PORT} meta mark set ${MARK}; }; }`;
+  const rules = `table ip scenario { chain marks { type filter hook prerouting priority mangle; ip daddr ${MARKED_ADDRESS} tcp dport ${RESPONDER_PORT} meta mark set ${MARK}; }; }`;
   await cluster.director.exec(['nft', rules]);
   try {
-    await echo(cluster, address, RESPONDER_PORT);
+    await echo(cluster, MARKED_ADDRESS, RESPONDER_PORT);
     await proveWayToManager(cluster);
     measure(`firewall mark ${MARK} by masquerading: 32 bytes equal, and the manager is reached without the director`);
   } finally {
     await cluster.director.exec(['nft', 'delete', 'table', 'ip', 'scenario']);
   }
-  await removeService(cluster, serviceId);
-  await removeService(cluster, carrierId);
 }
 
-async function proveWay(cluster: ScenarioCluster, service: Service, measure: Measure): Promise<void> {
-  const { name, address, port, method, spec = {} } = service;
-  const servers = [NODE_A, NODE_B].map((member) => ({ member, spec }));
-  const serviceId = await makeService(cluster, { name, address, port, method, servers, health: PATIENT_HEALTH });
-  await untilUp(cluster, serviceId);
+async function proveWay(cluster: ScenarioCluster, { name, address, port }: Service, measure: Measure): Promise<void> {
   const first = await echo(cluster, address, port);
   const second = await echo(cluster, address, port);
   const packets = await proveCounters(cluster, address);
@@ -140,59 +135,99 @@ async function proveWay(cluster: ScenarioCluster, service: Service, measure: Mea
 }
 
 async function proveRemoval(cluster: ScenarioCluster, { name, address }: Service): Promise<void> {
-  const { id } = await cluster.api.get<{ id: string }>(`/virtual-services/by-name/${name}`);
-  await removeService(cluster, id);
   await cluster.untilTable(`${name} to leave the kernel`, PATIENCE_MS, (table) => {
     return !table.includes(`${address}:`) && !table.includes(`[${address}]:`);
   });
   await cleanNode(cluster, address);
 }
 
-/** Runs all forwarding methods at once on the same nodes, to show that they do not interfere. Returns their rules. */
-async function proveWays(cluster: ScenarioCluster, measure: Measure): Promise<string[]> {
-  await together(SERVICES.map((service) => proveWay(cluster, service, measure)));
-  // A new server has weight 0 until its node is prepared.
-  await cluster.untilTable('every real server to have its weight', PATIENCE_MS, (table) => {
-    return selectRules(table).filter((rule) => rule.includes(' -w 1')).length === 2 * SERVICES.length;
+/** Creates all services, and returns their ids. */
+async function makeServices(cluster: ScenarioCluster): Promise<string[]> {
+  const members = [NODE_A, NODE_B];
+  const ways = SERVICES.map(async ({ spec = {}, ...service }) => {
+    const servers = members.map((member) => ({ member, spec }));
+    const serviceId = await makeService(cluster, { ...service, servers, health: PATIENT_HEALTH });
+    await untilUp(cluster, serviceId);
+    return serviceId;
   });
+  const datagrams = FAMILIES.map((family) =>
+    makeService(cluster, {
+      name: `forwarding-udp-${family}`,
+      address: datagramAddress(family),
+      port: RESPONDER_PORT,
+      protocol: 'udp',
+      method: 'direct-routing',
+      servers: members.map((member) => ({ member })),
+    }),
+  );
+  const carrier = { name: 'forwarding-mark-carrier', address: MARKED_ADDRESS, port: 1, servers: [] };
+  return Promise.all([
+    ...ways,
+    ...datagrams,
+    makeService(cluster, { ...carrier, method: 'masquerading' }),
+    makeMarkService(cluster, 'forwarding-mark', MARK, members),
+  ]);
+}
+
+/** Runs all forwarding methods at once on the same nodes, to show that they do not interfere. Returns their rules. */
+async function proveTraffic(cluster: ScenarioCluster, driver: IpvsDriver, measure: Measure): Promise<string[]> {
+  await cluster.untilTable('both real servers of every service to have their weight', PATIENCE_MS, (table) => {
+    return selectRules(table).filter((rule) => rule.includes(' -w 1')).length === 2 * KEYS.length;
+  });
+  const measureDriver: Measure = (text) => measure(`${driver}: ${text}`);
+  await together([
+    ...SERVICES.map((service) => proveWay(cluster, service, measureDriver)),
+    ...FAMILIES.map((family) => proveDatagrams(cluster, family, measureDriver)),
+    proveMark(cluster, measureDriver),
+    untilDriver(cluster, driver),
+  ]);
   return readRules(cluster);
 }
 
-/** Checks that the other driver keeps the existing rules as they are, and can delete them. */
-async function proveSwitch(cluster: ScenarioCluster, driver: IpvsDriver, measure: Measure): Promise<void> {
-  const before = await readRules(cluster);
+/** Checks that the other driver keeps the existing rules as they are. */
+async function proveSwitch(
+  cluster: ScenarioCluster,
+  driver: IpvsDriver,
+  rules: string[],
+  measure: Measure,
+): Promise<void> {
   await switchDriver(cluster, driver);
-  // To add these services, the restarted agent compares the whole table with its document.
-  await together([...FAMILIES.map((family) => proveDatagrams(cluster, family, measure)), proveMark(cluster, measure)]);
-  expectEqual(await readRules(cluster), before, `the rules after the switch to ${driver}`);
-  if (driver === 'ipvsadm') expectEqual(selectRules(await readRecordedRules(cluster)), [], 'the rewritten rules');
+  expectEqual(await readRules(cluster), rules, `the rules after the switch to ${driver}`);
   // A service that was deleted and added again would have lost its counters.
-  await Promise.all(SERVICES.map(({ address }) => proveCounters(cluster, address)));
-  measure(`the switch to this driver kept all ${before.length} rules and their counters`);
-  await together(SERVICES.map((service) => proveRemoval(cluster, service)));
+  const counters = parseCounters(await cluster.ipvsadm('-Ln', '--stats', '--exact'));
+  for (const { name, address, port } of SERVICES) {
+    const row = rowOf(counters, { kind: 'address', protocol: 'tcp', address, port });
+    expect(row !== undefined && row.connections >= 2, `${name} lost its counters in the switch to ${driver}`);
+  }
+  measure(`the switch to ${driver} kept all ${rules.length} rules and their counters`);
 }
 
 /** Checks that the agent passed each of the kernel's rules to ipvsadm. */
 async function proveWrittenByIpvsadm(cluster: ScenarioCluster, rules: string[], measure: Measure): Promise<void> {
   const recorded = selectRules(await readRecordedRules(cluster));
-  const added = parseTable(recorded.filter((rule) => /^-[Aa] /.test(rule)).join('\n'));
-  // A server may be added with weight 0, and get its weight from a later command.
-  const laterSteps = planTable(parseTable(rules.join('\n')), added, { owns: () => true });
-  const missing = laterSteps.map((step) => renderStep(step).join(' ')).filter((rule) => !recorded.includes(rule));
+  const steps = planTable(parseTable(rules.join('\n')), [], { owns: () => true });
+  expectEqual(steps.length, rules.length, 'the number of steps that create the rules');
+  // A server may be added with weight 0, and get its weight from a later edit.
+  const isRecorded = (rule: string): boolean => recorded.includes(rule) || recorded.includes(rule.replace(/^-a/, '-e'));
+  const missing = steps.map((step) => renderStep(step).join(' ')).filter((rule) => !isRecorded(rule));
   expectEqual(missing, [], 'the rules that ipvsadm did not write');
   measure(`all ${rules.length} rules were written by ipvsadm`);
 }
 
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
-  const measureNetlink: Measure = (text) => measure(`netlink: ${text}`);
-  const measureIpvsadm: Measure = (text) => measure(`ipvsadm: ${text}`);
-  const byNetlink = await proveWays(cluster, measureNetlink);
-  await untilDriver(cluster, 'netlink');
-  await proveSwitch(cluster, 'ipvsadm', measureIpvsadm);
-  const byIpvsadm = await proveWays(cluster, measureIpvsadm);
-  await proveWrittenByIpvsadm(cluster, byIpvsadm, measureIpvsadm);
-  expectEqual(byIpvsadm, byNetlink, 'the rules of ipvsadm, compared with those of netlink');
-  await proveSwitch(cluster, 'netlink', measureNetlink);
+  const serviceIds = await makeServices(cluster);
+  const rules = await proveTraffic(cluster, 'netlink', measure);
+
+  await proveSwitch(cluster, 'ipvsadm', rules, measure);
+  expectEqual(selectRules(await readRecordedRules(cluster)), [], 'the rules that the switch wrote');
+  // The agent restores deleted rules, which is much quicker than creating the services again.
+  await mustRun(cluster.director, ['ipvsadm', '-R'], { stdin: KEYS.map((key) => `-D ${key}\n`).join('') });
+  expectEqual(await proveTraffic(cluster, 'ipvsadm', measure), rules, 'the rules that ipvsadm restored');
+  await proveWrittenByIpvsadm(cluster, rules, measure);
+
+  await proveSwitch(cluster, 'netlink', rules, measure);
+  await together(serviceIds.map((serviceId) => removeService(cluster, serviceId)));
+  await together(SERVICES.map((service) => proveRemoval(cluster, service)));
 }
 
 export const forwarding: Scenario = {
