@@ -3,9 +3,10 @@ import { generateSync } from 'otplib';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../../e2e/harness/api-client.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import {
   logInAs,
   openBrowser,
@@ -21,6 +22,7 @@ const OWN = 'a password of their own';
 /** A setting that the director's kernel does not have. */
 const LACKING = 'est_nice';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -31,12 +33,14 @@ let context: BrowserContext;
 let page: Page;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores, {
-    DIRECTORATE_SESSION_IDLE_MINUTES: '30',
-    DIRECTORATE_WEBHOOK_NETWORKS: '127.0.0.0/8',
+  cluster = await TestCluster.start({
+    redisTls: queueTls,
+    settings: {
+      DIRECTORATE_SESSION_IDLE_MINUTES: '30',
+      DIRECTORATE_WEBHOOK_NETWORKS: '127.0.0.0/8',
+    },
   });
-  admin = await manager.logIn();
+  ({ stores, manager, admin } = cluster);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   const spec = { protocol: 'tcp', address: '192.0.2.80', port: 80 };
   await admin.post('/virtual-services', { name: 'shop', createAddress: true, spec });
@@ -59,8 +63,7 @@ afterAll(async () => {
   await browser.close();
   receiver.close();
   await director.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 const newContext = (): Promise<BrowserContext> =>

@@ -1,8 +1,8 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { TestIdentityProvider } from '../../e2e/harness/identity-provider.js';
-import { TestManager } from '../../e2e/harness/manager.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import {
   logInAs,
   openBrowser,
@@ -14,7 +14,7 @@ import {
   tellPageOnFailure,
 } from '../../shared/clients/browser.js';
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let provider: TestIdentityProvider;
 let browser: Browser;
@@ -23,8 +23,8 @@ let page: Page;
 beforeAll(async () => {
   provider = await TestIdentityProvider.start();
   provider.visitor = { sub: '7', preferred_username: 'ada', name: 'Ada Lovelace', groups: ['staff', 'masters'] };
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start();
+  ({ manager } = cluster);
   await (
     await manager.logIn()
   ).put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
@@ -38,8 +38,7 @@ beforeEach(() => tellPageOnFailure(page));
 afterAll(async () => {
   await browser.close();
   provider.stop();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('external users', () => {

@@ -4,12 +4,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import { RunningProcess } from '../../../apps/manager/src/administration/process/running-process.js';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { TestManager } from '../../e2e/harness/manager.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let browser: Browser;
@@ -17,9 +17,8 @@ let page: Page;
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   browser = await openBrowser();
   const context = await browser.newContext({
@@ -38,8 +37,7 @@ beforeEach(() => {
 });
 afterAll(async () => {
   await browser.close();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 interface Told {

@@ -1,8 +1,9 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
 import { makeServices, PlayedDirector } from '../../e2e/harness/played-director.js';
 
@@ -29,19 +30,17 @@ export async function playCluster(
   services: Readonly<Record<string, string>>,
   options: BrowserContextOptions = {},
 ): Promise<PlayedCluster> {
-  const stores = await Stores.start({ redisTls: queueTls });
-  const manager = await TestManager.start(stores);
-  const admin = await manager.logIn();
+  const cluster = await TestCluster.start({ redisTls: queueTls });
+  const { stores, manager, admin } = cluster;
   const director = await PlayedDirector.join(manager, stores);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await makeServices(admin, services);
   const browser = await openBrowser();
   const page = await logIn(browser, { baseURL: originOf(manager.server), ...options });
   const stop = async (): Promise<void> => {
     await browser.close();
     await director.leave();
-    await manager.stop();
-    await stores.stop();
+    await cluster.stop();
   };
   return { stores, manager, admin, director, page, stop };
 }

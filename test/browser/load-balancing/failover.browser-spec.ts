@@ -1,11 +1,12 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { eventually } from '../../e2e/harness/eventually.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { SharingDirectors } from '../../e2e/harness/sharing-directors.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import {
   logInAs,
   openBrowser,
@@ -17,6 +18,7 @@ import {
 import { expectFit } from '../harness/looks.js';
 
 const VIRTUAL_IP = '192.0.2.80';
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -25,9 +27,8 @@ let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   pair = await SharingDirectors.join(manager, stores, VIRTUAL_IP);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   await admin.post('/addresses', { spec: { address: VIRTUAL_IP } });
@@ -48,8 +49,7 @@ beforeEach(() => {
 afterAll(async () => {
   await browser.close();
   await pair.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('automatic failover in the settings', () => {

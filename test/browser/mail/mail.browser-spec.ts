@@ -1,12 +1,14 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { MailNode, QUEUED } from '../../e2e/harness/mail-node.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let browser: Browser;
@@ -18,12 +20,12 @@ const dialog = () => page.getByRole('dialog');
 const save = () => dialog().getByRole('button', { name: 'Save' }).click();
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  const admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager } = cluster);
+  const { admin } = cluster;
   nodes = await MailNode.joinThree(manager, stores);
   nodes[0].mailServer = { state: 'serving', detail: '', queuedCount: 1 };
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.patch(`/nodes/${nodes[0].machine.id}`, { spec: { roles: ['app-server', 'mail'] } });
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
@@ -46,8 +48,7 @@ beforeEach(() => {
 afterAll(async () => {
   await browser.close();
   for (const node of nodes) await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('mail in the panel', () => {

@@ -4,9 +4,10 @@ import type { Schemas } from '#libs/api-client';
 import type { CommandEnvelope } from '#libs/contracts';
 import { NO_NETWORK_SETTINGS } from '#libs/net';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
 import {
   logInAs,
@@ -20,6 +21,7 @@ import { expectFit } from '../harness/looks.js';
 
 const BOND = { name: 'bond0', members: ['eth0', 'eth1'] };
 const orders: CommandEnvelope[] = [];
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -30,9 +32,8 @@ let page: Page;
 const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   node = await KeepingNode.join(manager, stores, new PatientArbiter(), 1);
   node.onCommand = (order) => {
     if (!order.type.startsWith('network.')) return {};
@@ -56,8 +57,7 @@ beforeEach(() => {
 afterAll(async () => {
   await browser.close();
   await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 it('sends nothing to an older agent, and refuses bad input', async () => {

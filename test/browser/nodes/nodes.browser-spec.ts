@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { formatJoinKey, parseJoinKey } from '#libs/join-key';
 import type { MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
 import { AgentProcess } from '../../e2e/harness/agent-process.js';
-import { JoinableCluster } from '../../e2e/harness/cluster.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { eventually } from '../../e2e/harness/eventually.js';
 import { HandMachine } from '../../e2e/harness/hand-machine.js';
 import {
@@ -22,7 +22,7 @@ import { expectFit } from '../harness/looks.js';
 /** The pages that no other spec checks. */
 const PAGES = ['', 'set-up', 'nodes/add', 'addresses', 'commands'] as const;
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 let key: string;
 let directors: HandMachine[];
@@ -93,7 +93,7 @@ async function member(name: string, roles: readonly ('director' | 'app-server')[
 }
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');
   key = await agent.setup();
   directors = [await member('director-1', ['director']), await member('director-2', ['director'])];

@@ -2,11 +2,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import type { MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { eventually } from '../../e2e/harness/eventually.js';
 import { HandMachine } from '../../e2e/harness/hand-machine.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import { SETTINGS_TABS } from '../../../apps/panel/src/pages/administration/settings-tabs.js';
 import {
   logInAs,
@@ -48,6 +49,7 @@ const PAGES = [
   ...SETTINGS_TABS.map((tab) => `settings?tab=${tab}`),
 ];
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -99,9 +101,8 @@ const services = async (): Promise<readonly { readonly name: string }[]> =>
   ((await admin.get('/virtual-services')).body as { items: { name: string }[] }).items;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   director = await HandMachine.join(manager, stores, 'director-1', ['director']);
   const redis = await director.connect();
   await director.work(async ({ commandId, type, payload }) => {
@@ -109,7 +110,7 @@ beforeAll(async () => {
     await director.answer(redis, commandId);
   });
   timer = setInterval(() => void director.report(redis, director.machineReport(report())).catch(() => undefined), 400);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   const made = await admin.post(
     '/virtual-services',
     {
@@ -138,8 +139,7 @@ afterAll(async () => {
   clearInterval(timer);
   await browser.close();
   await director.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the panel', () => {

@@ -1,9 +1,10 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
 import {
   logInAs,
@@ -17,6 +18,7 @@ import { expectFit } from '../harness/looks.js';
 
 const AVAILABLE = 'Every role and shared virtual IP can fail over';
 const arbiter = new PatientArbiter();
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let regular: KeepingNode;
@@ -48,12 +50,11 @@ const readReports = () =>
   );
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  const admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager } = cluster);
   regular = await KeepingNode.join(manager, stores, arbiter, 1);
   standby = await KeepingNode.join(manager, stores, arbiter, 2);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   browser = await openBrowser();
   const context = await browser.newContext({
     viewport: { width: 1280, height: 800 },
@@ -71,8 +72,7 @@ beforeEach(() => {
 afterAll(async () => {
   await browser.close();
   await Promise.all([regular, standby, witness].map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('redundancy in the panel', () => {

@@ -18,12 +18,13 @@ import type {
 import type { MachineRole } from '#libs/domain';
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { eventually } from '../../e2e/harness/eventually.js';
 import { HandMachine } from '../../e2e/harness/hand-machine.js';
-import { TestManager } from '../../e2e/harness/manager.js';
+import type { TestManager } from '../../e2e/harness/manager.js';
 import { Pebble, TestDns } from '../../shared/servers/pebble.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
-import { Stores } from '../../e2e/harness/stores.js';
+import type { Stores } from '../../e2e/harness/stores.js';
 import {
   logInAs,
   openBrowser,
@@ -40,6 +41,7 @@ const GIB = 1024 ** 3;
 const SECTIONS = ['stores', 'mounts', 'sites', 'copies', 'databaseServers', 'databaseSockets', 'backupSchedule'];
 const FACTS = JSON.stringify({ agentVersion: '0.2.0', sections: SECTIONS });
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -234,14 +236,13 @@ const firstSite = async () =>
   ((await admin.get('/sites')).body as { items: [{ id: string; spec: object; status: object }] }).items[0];
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   await member('director-1', ['director'], '10.77.0.11');
   await member('filer-1', ['storage'], '10.77.0.30');
   await member('node-1', ['app-server'], '10.77.0.21');
   await member('node-2', ['app-server'], '10.77.0.22');
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   browser = await openBrowser();
   const context = await browser.newContext({
@@ -260,8 +261,7 @@ beforeEach(() => {
 afterAll(async () => {
   await browser.close();
   for (const leave of leaving) await leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('storage', () => {

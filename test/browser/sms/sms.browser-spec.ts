@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { buildPreset } from '#libs/kinds';
 import { SmsWatch } from '../../../apps/manager/src/sms/watch/sms-watch.js';
-import { SmallCluster } from '../../e2e/harness/small-cluster.js';
+import { TestCluster } from '../../e2e/harness/cluster.js';
 import { bringTo, connectedLink, hearGateway } from '../../e2e/sms/admin/journal-by-hand.js';
 import { newCertificate } from '../../e2e/sms/harness/certificate.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
@@ -12,7 +12,7 @@ import { expectFit } from '../harness/looks.js';
 
 const [FIRST, SECOND] = ['A', 'B'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [string, string];
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let browser: Browser;
 let page: Page;
 let beats: NodeJS.Timeout | undefined;
@@ -30,7 +30,7 @@ const idOf = async (kind: string, name: string): Promise<string> => {
 };
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: FIRST, name: 'sms-1', role: 'sms', address: '10.77.0.51' },
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);

@@ -2,25 +2,21 @@ import { generateSync } from 'otplib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import supertest, { type Response } from 'supertest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 const ONE_TIME = 'good for one log-in';
 const PASSWORD = 'a long password';
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores, { DIRECTORATE_SESSION_IDLE_MINUTES: '30' });
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ settings: { DIRECTORATE_SESSION_IDLE_MINUTES: '30' } });
+  ({ manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 async function makeUser(name: string, role = 'operator'): Promise<string> {
   const made = await admin.post('/users', { name, password: ONE_TIME, spec: { role } });

@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { SCOPES } from '../../../apps/manager/src/platform/actor/scopes.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 const expiresAt = new Date(Date.now() + 86_400_000).toISOString();
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 
@@ -23,14 +23,10 @@ async function createToken(
 }
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('a token with all scopes', () => {
   it('gets a scope that did not exist when it was created, unlike a token with a complete list', async () => {

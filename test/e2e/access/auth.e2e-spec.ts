@@ -3,24 +3,20 @@ import supertest from 'supertest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { token as issueToken } from '../../../apps/manager/src/init/token.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 const nextMonth = new Date(Date.now() + 30 * 86_400_000).toISOString();
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores, { DIRECTORATE_GUIDE_PATH: '/guide/secret/' });
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ settings: { DIRECTORATE_GUIDE_PATH: '/guide/secret/' } });
+  ({ manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('unauthenticated clients', () => {
   it('get 401 rather than 404 on paths that do not exist', async () => {

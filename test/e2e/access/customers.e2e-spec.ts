@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../harness/api-client.js';
 import { apiRoutes } from '../harness/api-routes.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const NODE = { id: '01J00000000000000000000001', name: 'node-1', role: 'app-server', address: '10.77.0.11' } as const;
 const ONE_TIME = 'good for one login';
@@ -11,7 +11,7 @@ interface Changed {
   readonly operation: { readonly id: string };
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let customer: ApiClient;
 const own = { site: '', job: '', operation: '' };
 const foreign = { ...own };
@@ -26,7 +26,7 @@ const listNames = async (client: ApiClient, query = '') =>
   ((await client.get(`/sites${query}`)).body as { items: { name: string }[] }).items.map(({ name }) => name);
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([NODE]);
+  cluster = await TestCluster.startWithNodes([NODE]);
   const { admin, manager } = cluster;
   await manager.query(`UPDATE machine SET facts = '{"agentVersion": "0.3.0", "sections": ["mounts", "sites"]}'`);
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });

@@ -2,9 +2,9 @@ import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { createCa } from '#libs/pki';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { BASE_DN, GROUPS, PEOPLE, SERVICE, TEAMS, TestDirectory } from '../harness/directory.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
 
 interface Step {
   readonly step: string;
@@ -20,7 +20,7 @@ interface Trial {
 
 const ADA = { username: 'ada', password: 'ada knows it' };
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let directory: TestDirectory;
@@ -31,9 +31,8 @@ let settings: Record<string, unknown>;
 beforeAll(async () => {
   broken = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   directory = await TestDirectory.start();
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
   await directory.addPerson({ name: 'ada', password: ADA.password, displayName: 'Ada Lovelace' });
   await directory.addPerson({ name: 'eve', password: 'eve knows it' });
   await directory.addPerson({ name: 'admin', password: 'another admin' });
@@ -52,8 +51,7 @@ beforeAll(async () => {
 afterAll(async () => {
   broken.close();
   await directory.stop();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 const brokenUrl = (): string => `ldaps://127.0.0.1:${(broken.address() as AddressInfo).port}`;
 const patch = (ldap: object) => admin.call('patch', '/user-sources', { 'if-match': '*' }).send({ spec: { ldap } });

@@ -2,13 +2,13 @@ import { request as httpsRequest } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestIdentityProvider } from '../harness/identity-provider.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
 
 const ADA = { sub: '7', preferred_username: 'ada', name: 'Ada Lovelace', groups: ['/admins'] };
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let provider: TestIdentityProvider;
@@ -17,9 +17,8 @@ let settings: Record<string, unknown>;
 
 beforeAll(async () => {
   provider = await TestIdentityProvider.start();
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
   origin = `http://127.0.0.1:${(manager.server.address() as AddressInfo).port}`;
   settings = {
     enabled: true,
@@ -34,8 +33,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   provider.stop();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 beforeEach(() => {
   provider.visitor = ADA;

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SCOPES } from '../../../apps/manager/src/platform/actor/scopes.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { type ApiRoute, apiRoutes } from '../harness/api-routes.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 const ABSENT = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const OTHER = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
@@ -124,7 +124,7 @@ interface Answer {
   readonly type: string | undefined;
 }
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let everyRoute: readonly ApiRoute[];
@@ -138,8 +138,8 @@ const clients = new Map<Role, ApiClient>();
 beforeAll(async () => {
   everyRoute = await apiRoutes();
   routes = everyRoute.filter(({ isPublic }) => !isPublic);
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start();
+  ({ manager } = cluster);
   const { port } = manager.server.address() as { port: number };
   origin = `http://127.0.0.1:${port}`;
   admin = await manager.logIn();
@@ -158,10 +158,7 @@ beforeAll(async () => {
     if (items[0] !== undefined) present.set(noun, items[0].id);
   }
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 /** Fills the path with ids that do not exist or, for a read, with the ids of existing objects. */
 function fill(path: string, isReal: boolean, absent: string): string {

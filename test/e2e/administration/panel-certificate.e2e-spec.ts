@@ -9,14 +9,14 @@ import { certificateFacts, createCa, issueServerCertificate, managerServerName }
 import { CertificateWatch } from '../../../apps/manager/src/fleet/certificates/certificate-watch.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { problemOf } from '../harness/api-client.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { RELEASES } from '../releases/release.js';
 
 const NAME = 'panel.example';
 const DAY_MS = 86_400_000;
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 /** Certificates issued by another CA, with 80 of their 90 days left. */
 let papers: { certificate: string; key: string };
@@ -72,7 +72,7 @@ async function agentOf01(): Promise<string> {
 }
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   papers = await papersOf(10, 90);
   caPem = await readFile(join(cluster.manager.config.stateDir, 'pki', 'ca.pem'), 'utf8');
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');

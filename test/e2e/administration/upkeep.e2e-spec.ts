@@ -3,23 +3,19 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { RunningProcess } from '../../../apps/manager/src/administration/process/running-process.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 const audited = async (): Promise<string[]> =>
   ((await admin.get('/audit')).body as { items: { action: string }[] }).items.map(({ action }) => action);

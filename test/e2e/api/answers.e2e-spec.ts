@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import supertest from 'supertest';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 interface Parameter {
   readonly name: string;
@@ -14,19 +14,18 @@ interface Item {
 }
 type Paths = Record<string, { readonly get?: { readonly parameters?: readonly Parameter[] } }>;
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let paths: Paths;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
   ({ paths } = JSON.parse(await readFile(new URL('../../../docs/api/openapi.json', import.meta.url), 'utf8')) as {
     paths: Paths;
   });
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   for (const [name, address] of [
     ['shop', '192.0.2.80'],
     ['mail', '192.0.2.81'],
@@ -40,10 +39,7 @@ beforeAll(async () => {
     expect(made.status).toBe(202);
   }
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 const list = async (path: string): Promise<{ items: Item[]; page: { next: string | null } }> =>
   (await admin.get(path)).body as { items: Item[]; page: { next: string | null } };

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
+import type { TestManager } from '../harness/manager.js';
 
 type Json = Record<string, unknown>;
 type Case = readonly [what: string, change: Json, pointer: string];
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -36,11 +36,9 @@ const checks = (...list: object[]): Json => ({ '/spec/health': { checks: list } 
 const WRONG_TYPES = [null, 1, true, [], {}, ''];
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start();
+  ({ manager, admin, database } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/addresses', { spec: { address: '2001:db8::80' } });
   const made = await admin.post('/virtual-services', {
@@ -54,11 +52,7 @@ beforeAll(async () => {
   const user = await admin.post('/users', { name: 'ada', password: 'a long password', spec: { role: 'viewer' } });
   userId = (user.body as { id: string }).id;
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 beforeEach(async () => (before = await database.digests()));
 afterEach(async () => expect(await database.digests()).toEqual(before));
 

@@ -6,12 +6,12 @@ import { DEFAULT_SPEC } from '../../../apps/manager/src/redundancy/groups/group.
 import { formatJoinKey } from '#libs/join-key';
 import { createCa, issueServerCertificate } from '#libs/pki';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { QueryCount } from '../harness/query-count.js';
-import { Stores } from '../harness/stores.js';
 
 interface Operation {
   readonly parameters?: readonly { readonly name: string; readonly in: string; readonly required?: boolean }[];
@@ -32,7 +32,7 @@ const NOBODY = '01J9Z3N8Q4W7Y2T5R6V0X1B3C9';
 const SWAP_QUERY = '?newNodeAddress=10.77.0.12';
 const STALE = { 'if-match': '"999999"' };
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -66,17 +66,15 @@ beforeAll(async () => {
     .flatMap(([path, methods]) =>
       Object.entries(methods).map(([method, one]) => ({ ...one, path, method: method as Route['method'] })),
     );
-  stores = await Stores.start();
-  manager = await TestManager.start(stores, { DIRECTORATE_API_PORT: '7443' });
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start({ settings: { DIRECTORATE_API_PORT: '7443' } });
+  ({ manager, admin, database } = cluster);
   await insertMachine(database, {
     id: NODE,
     name: 'director-1',
     roles: ['director'],
     addresses: [{ address: '10.77.0.11', prefixLength: 24 }],
   });
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   const address = await idOf('/addresses', { spec: { address: '192.0.2.80' } });
   const service = await idOf('/virtual-services', {
     name: 'shop',
@@ -299,11 +297,7 @@ beforeAll(async () => {
     'DELETE /webhooks/{id}': [`/webhooks/${webhook}`],
   };
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('every route that changes an object', () => {
   /** A session has no revision that a client could have seen, and it can end only once. */

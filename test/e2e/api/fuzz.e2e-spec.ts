@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../harness/api-client.js';
 import { type ApiRoute, apiRoutes } from '../harness/api-routes.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 type Method = 'post' | 'put' | 'patch' | 'delete' | 'get';
 interface Shot {
@@ -16,7 +16,7 @@ const RUNS = 10_000;
 /** The seed makes every run send the same requests. It is printed so that a failure can be reproduced. */
 const SEED = 20_261_121;
 const AT_ONCE = 8;
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let ids: string[];
@@ -25,9 +25,8 @@ let routes: readonly ApiRoute[];
 beforeAll(async () => {
   // Ending the test's own session would make all later requests fail.
   routes = (await apiRoutes()).filter(({ method, path }) => `${method} ${path}` !== 'DELETE /api/v1/sessions/current');
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   const made = await admin.post('/virtual-services', {
@@ -38,10 +37,7 @@ beforeAll(async () => {
   const { object, operation } = made.body as { object: { id: string }; operation: { id: string } };
   ids = [object.id, operation.id, '01J9Z3N8Q4W7Y2T5R6V0X1B3C5'];
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 const SOUND: Record<string, object> = {
   '/virtual-services': {

@@ -5,26 +5,24 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../../../apps/cli/src/run.js';
 import { type ApiClient, type ProblemBody, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 import { listStatedSizes, readApiDocument, type StatedSize } from '../harness/stated-sizes.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const MEBIBYTE = 1024 * 1024;
 const SOME_ID = '01J9Z3N8Q4W7Y2T5R6V0X1B3CA';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores, { DIRECTORATE_REQUESTS_PER_MINUTE: '1000000' });
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ settings: { DIRECTORATE_REQUESTS_PER_MINUTE: '1000000' } });
+  ({ stores, manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 const many = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index));

@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../../../apps/cli/src/run.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 
@@ -39,8 +41,8 @@ const newest = async (): Promise<{ number: number; state: string; title: string 
 };
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start();
+  ({ stores, manager } = cluster);
   await done('login');
   await done('cluster', 'setup', '--name', 'main', '--quorum-ip', '10.77.0.1', '--wait');
   await done('addresses', 'add', '192.0.2.80', '--wait');
@@ -48,10 +50,7 @@ beforeAll(async () => {
   await done('servers', 'add', 'shop', '--address', '10.77.0.21', '--wait');
   await done('servers', 'add', 'shop', '--address', '10.77.0.22', '--wait');
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('directorate revision', () => {
   it('lists, compares, confirms, undoes and restores', async () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import type { TestDatabase } from '../harness/database.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 interface SetBody {
   readonly id: string;
@@ -15,7 +15,7 @@ interface Answer {
   readonly impact: { readonly services: readonly { name: string }[] } | null;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let admin: ApiClient;
 let database: TestDatabase;
 
@@ -33,7 +33,7 @@ const newestRevision = async (): Promise<number> =>
   ((await admin.get('/revisions?limit=1')).body as { items: { number: number }[] }).items[0]?.number ?? -1;
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: '01J9Z3N8Q4W7Y2T5R6V0X1B3C5', name: 'director-1', role: 'director', address: '10.77.0.11' },
   ]);
   ({ admin, database } = cluster);

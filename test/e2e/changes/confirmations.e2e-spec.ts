@@ -5,7 +5,7 @@ import { eventually } from '../harness/eventually.js';
 import { insertMachine } from '../harness/machine-rows.js';
 import type { TestManager } from '../harness/manager.js';
 import { hear, type SeenServer } from '../harness/reports.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 
@@ -20,7 +20,7 @@ interface RevisionBody {
   readonly title: string;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -43,7 +43,9 @@ const ended = (number: number): Promise<number> =>
   eventually(`revision ${number} to end`, 20_000, async () => (await revision(number)).state !== 'unconfirmed');
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([{ id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' }]);
+  cluster = await TestCluster.startWithNodes([
+    { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
+  ]);
   ({ manager, admin, database } = cluster);
   const spec = { protocol: 'tcp', address: '192.0.2.80', port: 80, scheduler: 'wlc' };
   const realServers = [{ spec: { address: '10.88.0.1' } }, { spec: { address: '10.88.0.2' } }];

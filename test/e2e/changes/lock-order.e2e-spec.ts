@@ -10,13 +10,13 @@ import { lockUntilCommit } from '../../../apps/manager/src/platform/database/adv
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const DIRECTOR = { id: ulid(), name: 'director-1', role: 'director', address: '10.77.0.2' } as const;
 
 type OpenCommand = { readonly id: string; readonly operationId: string };
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 /** Holds a lock, so that the manager's transactions meet at a known point. */
 let blocker: TestDatabase;
 let older: OpenCommand;
@@ -83,7 +83,7 @@ async function runBetweenAnswers<T>(rival: () => Promise<T>): Promise<T> {
 }
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([DIRECTOR]);
+  cluster = await TestCluster.startWithNodes([DIRECTOR]);
   blocker = await TestDatabase.connect(cluster.stores.postgres.url);
 });
 

@@ -6,10 +6,12 @@ import { Transactor } from '../../../apps/manager/src/platform/database/transact
 import { OperationRetention } from '../../../apps/manager/src/records/operations/operation-retention.js';
 import { OperationsService } from '../../../apps/manager/src/records/operations/operations.service.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -28,14 +30,10 @@ const begin = async (): Promise<string> => {
 };
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ stores, manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('operations', () => {
   it('show their steps, progress, log and result, and no longer change after they end', async () => {

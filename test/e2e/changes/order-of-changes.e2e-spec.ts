@@ -3,16 +3,18 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { MachineState } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import type { ApiClient } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import type { OperationBody } from '../harness/cluster.js';
-import { TestDatabase } from '../harness/database.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const VIP = '192.0.2.80';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -91,10 +93,8 @@ const remove = async ({ hand }: PlayedMachine) => {
 };
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin, database } = cluster);
   director = await PlayedMachine.join('director', 'director', '10.77.0.11');
   nodeA = await PlayedMachine.join('node-a', 'app-server', '10.77.0.21');
   nodeB = await PlayedMachine.join('node-b', 'app-server', '10.77.0.22');
@@ -105,9 +105,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const { hand } of [director, nodeA, nodeB]) await hand.leave();
-  await database.close();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a real server', () => {
@@ -139,8 +137,8 @@ describe('a real server', () => {
     expect(director.weights).toEqual([7, 0]);
     await manager.stop();
     await nodeB.wake();
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.startNextManager();
+    ({ manager, admin } = cluster);
     await eventually('it to serve', 20_000, () => Promise.resolve(director.weights.join() === '7,1'));
     await succeeded(waiting);
   });

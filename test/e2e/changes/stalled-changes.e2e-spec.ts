@@ -5,24 +5,22 @@ import type { Schemas } from '#libs/api-client';
 import { lockUntilCommit } from '../../../apps/manager/src/platform/database/advisory-locks.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import type { ApiClient } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ stores, manager, admin } = cluster);
 });
 
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 async function readProblem(): Promise<string | undefined> {
   const { problems } = (await admin.get('/health')).body as Schemas['HealthView'];

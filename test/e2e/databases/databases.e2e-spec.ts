@@ -18,11 +18,12 @@ import { FailedInstallations } from '../../../apps/manager/src/sites/wordpress/f
 import { DatabaseFamilies } from '../../../apps/manager/src/monitoring/metrics/database-families.js';
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { QueryCount } from '../harness/query-count.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { runCli } from '../redundancy/command-line.js';
 
 type Database = Schemas['DatabaseView'];
@@ -48,6 +49,7 @@ const ACCOUNT: CpanelAccount = {
   notes: ['Line 3 of the crontab was skipped.'],
 };
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -143,11 +145,10 @@ async function playNode(number: number): Promise<PlayedNode> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   [one, two] = [await playNode(1), await playNode(2)];
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   for (const name of ['shop', 'blog'] as const) {
@@ -162,8 +163,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const { machine } of nodes) await machine.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a database', () => {

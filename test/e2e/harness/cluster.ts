@@ -1,11 +1,13 @@
+import type { MachineRole } from '#libs/domain';
 import { freePort } from '#libs/testing';
-import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { closeListeners, listen } from '../../../apps/manager/src/listeners.js';
 import type { ApiClient } from './api-client.js';
+import { TestDatabase } from './database.js';
 import { eventually } from './eventually.js';
+import { insertMachine } from './machine-rows.js';
 import { TestManager } from './manager.js';
 import { queueTls } from './queue-tls.js';
-import { Stores } from './stores.js';
+import { Stores, type StoresOptions } from './stores.js';
 
 export interface OperationBody {
   readonly id: string;
@@ -17,42 +19,82 @@ export interface OperationBody {
   readonly error: { code: string; message: string; hint: string | null } | null;
 }
 
-/** A manager that agents on loopback can join: its HTTPS port is open, and its cluster has a name. */
-export class JoinableCluster {
-  private doors: Awaited<ReturnType<typeof listen>> = [];
+export interface SilentMachine {
+  readonly id: string;
+  readonly name: string;
+  readonly role: MachineRole;
+  readonly address: string;
+}
+
+export interface ClusterOptions extends StoresOptions {
+  /** Environment variables of the manager, besides those that every test manager has. */
+  readonly settings?: Record<string, string>;
+}
+
+/** PostgreSQL, Redis and a manager for one spec file, with a session of the admin. */
+export class TestCluster {
+  readonly database: TestDatabase;
+  /** The manager's HTTPS listeners, or null unless the cluster is joinable. */
+  private listeners: Awaited<ReturnType<typeof listen>> | null = null;
 
   private constructor(
     readonly stores: Stores,
     private readonly settings: Record<string, string>,
     public manager: TestManager,
     public admin: ApiClient,
-  ) {}
+  ) {
+    this.database = new TestDatabase(stores.postgres.url);
+  }
 
-  static async start(redisTls = queueTls, more: Record<string, string> = {}): Promise<JoinableCluster> {
-    const stores = await Stores.start({ redisTls });
-    const settings = { ...environment(await freePort()), ...more };
+  /** Starts a cluster that is not set up yet and has no nodes. */
+  static async start({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
+    const stores = await Stores.start(options);
     const manager = await TestManager.start(stores, settings);
-    const cluster = new JoinableCluster(stores, settings, manager, await manager.logIn());
+    return new TestCluster(stores, settings, manager, await manager.logIn());
+  }
+
+  /** Starts a cluster with the virtual IP 192.0.2.80 and no agents. Only the test answers the manager's commands. */
+  static async startWithNodes(machines: readonly SilentMachine[]): Promise<TestCluster> {
+    const cluster = await TestCluster.start();
+    for (const { id, name, role, address } of machines)
+      await insertMachine(cluster.database, { id, name, roles: [role], addresses: [{ address, prefixLength: 24 }] });
+    await cluster.setUp();
+    await cluster.admin.post('/addresses', { spec: { address: '192.0.2.80' } });
+    return cluster;
+  }
+
+  /** Starts a cluster that agents on loopback can join: it has a name, and the manager's HTTPS port is open. */
+  static async startJoinable(redisTls = queueTls, more: Record<string, string> = {}): Promise<TestCluster> {
+    const cluster = await TestCluster.start({ redisTls, settings: { ...environment(await freePort()), ...more } });
     // Edit the database directly, because the API refuses a loopback address as the quorum IP. The agents of these
     // specs find the manager by its configured address.
-    await manager.app
-      .get(Transactor, { strict: false })
-      .reader.query(`UPDATE cluster SET name = 'main', topology = 'one-nic', set_up_at = now()`);
-    await cluster.open();
+    await cluster.manager.query(`UPDATE cluster SET name = 'main', topology = 'one-nic', set_up_at = now()`);
+    await cluster.openListeners();
     return cluster;
+  }
+
+  /** Sets the cluster up with two networks. */
+  async setUp(): Promise<void> {
+    await this.admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
   }
 
   /** Stops the manager as SIGTERM does, runs `meanwhile`, and starts a new manager. */
   async restart(meanwhile: () => Promise<unknown> = () => Promise.resolve()): Promise<void> {
-    await this.close();
+    await this.stopManager();
     await meanwhile();
+    await this.startNextManager();
+  }
+
+  /** Starts another manager on the same PostgreSQL and Redis, after the current manager was stopped. */
+  async startNextManager(): Promise<void> {
     this.manager = await TestManager.start(this.stores, this.settings);
     this.admin = await this.manager.logIn();
-    await this.open();
+    if (this.listeners !== null) await this.openListeners();
   }
 
   async stop(): Promise<void> {
-    await this.close();
+    await this.database.close();
+    await this.stopManager();
     await this.stores.stop();
   }
 
@@ -70,14 +112,14 @@ export class JoinableCluster {
     return last;
   }
 
-  private async open(): Promise<void> {
+  private async openListeners(): Promise<void> {
     const fastify = this.manager.app.getHttpAdapter().getInstance();
-    this.doors = await listen(this.manager.config, (request, response) => fastify.routing(request, response));
+    this.listeners = await listen(this.manager.config, (request, response) => fastify.routing(request, response));
   }
 
-  private async close(): Promise<void> {
+  private async stopManager(): Promise<void> {
     await this.manager.stop();
-    await closeListeners(this.doors, 0);
+    if (this.listeners !== null) await closeListeners(this.listeners, 0);
   }
 }
 

@@ -18,19 +18,29 @@ const SOURCES: Record<string, string> = {
   audit_entry: 'audit_entry',
 };
 
+async function connectClient(url: string): Promise<pg.Client> {
+  const client = new pg.Client({ connectionString: url });
+  client.on('error', () => undefined);
+  await client.connect();
+  return client;
+}
+
 /** A database connection for the test, separate from the manager's connections. */
 export class TestDatabase {
-  private constructor(private readonly client: pg.Client) {}
+  #client: Promise<pg.Client> | undefined;
 
+  /** The connection opens with the first query. */
+  constructor(private readonly url: string) {}
+
+  /** Opens the connection at once. */
   static async connect(url: string): Promise<TestDatabase> {
-    const client = new pg.Client({ connectionString: url });
-    client.on('error', () => undefined);
-    await client.connect();
-    return new TestDatabase(client);
+    const database = new TestDatabase(url);
+    await database.#open();
+    return database;
   }
 
   async rows<T extends Record<string, unknown>>(sql: string, values: unknown[] = []): Promise<T[]> {
-    return (await this.client.query<T>(sql, values)).rows;
+    return (await (await this.#open()).query<T>(sql, values)).rows;
   }
 
   /** Returns one digest per table. If the digests before and after a request are equal, the request changed nothing. */
@@ -44,6 +54,10 @@ export class TestDatabase {
   }
 
   async close(): Promise<void> {
-    await this.client.end();
+    await (await this.#client)?.end();
+  }
+
+  #open(): Promise<pg.Client> {
+    return (this.#client ??= connectClient(this.url));
   }
 }

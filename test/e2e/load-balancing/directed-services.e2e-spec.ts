@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import type { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
@@ -19,7 +19,7 @@ interface ChangeBody {
   readonly impact: { readonly services: object[]; readonly servers: object[] } | null;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let admin: ApiClient;
 let database: TestDatabase;
 
@@ -42,7 +42,7 @@ const newestDocument = async (): Promise<{
 };
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     { id: NODE, name: 'node-1', role: 'app-server', address: '10.77.0.21' },
   ]);

@@ -4,7 +4,7 @@ import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import type { TestManager } from '../harness/manager.js';
 import { hear, hearLoad, type SeenServer } from '../harness/reports.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const NODES = ['01J9Z3N8Q4W7Y2T5R6V0X1B3C6', '01J9Z3N8Q4W7Y2T5R6V0X1B3C7', '01J9Z3N8Q4W7Y2T5R6V0X1B3C8'] as const;
@@ -30,7 +30,7 @@ interface ServerBody {
   readonly spec: { readonly address: string; readonly adminState: string; readonly drainMode: string };
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -80,7 +80,7 @@ const alarmed = async (): Promise<boolean> => {
 };
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     ...NODES.map((id, n) => ({ id, name: `node-${n}`, role: 'app-server' as const, address: addressOf(n) })),
   ]);

@@ -2,11 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DirectorDrills } from '../../../apps/manager/src/redundancy/roles/virtual-ips/director-drills.js';
 import { WEEKDAYS } from '../../../apps/manager/src/redundancy/model/settings.dto.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { SharingDirectors } from '../harness/sharing-directors.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const VIRTUAL_IP = '192.0.2.80';
 
@@ -26,6 +27,7 @@ interface FailoverBody {
   readonly unprotected: readonly string[];
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -48,17 +50,15 @@ async function newService(spec: object): Promise<unknown> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   pair = await SharingDirectors.join(manager, stores, VIRTUAL_IP);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: VIRTUAL_IP } });
 });
 afterAll(async () => {
   await pair.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('automatic failover', () => {

@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { run } from '../../../apps/cli/src/run.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 
@@ -29,18 +31,15 @@ const json = async <T>(...args: string[]): Promise<T> =>
   JSON.parse((await directorate('-o', 'json', ...args)).out) as T;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start();
+  ({ stores, manager } = cluster);
   await directorate('login');
   await mkdir(join(stores.dir, 'conf.d'));
   await writeFile(join(stores.dir, 'keepalived.conf'), 'include conf.d/web.conf\ninclude conf.d/*.other\nfrobnicate\n');
   const web = 'virtual_server 192.0.2.80 80 {\n protocol TCP\n @lb1 lvs_sched rr\n real_server 10.0.0.1 80 {\n }\n}\n';
   await writeFile(join(stores.dir, 'conf.d', 'web.conf'), web);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 it('reads a file with its includes, and lists what is not imported', async () => {
   const { status, out, err } = await directorate('import', 'keepalived', join(stores.dir, 'keepalived.conf'));

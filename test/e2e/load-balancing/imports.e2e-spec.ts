@@ -4,11 +4,12 @@ import type { MachineReport, MachineState, ObservedVirtualService } from '#libs/
 import { formatKey, parseTable } from '#libs/ipvs';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const WEB = '-A -t 192.0.2.80:80 -s rr\n-a -t 192.0.2.80:80 -r 10.77.0.21:80 -g -w 1\n';
 const MAIL =
@@ -62,6 +63,7 @@ interface ImportBody {
   readonly notTaken: readonly { line: number; text: string }[];
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -108,9 +110,8 @@ function report(): Partial<MachineReport> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   director = await HandMachine.join(manager, stores, 'director-1', ['director']);
   // The director already had the virtual IP when it joined.
   const addresses = ['10.77.0.11', '192.0.2.80'].map((address) => ({ address, prefixLength: 24 }));
@@ -124,7 +125,7 @@ beforeAll(async () => {
   timer = setInterval(() => {
     director.report(redis, director.machineReport(report())).catch(() => undefined);
   }, 500);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await eventually('the director to report', 8000, async () => {
     const { items } = (await admin.get('/nodes')).body as { items: { status: { state: string } }[] };
     return items[0]?.status.state === 'up';
@@ -133,8 +134,7 @@ beforeAll(async () => {
 afterAll(async () => {
   clearInterval(timer);
   await director.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 const importOf = async (body: object): Promise<ImportBody> => {

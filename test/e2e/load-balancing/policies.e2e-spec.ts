@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import type { TestDatabase } from '../harness/database.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 interface Made {
   readonly object: { readonly id: string };
@@ -9,7 +9,7 @@ interface Made {
 
 const DIRECTOR = '01JXYZ0000000000000000000D';
 const NODE = '01JXYZ0000000000000000000N';
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let admin: ApiClient;
 let database: TestDatabase;
 
@@ -26,7 +26,7 @@ const specOf = async (id: string): Promise<unknown> =>
   ((await admin.get(`/virtual-services/${id}`)).body as { spec: unknown }).spec;
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     { id: NODE, name: 'node-1', role: 'app-server', address: '10.77.0.21' },
   ]);

@@ -16,11 +16,12 @@ import { run } from '../../../apps/cli/src/run.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TrialReports } from '../../../apps/manager/src/load-balancing/services/trials/trial-reports.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 /** A fake director without an agent: the document that it accepted, the commands that it received, and its reports. */
 interface Director {
@@ -34,6 +35,7 @@ interface Director {
 }
 
 const SINCE = '2026-11-21T10:00:00.000Z';
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -179,9 +181,8 @@ function resultOf({ type }: CommandEnvelope): unknown {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   first = await direct('director-1', '10.77.0.11');
   second = await direct('director-2', '10.77.0.12');
   timer = setInterval(() => {
@@ -191,7 +192,7 @@ beforeAll(async () => {
       machine.report(redis, machine.machineReport(reportOf(director))).catch(() => undefined);
     }
   }, 500);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   const check = { kind: 'imap', port: 143, username: 'probe', password: 'hush-hush' };
   const made = await admin.post('/virtual-services', {
@@ -215,8 +216,7 @@ afterAll(async () => {
   clearInterval(timer);
   await first.machine.leave();
   await second.machine.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('several directors', () => {

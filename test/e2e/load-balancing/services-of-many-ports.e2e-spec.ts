@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SERVICE_MARKS } from '#libs/domain';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 
@@ -20,8 +19,7 @@ interface DirectedService {
   readonly packets?: object;
 }
 
-let stores: Stores;
-let manager: TestManager;
+let cluster: TestCluster;
 let admin: ApiClient;
 let database: TestDatabase;
 
@@ -41,22 +39,16 @@ const directed = async (name: string): Promise<DirectedService | undefined> => {
 };
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start();
+  ({ admin, database } = cluster);
   const addresses = [{ address: '10.77.0.11', prefixLength: 24 }];
   await insertMachine(database, { id: DIRECTOR, name: 'director-1', roles: ['director'], addresses });
   await release('0.2.0');
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   for (const address of ['192.0.2.80', '192.0.2.81', '192.0.2.82', '2001:db8::80'])
     await admin.post('/addresses', { spec: { address } });
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 const release = (agentVersion: string): Promise<unknown> =>
   database.rows(`UPDATE machine SET facts = coalesce(facts, '{}') || jsonb_build_object('agentVersion', $1::text)`, [

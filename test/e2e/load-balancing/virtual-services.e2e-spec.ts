@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
 
 interface ServiceBody {
   readonly id: string;
@@ -12,8 +11,7 @@ interface ServiceBody {
   }[];
 }
 
-let stores: Stores;
-let manager: TestManager;
+let cluster: TestCluster;
 let admin: ApiClient;
 
 const service = (name: string, spec: object, more: object = {}) => ({
@@ -31,17 +29,13 @@ const get = async (id: string): Promise<ServiceBody> =>
   (await admin.get(`/virtual-services/${id}`)).body as ServiceBody;
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ admin } = cluster);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   for (const address of ['192.0.2.80', '192.0.2.81', '2001:db8::80'])
     await admin.post('/addresses', { spec: { address } });
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('a virtual service', () => {
   it('is created with all defaults shown, and an operation to follow', async () => {

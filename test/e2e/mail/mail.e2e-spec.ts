@@ -8,10 +8,11 @@ import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exp
 import { MailFamilies } from '../../../apps/manager/src/monitoring/metrics/mail-families.js';
 import { SYSTEM_ACTOR } from '../../../apps/manager/src/platform/actor/system-actor.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { CPANEL, FOREIGN_HASH, MailNode, QUEUED } from '../harness/mail-node.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { runCli } from '../redundancy/command-line.js';
 
 const PASSWORD = 'a password of the mailbox';
@@ -19,6 +20,7 @@ const ONE_TIME = 'good for one login';
 const ANY = { 'if-match': '*' };
 const PATIENT = { timeout: 30_000 };
 const SERVICE = { hostName: 'mail.hosting.example', address: '10.77.0.25', store: 'main' };
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -53,11 +55,10 @@ async function readAlarms(): Promise<string> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   [one, two, three] = await MailNode.joinThree(manager, stores);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   for (const [name, domains] of [
@@ -73,8 +74,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const node of [one, two, three]) await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the mail service', () => {

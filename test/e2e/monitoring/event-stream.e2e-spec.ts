@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { EventsService } from '../../../apps/manager/src/records/events/events.service.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -80,16 +80,10 @@ const all = async (after: string, type: string | null = null): Promise<string[]>
   ).map(({ position }) => position);
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start();
+  ({ manager, admin, database } = cluster);
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('GET /events/stream', () => {
   it('loses and repeats nothing across reconnects and a manager restart', async () => {
@@ -107,9 +101,8 @@ describe('GET /events/stream', () => {
       listener.break();
       await writing;
     }
-    await manager.stop();
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.restart();
+    ({ manager, admin } = cluster);
     await record(2);
     await listener.connect();
     await record(2);

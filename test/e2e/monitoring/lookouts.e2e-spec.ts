@@ -6,14 +6,14 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { MailServer } from '../harness/mail-server.js';
 import { queueTls } from '../harness/queue-tls.js';
 
 const PATIENCE = { timeout: 60_000 };
 const SECRETS = /pa55word|c0mmunity/;
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let witness: AgentProcess;
 let web: AgentProcess;
 const [calls, traps]: [string[], string[]] = [[], []];
@@ -36,7 +36,7 @@ async function joined(name: string, role: string): Promise<AgentProcess> {
 }
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start(queueTls, {
+  cluster = await TestCluster.startJoinable(queueTls, {
     DIRECTORATE_LOOKOUT_SECONDS: '15',
     DIRECTORATE_WEBHOOK_NETWORKS: '127.0.0.1/32',
   });

@@ -9,12 +9,14 @@ import { EventOverflow } from '../../../apps/manager/src/fleet/observations/repo
 import { ReportIntake } from '../../../apps/manager/src/fleet/observations/reports/report-intake.js';
 import { NodeUsage } from '../../../apps/manager/src/monitoring/sizing/node-usage.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -74,9 +76,8 @@ function directorReport(): Partial<MachineReport> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   director = await HandMachine.join(manager, stores, 'director-1', ['director']);
   node = await HandMachine.join(manager, stores, 'node-1', ['app-server']);
   const { reader } = manager.app.get(Transactor, { strict: false });
@@ -99,7 +100,7 @@ beforeAll(async () => {
   timer = setInterval(() => {
     for (const report of reporting) report().catch(() => undefined);
   }, 500);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   const created = await admin.post(
     '/virtual-services',
@@ -117,8 +118,7 @@ afterAll(async () => {
   clearInterval(timer);
   await director.leave();
   await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 interface StatusBody {

@@ -10,14 +10,14 @@ import { CertificateWatch } from '../../../apps/manager/src/fleet/certificates/c
 import { ClusterCertificates } from '../../../apps/manager/src/fleet/certificates/cluster-certificates.js';
 import { ensureClusterPki } from '../../../apps/manager/src/fleet/certificates/cluster-pki.js';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
 
 const DAY_MS = 86_400_000;
 const daysFromNow = (days: number): Date => new Date(Date.now() + days * DAY_MS);
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 let pki: string;
 const sockets: TLSSocket[] = [];
@@ -59,7 +59,7 @@ const watch = (): CertificateWatch => cluster.manager.app.get(CertificateWatch, 
 const setClock = (part: object, now: () => Date): boolean => Reflect.set(part, 'clock', { now });
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start(oldPapers);
+  cluster = await TestCluster.startJoinable(oldPapers);
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');
 });
 afterAll(async () => {

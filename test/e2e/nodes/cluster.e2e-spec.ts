@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 
 interface Named {
   readonly id: string;
@@ -9,7 +9,7 @@ interface Named {
   readonly status: { readonly state: string };
 }
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let firstEpoch = 0;
@@ -19,14 +19,10 @@ const addressList = async (): Promise<Named[]> => ((await admin.get('/addresses'
 const setUp = (topology: string, quorumIp: string, name = 'main') => ({ name, spec: { topology, quorumIp } });
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start();
+  ({ manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('before the setup', () => {
   it('lists the manager’s addresses as candidates, with the topologies that each is good for', async () => {
@@ -110,9 +106,8 @@ describe('the setup', () => {
   });
 
   it('starts a new term each time a manager becomes active', async () => {
-    await manager.stop();
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.restart();
+    ({ manager, admin } = cluster);
     const body: unknown = (await admin.get('/cluster')).body;
     expect(body).toMatchObject({ name: 'main' });
     expect(epochOf(body)).toBeGreaterThan(firstEpoch);

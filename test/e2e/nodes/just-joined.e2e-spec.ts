@@ -3,19 +3,19 @@ import { lockUntilCommit } from '../../../apps/manager/src/platform/database/adv
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { problemOf } from '../harness/api-client.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
 import { HandMachine } from '../harness/hand-machine.js';
 
 const PATIENCE = { timeout: 30_000 };
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let database: TestDatabase;
 let director: HandMachine;
 let agent: AgentProcess;
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   database = await TestDatabase.connect(cluster.stores.postgres.url);
   agent = await AgentProcess.start(cluster.stores.dir, 'agent');
 });

@@ -3,11 +3,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 
 let dir: string;
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 let nodeId = '';
 
@@ -28,7 +28,7 @@ const member = async (): Promise<unknown> => ((await agent.status()) as { member
 
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'directorate-leaving-'));
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   agent = await AgentProcess.start(dir, 'node-1');
   await join_();
 });

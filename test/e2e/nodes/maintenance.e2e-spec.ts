@@ -1,11 +1,11 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { hear, type SeenServer } from '../harness/reports.js';
-import { Stores } from '../harness/stores.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3C5';
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3C6';
@@ -20,7 +20,7 @@ interface MaintenanceBody {
   readonly readiness: { readonly stage: string; readonly reason: string; readonly activeConnections: number };
 }
 
-let stores: Stores;
+let cluster: TestCluster;
 let manager: TestManager;
 let admin: ApiClient;
 let database: TestDatabase;
@@ -43,25 +43,19 @@ const eventTypes = async (): Promise<string[]> =>
   ((await admin.get('/events')).body as { items: { type: string }[] }).items.map(({ type }) => type);
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start();
+  ({ manager, admin, database } = cluster);
   const at = (address: string): { address: string; prefixLength: number }[] => [{ address, prefixLength: 24 }];
   await insertMachine(database, { id: DIRECTOR, name: 'director-1', roles: ['director'], addresses: at('10.77.0.11') });
   await insertMachine(database, { id: NODE, name: 'node-1', roles: ['app-server'], addresses: at(ADDRESS) });
   await insertMachine(database, { id: OTHER, name: 'node-2', roles: ['app-server'], addresses: at('10.77.0.22') });
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   const spec = { protocol: 'tcp', address: '192.0.2.80', port: 80 };
   const realServers = [{ spec: { address: ADDRESS } }, { spec: { address: '10.77.0.22' } }];
   const made = await admin.post('/virtual-services', { name: 'shop', createAddress: true, spec, realServers });
   expect(made.status).toBe(202);
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 beforeEach(() => {
   seen = { [ADDRESS]: { active: 3 } };
   awake = [NODE];

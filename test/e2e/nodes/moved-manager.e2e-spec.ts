@@ -4,11 +4,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ManagerEndpoints } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { command } from '../harness/hand-machine.js';
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 
 interface Node {
@@ -23,7 +23,7 @@ const node = async (): Promise<Node> => {
 };
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');
   const answer = await cluster.admin.post('/nodes', { joinKey: await agent.setup(), roles: ['app-server'] });
   expect((await cluster.ended(answer)).state).toBe('succeeded');

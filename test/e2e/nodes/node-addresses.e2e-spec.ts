@@ -8,12 +8,14 @@ import {
   MESSAGES_VERSION,
 } from '#libs/contracts';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -49,9 +51,8 @@ function answersTo(payload: unknown): AddressesResult {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   director = await HandMachine.join(manager, stores, 'director-1', ['director']);
   node = await HandMachine.join(manager, stores, 'node-1', ['app-server']);
   for (const [machine, address] of [
@@ -78,8 +79,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await Promise.all([director.leave(), node.leave()]);
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a node that reports another address', () => {

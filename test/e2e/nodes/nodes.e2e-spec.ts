@@ -9,16 +9,16 @@ import { createSelfSigned, fingerprintOf } from '#libs/pki';
 import { JoinRequestRepository } from '../../../apps/manager/src/nodes/requests/join-request.repository.js';
 import { problemOf } from '../harness/api-client.js';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 let key: string;
 const others: { close(): unknown }[] = [];
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');
   key = await agent.setup();
 });

@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import type { ApiClient } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../redundancy/keeping-node.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -35,9 +37,8 @@ async function join(arbiter: PatientArbiter, number: number, role: string): Prom
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   const arbiter = new PatientArbiter();
   first = await join(arbiter, 1, 'storage');
   second = await join(arbiter, 2, 'storage');
@@ -48,8 +49,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await Promise.all([first, second, user].map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 it('mounts a store by its private address only with two-nic', async () => {

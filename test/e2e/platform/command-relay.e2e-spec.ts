@@ -4,12 +4,14 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { type CommandEnvelope, type MachineState, redisPrefix, reportStream, reportsTaken } from '#libs/contracts';
 import { RedisRuns } from '../../../apps/manager/src/platform/redis/redis-runs.js';
 import type { ApiClient } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 import { command, HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -18,14 +20,10 @@ let redis: Redis;
 let serial = 0;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
 });
-afterAll(async () => {
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 beforeEach(async () => {
   machine = await HandMachine.join(manager, stores, `node-${String((serial += 1))}`);
   redis = await machine.connect();
@@ -138,8 +136,8 @@ describe('a command', () => {
     await eventually('a second delivery', 8000, () => Promise.resolve(seen.length >= 2));
     await manager.stop();
     const again = seen.length;
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.startNextManager();
+    ({ manager, admin } = cluster);
     const ms = await eventually('a delivery by the next manager', 3000, () => Promise.resolve(seen.length > again));
     expect(ms).toBeLessThan(3000);
     const epochs = seen.map(({ epoch }) => epoch);
@@ -247,8 +245,8 @@ describe('Redis killed and started empty', () => {
     const large = { ...machine.machineReport({ failures }), agentVersion: '0.0.3' };
     const written = Array.from({ length: 200 }, () => machine.report(redis, large));
     await expect(Promise.all(written)).rejects.toThrow('OOM');
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.startNextManager();
+    ({ manager, admin } = cluster);
     const taken = async (): Promise<boolean> => (await control.xlen(reportStream(machine.id))) === 0;
     await eventually('the reports to be taken', 10_000, taken);
     expect(await control.get(reportsTaken(machine.id))).toMatch(/^\d+-\d+$/);

@@ -1,11 +1,13 @@
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { redisPrefix, reportStream } from '#libs/contracts';
+import { TestCluster } from '../harness/cluster.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let nodeA: HandMachine;
@@ -13,8 +15,8 @@ let nodeB: HandMachine;
 let redis: Redis;
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager } = cluster);
   [nodeA, nodeB] = [
     await HandMachine.join(manager, stores, 'node-a'),
     await HandMachine.join(manager, stores, 'node-b'),
@@ -26,8 +28,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await nodeA.leave();
   await nodeB.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 /** Sends a command as node A, and returns the error or the reply from Redis. */

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
 
 const run = promisify(execFile);
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 
 interface Node {
@@ -33,7 +33,7 @@ async function rename(name: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   agent = await AgentProcess.start(cluster.stores.dir, 'agent-1');
   const answer = await cluster.admin.post('/nodes', { joinKey: await agent.setup(), roles: ['app-server'] });
   expect((await cluster.ended(answer)).state).toBe('succeeded');

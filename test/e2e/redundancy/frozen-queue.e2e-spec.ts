@@ -1,28 +1,29 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { TestManager } from '../harness/manager.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 
 /** Long enough for the reports to expire, and for two checks of the roles after that. */
 const FROZEN_MS = 35_000;
 const SOON = { timeout: 90_000, interval: 500 };
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 const nodes: KeepingNode[] = [];
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager } = cluster);
   const arbiter = new PatientArbiter();
   for (const number of [1, 2, 3]) nodes.push(await KeepingNode.join(manager, stores, arbiter, number));
 });
 afterAll(async () => {
   await Promise.all(nodes.map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 async function listAlarms(): Promise<string[]> {
@@ -34,7 +35,7 @@ it('blames a frozen Redis instead of the voters, and watches them again afterwar
   const admin = await manager.logIn();
   const [nodeId, standbyId] = nodes.map(({ machine }) => machine.id);
   const spec = { identities: [{ name: 'mail', nodeId, addresses: ['10.77.0.50'] }], standbyIds: [standbyId] };
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/redundancy-groups?insistOnAddresses=true', { name: 'pair', spec });
   const readRoles = async (): Promise<unknown> => (await admin.get('/writer-roles')).body;
   await expect.poll(readRoles, SOON).toMatchObject({ items: [{ isProtected: true }] });

@@ -10,14 +10,16 @@ import { Transactor } from '../../../apps/manager/src/platform/database/transact
 import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
 import { SmsSectionReader } from '../../../apps/manager/src/sms/configuration/documents/sms-section.reader.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 import { runCli } from './command-line.js';
 
 const PATH = '/redundancy-groups';
 const [FAR, OLD, NOBODY] = [6, 7, 9];
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -55,20 +57,14 @@ async function office(): Promise<string> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores, { DIRECTORATE_MANAGER_ADDRESSES: '10.77.0.1,10.77.0.2' });
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start({ settings: { DIRECTORATE_MANAGER_ADDRESSES: '10.77.0.1,10.77.0.2' } });
+  ({ stores, manager, admin, database } = cluster);
   for (const number of [1, 2]) await addNode(number);
   await cli('login');
   await cli('cluster setup --name main --quorum-ip 10.77.0.1');
   await admin.post('/addresses', { spec: { address: '10.77.0.80' } });
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('a redundancy group', () => {
   it('is possible in a cluster of two', async () => {

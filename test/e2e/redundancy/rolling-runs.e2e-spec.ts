@@ -3,12 +3,13 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { settle } from '../../../apps/manager/src/backup/restore/former-database.js';
 import { VERSION } from '../../../apps/manager/src/platform/documentation/version.js';
+import { TestCluster } from '../harness/cluster.js';
 import { PlayedDirector } from '../harness/played-director.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { eventually } from '../harness/eventually.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { runCli } from './command-line.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 import { RestartingNode } from './restarting-node.js';
@@ -16,6 +17,7 @@ import { RestartingNode } from './restarting-node.js';
 type Run = Schemas['RollingRunView'];
 
 const orders: string[] = [];
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -54,19 +56,18 @@ async function until(pattern: RegExp): Promise<void> {
 async function restartManager(meanwhile: () => unknown): Promise<void> {
   await manager.stop();
   await meanwhile();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  await cluster.startNextManager();
+  ({ manager, admin } = cluster);
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   const arbiter = new PatientArbiter();
   const join = async (number: number): Promise<RestartingNode> =>
     new RestartingNode(await KeepingNode.join(manager, stores, arbiter, number), orders);
   [one, two, three] = [await join(1), await join(2), await join(3)];
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   // The nodes share this process, and a manager that starts in it must not starve them until their leases end.
   expect((await admin.patch('/redundancy', { spec: { outageToleranceSeconds: 120 } })).status).toBeLessThan(300);
   const identities = [{ name: 'mail', nodeId: one.id, addresses: ['10.77.0.50'] }];
@@ -89,8 +90,7 @@ beforeAll(async () => {
 beforeEach(() => void orders.splice(0));
 afterAll(async () => {
   await Promise.all([director, one.node, two.node, three.node].map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a rolling reboot', () => {

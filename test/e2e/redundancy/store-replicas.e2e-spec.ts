@@ -5,13 +5,15 @@ import type { Schemas } from '#libs/api-client';
 import type { ObservedReplica } from '#libs/contracts';
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import type { ApiClient } from '../harness/api-client.js';
-import { TestManager } from '../harness/manager.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { runCli } from './command-line.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 
 const ADDRESS = '10.77.0.35';
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -37,9 +39,8 @@ function say(node: KeepingNode, copy: Partial<ObservedReplica>): void {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   const arbiter = new PatientArbiter();
   first = await KeepingNode.join(manager, stores, arbiter, 1);
   second = await KeepingNode.join(manager, stores, arbiter, 2);
@@ -47,7 +48,7 @@ beforeAll(async () => {
   await manager.query(
     `UPDATE machine SET roles = CASE name WHEN 'node-3' THEN '{app-server}'::text[] ELSE '{storage}' END`,
   );
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.patch('/redundancy', { spec: { outageToleranceSeconds: 120 } });
   const made = await admin.post('/stores', { name: 'main', spec: { nodeId: first.machine.id, sizeBytes: 2 ** 30 } });
   path = `/stores/${(made.body as { object: Schemas['StoreView'] }).object.id}`;
@@ -55,8 +56,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await Promise.all([first, second, user].map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the replica of a store', () => {

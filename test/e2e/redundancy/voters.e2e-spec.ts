@@ -10,13 +10,15 @@ import { Transactor } from '../../../apps/manager/src/platform/database/transact
 import { OperationsService } from '../../../apps/manager/src/records/operations/operations.service.js';
 import { Voters } from '../../../apps/manager/src/redundancy/arbiter/voters.js';
 import { type RoleDefinition, RoleSources } from '../../../apps/manager/src/redundancy/sources/role-sources.js';
+import { TestCluster } from '../harness/cluster.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let transactor: Transactor;
@@ -78,16 +80,15 @@ const voterNames = (): string | undefined =>
     .join(' ');
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager } = cluster);
   transactor = manager.app.get(Transactor);
   manager.app.get(RoleSources).register(() => Promise.resolve(roles));
 });
 afterAll(async () => {
   clearInterval(timer);
   await Promise.all(machines.map((machine) => machine.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('voters', () => {

@@ -14,10 +14,11 @@ import { insertSwitch, virtualIpsRoleId } from '../../../apps/manager/src/redund
 import { RoleSwitchView } from '../../../apps/manager/src/redundancy/model/role-records.dto.js';
 import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 
 type Role = Schemas['WriterRoleView'];
@@ -25,6 +26,7 @@ type Operation = Schemas['OperationView'];
 
 const LONG_AGO = `'"2020-01-01T00:00:00.000Z"'`;
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -112,17 +114,15 @@ async function reportMoves(routerId: number, ages: readonly number[]): Promise<v
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   regular = await KeepingNode.join(manager, stores, arbiter, 1);
   standby = await KeepingNode.join(manager, stores, arbiter, 2);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
 });
 afterAll(async () => {
   await Promise.all([regular, standby, witness].map((node) => node.leave()));
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('writer roles', () => {
@@ -260,8 +260,8 @@ describe('writer roles', () => {
     const id = await order('drill');
     await manager.stop();
     [regular.isStuck, standby.isStuck] = [false, false];
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.startNextManager();
+    ({ manager, admin } = cluster);
     const { state, steps } = await endOf(id);
     expect([state, steps.at(-1)?.detail]).toEqual([
       'succeeded',

@@ -13,7 +13,7 @@ import { installedSite } from '../../../apps/manager/src/installation/site.js';
 import { MIGRATIONS } from '../../../migrations/index.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import type { ApiClient } from '../harness/api-client.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
@@ -154,7 +154,7 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
   });
 
   it('its agent can still join', async () => {
-    const cluster = await JoinableCluster.start();
+    const cluster = await TestCluster.startJoinable();
     try {
       const agent = await AgentProcess.start(cluster.stores.dir, 'agent', await release.agentBundle());
       agents.push(agent);

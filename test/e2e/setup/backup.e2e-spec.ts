@@ -14,12 +14,12 @@ import { init } from '../../../apps/manager/src/init/init.js';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
 import { BackupWatch } from '../../../apps/manager/src/fleet/backups/backup-watch.js';
 import { AgentProcess } from '../harness/agent-process.js';
-import { JoinableCluster } from '../harness/cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 
 const run = promisify(execFile);
-let cluster: JoinableCluster;
+let cluster: TestCluster;
 let agent: AgentProcess;
 let database: TestDatabase;
 let site: Site;
@@ -45,7 +45,7 @@ async function* one(content: Buffer): AsyncGenerator<Buffer> {
 const source = (path: string, passphrase: string | null = null) => ({ file: path, passphrase });
 
 beforeAll(async () => {
-  cluster = await JoinableCluster.start();
+  cluster = await TestCluster.startJoinable();
   const { dir } = cluster.stores;
   const commands = { run: () => Promise.reject(new Error('no program is needed')) };
   const dirs = { settingsDir: join(dir, 'etc'), runDir: join(dir, 'run'), stateDir: join(dir, 'state') };

@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../../../apps/cli/src/run.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { insertMachine } from '../harness/machine-rows.js';
-import { TestManager } from '../harness/manager.js';
-import { Stores } from '../harness/stores.js';
+import type { TestManager } from '../harness/manager.js';
+import type { Stores } from '../harness/stores.js';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let database: TestDatabase;
@@ -32,9 +34,8 @@ async function done(...args: string[]): Promise<string> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start();
+  ({ stores, manager, database } = cluster);
   for (const [place, name, role] of [
     ['A', 'filer-1', 'storage'],
     ['B', 'node-1', 'app-server'],
@@ -46,11 +47,7 @@ beforeAll(async () => {
   await done('cluster', 'setup', '--name', 'main', '--quorum-ip', '10.77.0.1');
   await done('addresses', 'add', '192.0.2.80');
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('directorate stores and sites', () => {
   it('add a store and sites on it', async () => {

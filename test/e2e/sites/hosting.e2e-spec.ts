@@ -19,12 +19,13 @@ import { ObservationStore } from '../../../apps/manager/src/fleet/observations/o
 import { NewSiteNodes } from '../../../apps/manager/src/sites/core/new-nodes.js';
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const GIB = 1024 ** 3;
 const SINCE = '2026-11-21T10:00:00.000Z';
@@ -34,6 +35,7 @@ interface Identified {
   readonly id: string;
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -162,11 +164,9 @@ const alarms = async (): Promise<string[]> => {
 };
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin, database } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   filer = await join('filer-1', 'storage', '10.77.0.30');
   await join('node-1', 'app-server', '10.77.0.21');
@@ -179,9 +179,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const { machine } of machines) await machine.leave();
-  await database.close();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the reports of nodes on stores and sites', () => {

@@ -7,13 +7,14 @@ import type { MachineState } from '#libs/contracts';
 import { run } from '../../../apps/cli/src/run.js';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { RollWatch } from '../../../apps/manager/src/sites/rolling/roll-watch.js';
+import { TestCluster } from '../harness/cluster.js';
 import { newestDocuments } from '../harness/documents.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const FACTS = { agentVersion: '0.2.0', sections: ['stores', 'mounts', 'sites'] };
 const ALL = ['node-1', 'node-2', 'node-3'];
@@ -30,6 +31,7 @@ interface Made {
   readonly object: { readonly id: string };
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -100,10 +102,9 @@ async function type(...words: string[]): Promise<void> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   const nodeId = await join('filer-1', 'storage');
   for (const name of ALL) await join(name, 'app-server');
@@ -118,8 +119,7 @@ beforeAll(async () => {
 afterAll(async () => {
   clearInterval(pulse);
   for (const { machine } of members) await machine.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 it('applies a PHP site node by node, across a restart, and a static site to all nodes at once', async () => {
@@ -128,9 +128,8 @@ it('applies a PHP site node by node, across a restart, and a static site to all 
   expect(await toldOf('shop.example')).toEqual(['node-1']);
   await add('static.example', false);
   expect(await toldOf('static.example')).toEqual(ALL);
-  await manager.stop();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  await cluster.restart();
+  ({ manager, admin } = cluster);
   expect(await toldOf('shop.example')).toEqual(['node-1']);
   set('quick', 'node-1');
   await reaches('shop.example', 2);

@@ -19,12 +19,13 @@ import { StateDirectory } from '../../../apps/node-agent/src/shared/state-direct
 import { SiteReports } from '../../../apps/node-agent/src/sites/site-reports.js';
 import { SharedObjects1798500004000 } from '../../../migrations/1798500004000-shared-objects.js';
 import type { ApiClient } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
 import { newestDocuments } from '../harness/documents.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const FACTS = { agentVersion: '0.3.0', sections: ['stores', 'mounts', 'sites'] };
 const SITES = 200;
@@ -41,6 +42,7 @@ interface Member {
   isOld: boolean;
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -117,16 +119,14 @@ async function countObjects(where = 'true'): Promise<number> {
 }
 
 async function restartManager(): Promise<void> {
-  await manager.stop();
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  await cluster.restart();
+  ({ manager, admin } = cluster);
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   current = await addMember('current', 21, false);
   old = await addMember('old', 22, true);
@@ -138,8 +138,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const { machine } of [current, old]) await machine.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a change of one site', () => {

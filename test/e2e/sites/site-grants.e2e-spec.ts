@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const DIRECTOR = '01J9Z3N8Q4W7Y2T5R6V0X1B3CA';
 const ONE_TIME = 'good for one log-in';
@@ -10,7 +10,7 @@ interface Answer {
   readonly revision: number;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let admin: ApiClient;
 /** A viewer who has grants for single sites. */
 let customer: ApiClient;
@@ -35,7 +35,9 @@ async function createGrantedSite(...domains: string[]): Promise<string> {
 }
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([{ id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' }]);
+  cluster = await TestCluster.startWithNodes([
+    { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
+  ]);
   ({ admin } = cluster);
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   const user = await admin.post('/users', { name: 'customer', password: ONE_TIME, spec: { role: 'viewer' } });

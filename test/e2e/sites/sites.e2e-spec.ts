@@ -8,7 +8,7 @@ import { SiteCertificateWatch } from '../../../apps/manager/src/https/site-certi
 import { newestDocuments } from '../harness/documents.js';
 import { problemOf } from '../harness/api-client.js';
 import { QueryCount } from '../harness/query-count.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const [DIRECTOR, FILER, NODE] = ['A', 'B', 'C'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [
   string,
@@ -31,7 +31,7 @@ interface Answer {
   readonly plan: { readonly name: string; readonly steps: { readonly command: string }[] }[];
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let folder: string;
 
 const create = async (domains: string[], spec: object = {}, more: object = {}): Promise<Answer> => {
@@ -65,7 +65,7 @@ async function pairForDays(days: number, names: readonly string[]): Promise<{ ch
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'sites-'));
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     { id: FILER, name: 'filer-1', role: 'storage', address: '10.77.0.30' },
     { id: NODE, name: 'node-1', role: 'app-server', address: '10.77.0.21' },

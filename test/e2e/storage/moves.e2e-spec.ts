@@ -3,12 +3,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { KNOWN_SECTIONS, type MachineReport, type MachineState, type ObservedCopy } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
-import { TestDatabase } from '../harness/database.js';
+import { TestCluster } from '../harness/cluster.js';
+import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
-import { TestManager } from '../harness/manager.js';
+import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
-import { Stores } from '../harness/stores.js';
+import type { Stores } from '../harness/stores.js';
 
 const GIB = 1024 ** 3;
 const SINCE = '2026-11-21T10:00:00.000Z';
@@ -28,6 +29,7 @@ interface OperationBody {
   readonly steps: readonly { readonly detail: string | null }[];
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -131,11 +133,9 @@ async function endOf({ id }: OperationBody): Promise<OperationBody> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  database = await TestDatabase.connect(stores.postgres.url);
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin, database } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   const first = await join('filer-1', 'storage', '10.77.0.30');
   const second = await join('filer-2', 'storage', '10.77.0.31');
@@ -154,9 +154,7 @@ beforeAll(async () => {
 afterAll(async () => {
   clearInterval(talking);
   for (const { machine } of machines) await machine.leave();
-  await database.close();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a site that moves to another store', () => {
@@ -236,9 +234,8 @@ describe('a site that moves to another store', () => {
   it('completes the move even if the manager stops during it', async () => {
     const begun = await begin({ store: 'main', keepDays: 0 });
     await eventually('the copy to begin', LIMIT_MS, async () => (await siteNow()).status.move?.phase === 'copying');
-    await manager.stop();
-    manager = await TestManager.start(stores);
-    admin = await manager.logIn();
+    await cluster.restart();
+    ({ manager, admin } = cluster);
     copying = 'near';
     expect(await endOf(begun)).toMatchObject({ state: 'succeeded' });
     expect(await siteNow()).toMatchObject({ spec: { store: 'main' }, status: { copies: [] } });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { newestDocuments } from '../harness/documents.js';
 import { problemOf } from '../harness/api-client.js';
-import { SmallCluster } from '../harness/small-cluster.js';
+import { TestCluster } from '../harness/cluster.js';
 
 const [DIRECTOR, FILER, NODE] = ['A', 'B', 'C'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [
   string,
@@ -17,7 +17,7 @@ interface StoreBody {
   readonly spec: { readonly fsid: number | null; readonly isDefault: boolean };
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 
 const create = async (name: string, spec: object): Promise<StoreBody> => {
   const answer = await cluster.admin.post('/stores', { name, spec });
@@ -28,7 +28,7 @@ const sectionsOf = async (machineId: string): Promise<Record<string, unknown> | 
   (await newestDocuments(cluster.manager)).get(machineId)?.sections;
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     { id: FILER, name: 'filer-1', role: 'storage', address: '10.77.0.30' },
     { id: NODE, name: 'node-1', role: 'app-server', address: '10.77.0.21' },

@@ -4,10 +4,11 @@ import { type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from 
 import type { MachineRole } from '#libs/domain';
 import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/database-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
-import { TestManager } from '../../harness/manager.js';
+import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
-import { Stores } from '../../harness/stores.js';
+import type { Stores } from '../../harness/stores.js';
 import { runCli } from '../../redundancy/command-line.js';
 
 const DONE: BackupStatus = { state: 'done', detail: 'Backed up.', at: new Date().toISOString() };
@@ -19,6 +20,7 @@ interface PlayedNode {
   readonly orders: unknown[];
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -98,14 +100,13 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   storage = await playNode('storage-1', 'storage', '10.77.0.11');
   database = await playNode('db-1', 'app-server', '10.77.0.12');
   // The mail service needs three voters.
   await playNode('node-3', 'app-server', '10.77.0.13');
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await cli('login');
   await cli('addresses add 192.0.2.80');
   await cli('stores add main --node storage-1 --size 10G');
@@ -116,8 +117,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const end of endings) await end();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the backups of a site', () => {

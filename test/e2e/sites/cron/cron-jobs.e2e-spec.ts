@@ -13,10 +13,11 @@ import { KindServices } from '../../../../apps/manager/src/changes/kinds/kind-se
 import { CronWatch } from '../../../../apps/manager/src/sites/cron/cron-watch.js';
 import { MissedRuns } from '../../../../apps/manager/src/sites/cron/missed-runs.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
-import { TestManager } from '../../harness/manager.js';
+import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
-import { Stores } from '../../harness/stores.js';
+import type { Stores } from '../../harness/stores.js';
 
 type Job = Schemas['CronJobView'];
 interface Changed<T> {
@@ -30,6 +31,7 @@ const ONE_TIME = 'good for one login';
 const MINUTE_MS = 60_000;
 const START_MS = Date.now() - 60 * MINUTE_MS;
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -84,9 +86,8 @@ async function directorate(
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
   await setAgentVersion('0.3.0');
   const redis = await node.connect();
@@ -110,7 +111,7 @@ beforeAll(async () => {
       output: '',
       ...change,
     });
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   const { object: shop } = await createSite('shop');
@@ -123,8 +124,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('a cron job', () => {

@@ -17,10 +17,11 @@ import { systemClock } from '../../../../apps/node-agent/src/shared/clock.js';
 import { Log } from '../../../../apps/node-agent/src/shared/log.js';
 import { SiteLogs } from '../../../../apps/node-agent/src/sites/logs/site-logs.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
-import { TestManager } from '../../harness/manager.js';
+import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
-import { Stores } from '../../harness/stores.js';
+import type { Stores } from '../../harness/stores.js';
 
 const ONE_TIME = 'good for one login';
 const DAY_MS = 86_400_000;
@@ -34,6 +35,7 @@ interface Node {
   readonly logRequest: (user: string, path: string, atMs: number) => Promise<void>;
 }
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -112,10 +114,9 @@ const readTraffic = async (): Promise<Schemas['SiteTrafficView']> =>
 const collect = (): Promise<void> => manager.app.get(TrafficCollector, { strict: false }).work();
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   for (const user of ['shop', 'blog'] as const) {
@@ -141,8 +142,7 @@ afterAll(async () => {
     server.close();
     await Promise.all([logs.stop(), machine.leave()]);
   }
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the logs of a site', () => {

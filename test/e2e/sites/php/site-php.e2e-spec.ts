@@ -9,10 +9,11 @@ import { run } from '../../../../apps/cli/src/run.js';
 import { MailRelayWatch } from '../../../../apps/manager/src/mail/relays/relay-watch.js';
 import { LimitWatch } from '../../../../apps/manager/src/sites/php/limit-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
-import { TestManager } from '../../harness/manager.js';
+import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
-import { Stores } from '../../harness/stores.js';
+import type { Stores } from '../../harness/stores.js';
 
 const ONE_TIME = 'good for one login';
 const SECTIONS = ['mounts', 'sites'];
@@ -26,6 +27,7 @@ const NOTE = {
 };
 const HTACCESS = { fileCount: 2, isComplete: true, noteCount: 1, notes: [NOTE] };
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -63,9 +65,8 @@ async function directorate(...args: string[]): Promise<string> {
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
   await setAgentVersion('0.3.0');
   const redis = await node.connect();
@@ -75,7 +76,7 @@ beforeAll(async () => {
     await node.answer(redis, commandId, result === null ? {} : { result });
   });
   report = (fields) => node.report(redis, node.machineReport({ agentVersion: '0.3.0', sections: SECTIONS, ...fields }));
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   const created = await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
@@ -88,8 +89,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('the PHP settings and limits of a site', () => {

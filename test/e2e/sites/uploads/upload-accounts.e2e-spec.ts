@@ -14,10 +14,11 @@ import { keyBlobOf, matchesPasswordHash } from '#libs/uploads';
 import { run } from '../../../../apps/cli/src/run.js';
 import { UploadWatch } from '../../../../apps/manager/src/sites/uploads/upload-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
-import { TestManager } from '../../harness/manager.js';
+import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
-import { Stores } from '../../harness/stores.js';
+import type { Stores } from '../../harness/stores.js';
 
 type Account = Schemas['UploadAccountView'];
 interface Changed<T> {
@@ -30,6 +31,7 @@ const PUTTY_KEY = `---- BEGIN SSH2 PUBLIC KEY ----\r\nComment: "ada"\r\n${keyBlo
 const PASSWORD = 'for the tests only';
 const ONE_TIME = 'good for one login';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
@@ -77,9 +79,8 @@ async function directorate(...args: string[]): Promise<{ status: number; out: st
 }
 
 beforeAll(async () => {
-  stores = await Stores.start({ redisTls: queueTls });
-  manager = await TestManager.start(stores);
-  admin = await manager.logIn();
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
   const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS] };
   const addresses = JSON.stringify([{ address: '192.0.2.11', prefixLength: 24 }]);
@@ -90,7 +91,7 @@ beforeAll(async () => {
     await node.answer(redis, commandId, type === 'addresses.ask' ? { result: { answers: [] } } : {});
   });
   report = (fields) => node.report(redis, node.machineReport({ ...facts, ...fields }));
-  await admin.put('/cluster', { name: 'main', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
+  await cluster.setUp();
   for (const address of ['192.0.2.80', '192.0.2.81']) await admin.post('/addresses', { spec: { address } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   const spec = { domains: ['shop.example'], php: false, virtualIp: '192.0.2.80' };
@@ -103,8 +104,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await node.leave();
-  await manager.stop();
-  await stores.stop();
+  await cluster.stop();
 });
 
 describe('an upload account', () => {

@@ -8,11 +8,11 @@ import { Transactor } from '../../../../apps/manager/src/platform/database/trans
 import { AlarmsService } from '../../../../apps/manager/src/records/alarms/alarms.service.js';
 import { problemOf } from '../../harness/api-client.js';
 import { MailServer } from '../../harness/mail-server.js';
-import { SmallCluster } from '../../harness/small-cluster.js';
+import { TestCluster } from '../../harness/cluster.js';
 
 const NODE = '01J9Z3N8Q4W7Y2T5R6V0X1B3CA';
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let mail: { host: string; port: number; from: string };
 const server = new MailServer();
 const { mails } = server;
@@ -33,7 +33,7 @@ const notify = (): Promise<void> => cluster.manager.app.get(AlarmNotifier, { str
 
 beforeAll(async () => {
   mail = await server.listen();
-  cluster = await SmallCluster.start([{ id: NODE, name: 'sms-1', role: 'sms', address: '10.77.0.51' }]);
+  cluster = await TestCluster.startWithNodes([{ id: NODE, name: 'sms-1', role: 'sms', address: '10.77.0.51' }]);
   // The tests run the notification rounds themselves. An automatic round at the same time would send a mail twice.
   await cluster.manager.app.get(AlarmNotifier, { strict: false }).onApplicationShutdown();
 });

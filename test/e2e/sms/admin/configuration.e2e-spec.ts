@@ -3,7 +3,7 @@ import { documentSections, type SmsSection } from '#libs/contracts';
 import { isPasswordOf } from '#libs/sms';
 import { SecretCipher } from '../../../../apps/manager/src/platform/secrets/secret-cipher.js';
 import { problemOf } from '../../harness/api-client.js';
-import { SmallCluster } from '../../harness/small-cluster.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { newCertificate } from '../harness/certificate.js';
 
 const [FIRST, SECOND, OTHER] = ['A', 'B', 'C'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [
@@ -18,7 +18,7 @@ interface Body {
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 
 const create = async (kind: string, name: string, spec: object): Promise<Body> => {
   const answer = await cluster.admin.post(`/sms/${kind}`, { name, spec });
@@ -36,7 +36,7 @@ const faultsOf = async (kind: string, spec: object): Promise<unknown> =>
   problemOf(await cluster.admin.post(`/sms/${kind}`, { name: 'refused', spec })).errors;
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: FIRST, name: 'sms-1', role: 'sms', address: '10.77.0.51' },
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
     { id: OTHER, name: 'node-1', role: 'app-server', address: '10.77.0.21' },

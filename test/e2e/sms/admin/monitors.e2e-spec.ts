@@ -8,7 +8,7 @@ import { createProbeTools, SpawnRunner } from '#libs/host';
 import { MonitorWatch } from '../../../../apps/manager/src/sms/monitors/monitor-watch.js';
 import { HostMonitorsPart } from '../../../../apps/node-agent/src/sms/host-monitors.part.js';
 import { hearNode } from '../../harness/reports.js';
-import { SmallCluster } from '../../harness/small-cluster.js';
+import { TestCluster } from '../../harness/cluster.js';
 
 const [FIRST, SECOND] = ['01J9Z3N8Q4W7Y2T5R6V0X1B3CA', '01J9Z3N8Q4W7Y2T5R6V0X1B3CB'];
 const clock = { now: () => new Date(), monotonicMs: () => performance.now() };
@@ -20,7 +20,7 @@ const part = new HostMonitorsPart({
   onChange: () => undefined,
 });
 const host = createServer((socket) => socket.on('error', () => undefined).resume());
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let port: number;
 let id: string;
 let groupId: string;
@@ -44,7 +44,7 @@ async function report(): Promise<string> {
 const notices = () => cluster.database.rows('SELECT recipient, body FROM sms.message ORDER BY body, recipient');
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: FIRST, name: 'sms-1', role: 'sms', address: '10.77.0.51' },
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);

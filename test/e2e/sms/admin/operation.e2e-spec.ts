@@ -4,7 +4,7 @@ import { journalPool } from '../../../../apps/manager/src/sms/journal/journal-po
 import { storeReceived } from '../../../../apps/manager/src/sms/journal/received-messages.js';
 import { SmsWatch } from '../../../../apps/manager/src/sms/watch/sms-watch.js';
 import { problemOf } from '../../harness/api-client.js';
-import { SmallCluster } from '../../harness/small-cluster.js';
+import { TestCluster } from '../../harness/cluster.js';
 import { bringTo, connectedLink, hearGateway } from './journal-by-hand.js';
 
 const [FIRST, SECOND] = ['A', 'B'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [string, string];
@@ -16,7 +16,7 @@ interface Message {
   readonly state: string;
 }
 
-let cluster: SmallCluster;
+let cluster: TestCluster;
 let account: string;
 let links: readonly [string, string];
 
@@ -43,7 +43,7 @@ const found = async (query: string): Promise<string[]> => {
 const bodyOf = async (path: string): Promise<unknown> => (await cluster.admin.get(path)).body as unknown;
 
 beforeAll(async () => {
-  cluster = await SmallCluster.start([
+  cluster = await TestCluster.startWithNodes([
     { id: FIRST, name: 'sms-1', role: 'sms', address: '10.77.0.51' },
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);

@@ -4,14 +4,16 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../../../../apps/cli/src/run.js';
-import { TestDatabase } from '../../harness/database.js';
+import { TestCluster } from '../../harness/cluster.js';
+import type { TestDatabase } from '../../harness/database.js';
 import { insertMachine } from '../../harness/machine-rows.js';
-import { TestManager } from '../../harness/manager.js';
-import { Stores } from '../../harness/stores.js';
+import type { TestManager } from '../../harness/manager.js';
+import type { Stores } from '../../harness/stores.js';
 import { bringTo, connectedLink, hearGateway } from './journal-by-hand.js';
 
 const GATEWAY = '01J9Z3N8Q4W7Y2T5R6V0X1B3CA';
 
+let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
 let database: TestDatabase;
@@ -48,19 +50,14 @@ const idIn = (text: string): string => /[0-9A-HJKMNP-TV-Z]{26}/.exec(text)?.[0] 
 const linkId = async (name: string): Promise<string> => idIn(await done('-o', 'json', 'sms', 'links', 'show', name));
 
 beforeAll(async () => {
-  stores = await Stores.start();
-  manager = await TestManager.start(stores);
-  database = await TestDatabase.connect(stores.postgres.url);
+  cluster = await TestCluster.start();
+  ({ stores, manager, database } = cluster);
   const addresses = [{ address: '10.77.0.51', prefixLength: 24 }];
   await insertMachine(database, { id: GATEWAY, name: 'sms-1', roles: ['sms'], addresses });
   await done('login');
   await done('cluster', 'setup', '--name', 'main', '--quorum-ip', '10.77.0.1');
 });
-afterAll(async () => {
-  await database.close();
-  await manager.stop();
-  await stores.stop();
-});
+afterAll(() => cluster.stop());
 
 describe('directorate sms', () => {
   it('creates accounts, links, routes and keywords', async () => {
