@@ -27,13 +27,17 @@ async function createRig(
 ) {
   const cwd = await mkdtemp(`${tmpdir()}/directorate-daemon-`);
   const changes: string[] = [];
+  const failures: string[] = [];
   const startAgent = async () => {
     const home = createDaemonHome(cwd, {
       processes: new BackgroundProcesses(null),
       clock,
       random: () => 0,
       bootId: 'boot',
-      onChange: (status, former) => changes.push(`${status.name} ${former ?? '-'} → ${status.state}`),
+      onChange: (status, former) => {
+        changes.push(`${status.name} ${former ?? '-'} → ${status.state}`);
+        if (status.state === 'failed') failures.push(status.detail);
+      },
     });
     const started = new Daemon(home, {
       name: 'web',
@@ -50,7 +54,7 @@ async function createRig(
   const pid = () => daemon.recordedProcess()?.pid ?? NaN;
   const serve = () => expect.poll(() => daemon.run().then(() => daemon.isAnswering())).toBe(true);
   const lasts = (seconds: number) => survives(pid(), seconds, clock, () => daemon.run());
-  return { cwd, daemon, changes, startAgent, pid, serve, lasts };
+  return { cwd, daemon, changes, failures, startAgent, pid, serve, lasts };
 }
 
 describe(Daemon.name, { timeout: 120_000 }, () => {
@@ -86,11 +90,11 @@ describe(Daemon.name, { timeout: 120_000 }, () => {
     ['is in an endless loop', 'for (;;);'],
     ['has lost its socket', 'fs.rmSync("socket")'],
   ])('replaces a program that %s', async (_, onSignal) => {
-    const { daemon, pid, serve, lasts } = await createRig({ onSignal });
+    const { failures, pid, serve, lasts } = await createRig({ onSignal });
     await serve();
     process.kill(pid(), 'SIGUSR2');
     expect(await lasts(600)).toBe(false);
-    expect(daemon.status()).toMatchObject({ state: 'failed', detail: 'killed because it did not answer for 60 s' });
+    expect(failures).toEqual(['killed because it did not answer for 60 s']);
     await serve();
   });
 
@@ -110,9 +114,43 @@ describe(Daemon.name, { timeout: 120_000 }, () => {
     ['does nothing', 'sleepForEver()', Infinity],
     ['is busy for longer than its limit', 'for (;;);', 30],
   ])('replaces a program that %s during its start', async (_, onStart, busySeconds) => {
-    const { daemon, lasts } = await createRig({ onStart }, { probe: { busySeconds } });
+    const { daemon, failures, lasts } = await createRig({ onStart }, { probe: { busySeconds } });
     await daemon.run();
     expect(await lasts(600)).toBe(false);
+    expect(failures).toEqual(['killed because it did not answer for 60 s']);
+  });
+
+  it('sets no limit for a recovery before the program listens, but does for an endless loop afterwards', async () => {
+    const onStart = 'workUntil("recovered"); setImmediate(() => { for (;;); })';
+    const probe = { busySeconds: 30, recoversWhileClosed: true };
+    const { cwd, daemon, failures, lasts } = await createRig({ onStart }, { probe });
+    await daemon.run();
+    expect(await lasts(200)).toBe(true);
+    await writeFile(`${cwd}/recovered`, '');
+    expect(await lasts(600)).toBe(false);
+    expect(failures).toEqual(['killed because it did not answer for 60 s']);
+  });
+
+  it("does not let a client's busy session excuse the server", async () => {
+    const onStart = 'require("node:child_process").spawn("yes", { stdio: "ignore" }); sleepForEver()';
+    const { daemon, failures, lasts } = await createRig({ onStart }, { probe: { sessionPrograms: ['yes'] } });
+    await daemon.run();
+    expect(await lasts(400)).toBe(false);
+    expect(failures).toEqual(['killed because it did not answer for 60 s']);
+  });
+
+  it.runIf(process.getuid?.() === 0)('replaces a program on a full disk, and records the successor later', async () => {
+    const { cwd, daemon, startAgent, pid, serve, lasts } = await createRig({ onSignal: 'sleepForEver()' });
+    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', cwd]);
+    onTestFinished(() => daemon.stop().then(() => void execFileSync('umount', ['--lazy', cwd])));
+    await serve();
+    await expect(writeFile(`${cwd}/filler`, Buffer.alloc(2 ** 17))).rejects.toThrow('ENOSPC');
+    process.kill(pid(), 'SIGUSR2');
+    expect(await lasts(600)).toBe(false);
+    await serve();
+    await rm(`${cwd}/filler`);
+    await daemon.run();
+    expect((await (await startAgent()).findProcess())?.pid).toBe(pid());
   });
 
   it.runIf(process.getuid?.() === 0)('leaves a program alone while it waits for a frozen file system', async () => {

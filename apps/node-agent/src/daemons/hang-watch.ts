@@ -149,19 +149,21 @@ export class HangWatch {
     const activity = await readActivity(await this.listExcusingPids(run.process));
     const isStartingOrStopping = !run.hasAnswered || result === 'closed';
     const isBusy = isStartingOrStopping && hasWorked(silence.activity ?? activity, activity, passedMs);
-    if (isBusy) silence.busyMs += passedMs;
+    const isRecovering = isBusy && result === 'closed' && this.probe.recoversWhileClosed === true;
+    if (isBusy && !isRecovering) silence.busyMs += passedMs;
     const isExcused =
       result === 'excused' ||
       activity.isWaitingForStorage ||
       activity.isBeingDebugged ||
+      isRecovering ||
       (isBusy && silence.busyMs <= this.probe.busySeconds * 1000);
     silence.activity = activity;
     silence.unexcusedMs = isExcused ? 0 : silence.unexcusedMs + passedMs;
   }
 
   private async listExcusingPids(process: BackgroundProcess): Promise<number[]> {
-    const { excusedBy } = this.probe;
-    if (excusedBy === 'all') return (await ProcessTree.find(process)).pids();
+    const { excusedBy, sessionPrograms } = this.probe;
+    if (excusedBy === 'all') return (await ProcessTree.find(process)).pids(sessionPrograms);
     return excusedBy === 'main' ? [process.pid] : [];
   }
 }

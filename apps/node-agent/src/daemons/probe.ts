@@ -18,17 +18,21 @@ export interface Probe {
   readonly suspendedSeconds: number;
   /** The limit while the program is busy with its start, its recovery or its shutdown. */
   readonly busySeconds: number;
+  /** Lifts that limit while the program does not listen, because a recovery or a last flush can take hours. */
+  readonly recoversWhileClosed?: boolean;
   /**
    * Which processes excuse the silence by being busy or by waiting for storage. Use `main` if the children belong to
    * sites or clients, whose work says nothing about the program.
    */
   readonly excusedBy: 'main' | 'all' | 'none';
+  /** With `all`, the names of the children that belong to clients, and so excuse nothing. */
+  readonly sessionPrograms?: readonly string[];
 }
 
 /** The limits of a program that loses no more than its connections in a restart. */
 export const CHEAP_RESTART = { silentSeconds: 60, suspendedSeconds: 5, busySeconds: 900 } as const;
 /** The limits of a program that must load or recover its data after a restart. A snapshot tool may still thaw it. */
-export const COSTLY_RESTART = { silentSeconds: 120, suspendedSeconds: 120, busySeconds: Infinity } as const;
+export const COSTLY_RESTART = { silentSeconds: 120, suspendedSeconds: 120, busySeconds: 900 } as const;
 
 /** Says what an error of a connection shows about the server. Other errors, such as EMFILE, are the agent's own. */
 export function judgeSocketError({ code }: NodeJS.ErrnoException): ProbeResult {

@@ -22,6 +22,7 @@ export class ServiceRecords {
   private current: Records;
   /** Several daemons can share these records. */
   private readonly mutex = new Mutex();
+  private isSaved = true;
 
   constructor(
     private readonly directory: StateDirectory,
@@ -61,8 +62,18 @@ export class ServiceRecords {
     return Object.keys({ ...processes, ...overrides, ...units });
   }
 
+  /** A full disk must not keep a program from being replaced, so a failed write is left to `retrySave`. */
   async setProcess(service: string, process: ProcessRecord | null): Promise<void> {
-    await this.save(() => ({ ...this.current, processes: replaced(this.current.processes, service, process) }));
+    await this.mutex.run(() => {
+      this.current = { ...this.current, processes: replaced(this.current.processes, service, process) };
+      this.isSaved = false;
+      return Promise.resolve();
+    });
+    await this.retrySave();
+  }
+
+  async retrySave(): Promise<void> {
+    if (!this.isSaved) await this.save(() => this.current).catch(() => undefined);
   }
 
   async setUnit(service: string, unit: string | null): Promise<void> {
@@ -83,6 +94,7 @@ export class ServiceRecords {
       const next = change();
       await this.directory.write(FILE, JSON.stringify(next));
       this.current = next;
+      this.isSaved = true;
     });
   }
 }

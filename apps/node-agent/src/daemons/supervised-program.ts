@@ -88,15 +88,16 @@ export class SupervisedProgram {
   }
 
   /**
-   * Like `findProcess`. If no process is recorded, this searches once for the marker in the processes' environments, in
-   * case the agent crashed just after starting the program.
+   * Like `findProcess`. If that finds none, this searches once for the marker in the processes' environments, in
+   * case the agent could not record it.
    */
   async findOrAdoptProcess(): Promise<BackgroundProcess | null> {
     const { processes, records } = this.options;
-    if (this.hasSearched || records.process(this.name) !== null) return this.findProcess();
-    const found = await processes.find(this.marker);
+    await records.retrySave();
+    const recorded = await this.findProcess();
+    const found = recorded ?? (this.hasSearched ? null : await processes.find(this.marker));
     this.hasSearched = true;
-    if (found !== null) await records.setProcess(this.name, found);
+    if (found !== recorded) await records.setProcess(this.name, found);
     return found;
   }
 
@@ -146,8 +147,7 @@ export class SupervisedProgram {
     if ((await this.findOrAdoptProcess()) !== null) await this.stop(timeoutSeconds);
     else if (this.status?.state !== 'stopped') this.setStatus('stopped', 'not enabled');
     this.forgetCrashes();
-    // If the disk is full, the record of a crashed process cannot be removed, which only delays the next start.
-    if (records.process(this.name) !== null) await records.setProcess(this.name, null).catch(() => undefined);
+    if (records.process(this.name) !== null) await records.setProcess(this.name, null);
   }
 
   /** Kills the program and its children. This may be called during another change, which may be stuck. */

@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net';
 import { dirname, join } from 'node:path';
 import { DATABASE_RUN_DIRECTORY, type DatabaseSocket, databaseSocketPath } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, hasWaitingClient, missingPackagesOf, writeWhole } from '#libs/host';
+import { BackgroundProcesses, hasWaitingClient, missingPackagesOf, ProcessTree, writeWhole } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
 import {
   createDaemonHome,
@@ -28,8 +28,9 @@ export interface SocketsContext {
 }
 
 const STOP_SECONDS = 2;
+const MOST_CONNECTIONS = 2000;
 /** An older forwarder may stop after its successor has started, and must then leave the new socket in place. */
-const LISTEN_OPTIONS = 'fork,unlink-early,unlink-close=0,mode=666,backlog=1024,max-children=2000,su=nobody';
+const LISTEN_OPTIONS = `fork,unlink-early,unlink-close=0,mode=666,backlog=1024,max-children=${MOST_CONNECTIONS},su=nobody`;
 /** Without keepalives, a request that was waiting for a writer when its node died would wait until PHP ends it. */
 const CONNECT_OPTIONS = 'nodelay,connect-timeout=10,keepalive,keepidle=3,keepintvl=1,keepcnt=10';
 
@@ -112,8 +113,11 @@ function defineForwarder(path: string, { host, port }: DatabaseSocket): DaemonDe
       ...CHEAP_RESTART,
       excusedBy: 'main',
       // A test connection would reach the database, and MySQL blocks a host that keeps connecting without a login.
-      ask: async (timeout, process) =>
-        (await askLoop(timeout, process)) === 'silent' && (await hasWaitingClient(path)) ? 'silent' : 'answered',
+      ask: async (timeout, process) => {
+        if ((await askLoop(timeout, process)) === 'answered' || !(await hasWaitingClient(path))) return 'answered';
+        const isFull = (await (await ProcessTree.find(process)).pids()).length > MOST_CONNECTIONS;
+        return isFull ? 'excused' : 'silent';
+      },
     },
   };
 }

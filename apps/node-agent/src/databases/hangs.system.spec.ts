@@ -1,8 +1,11 @@
+import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { connect, createServer, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { databaseSocketPath } from '#libs/contracts';
-import { whileHung } from '#libs/testing';
+import { freePort, whileHung } from '#libs/testing';
 import { isKilledWhenHung, survives } from '../testing/hangs.js';
 import { withSql } from './server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser, PASSWORD } from './testing/database-node.js';
@@ -40,16 +43,47 @@ describe('the probes of a database service', { timeout: 180_000 }, () => {
     await expectServing();
   });
 
+  it('leave a forwarder alone that has reached its limit of connections', async () => {
+    const sockets: Socket[] = [];
+    const keep = (socket: Socket) => sockets.push(socket.on('error', () => undefined));
+    const port = await freePort();
+    const target = createServer(keep).listen(port, '127.0.0.1');
+    onTestFinished(async () => {
+      for (const socket of sockets) socket.destroy();
+      target.close();
+      await expectServing();
+    });
+    const forward = () => node.apply(service, [{ serviceId: service.id, host: '127.0.0.1', port }]);
+    await forward();
+    const path = databaseSocketPath(service.id, `${node.directory}/run`);
+    for (let count = 0; count < 2000; count++) {
+      keep(connect(path));
+      await once(target, 'connection');
+    }
+    keep(connect(path));
+    expect(await survives(await forwarderPid(), 300, node.clock, forward)).toBe(true);
+  });
+
+  it('wait for an overloaded server for longer than other queries do', async () => {
+    const { server } = node.service;
+    let result;
+    await whileHung([await serverPid()], async () => {
+      result = server.probe(AbortSignal.timeout(30_000));
+      await sleep(12_000);
+    });
+    await expect(result).resolves.toBe('answered');
+  });
+
   it('leave a server alone that has too many connections', async () => {
     const connections: Connection[] = [];
     onTestFinished(async () => {
       await connections[0]?.query('SET GLOBAL max_connections = 1000');
       for (const connection of connections) connection.destroy();
     });
-    const connect = async () => connections.push(await createConnection(node.service.access()));
+    const logIn = async () => connections.push(await createConnection(node.service.access()));
     await node.asRoot('SET GLOBAL max_connections = 10');
     // The server keeps one more connection for root.
-    await expect.poll(connect).toBe(11);
+    await expect.poll(logIn).toBe(11);
     await expect(node.asRoot('SELECT 1')).rejects.toThrow('Too many connections');
     expect(await survives(await serverPid(), 300, node.clock)).toBe(true);
     expect(node.report().state).toBe('failed');

@@ -53,7 +53,7 @@ export function createMailDaemons(home: DaemonHome, places: MailPlaces, placemen
         env: { DOVECOT_HOSTNAME: placement().hostName },
       }),
       logs: [paths.dovecotLog],
-      probe: { ...LIMITS, ask: askDovecot },
+      probe: { ...LIMITS, sessionPrograms: ['imap', 'pop3'], ask: askDovecot },
     }),
     rspamd: createServer({
       name: 'rspamd',

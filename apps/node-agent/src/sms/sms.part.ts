@@ -48,8 +48,6 @@ export class SmsPart implements MachinePart {
       ports: [SMS_PORTS.http, SMS_PORTS.smpp, SMS_PORTS.smppTls],
       probe: {
         ...COSTLY_RESTART,
-        // Reading the spool never takes this long, so a gateway that is still busy is in an endless loop.
-        busySeconds: 900,
         excusedBy: 'main',
         ask: askSocket({ host: '127.0.0.1', port: SMS_PORTS.http }, httpGet('/health')),
       },

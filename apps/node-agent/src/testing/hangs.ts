@@ -15,6 +15,7 @@ type Step = () => Promise<unknown>;
  * process has ended. Returns whether the process still runs. The clock keeps the time that it has gained.
  */
 export async function survives(pid: number, seconds: number, clock: Clock, step?: Step): Promise<boolean> {
+  if (!(await isRunning(pid))) throw new Error(`Process ${pid} is not running.`);
   const normal = { ...clock };
   const beganMs = performance.now();
   let endedMs: number | null = null;
@@ -33,7 +34,6 @@ export async function survives(pid: number, seconds: number, clock: Clock, step?
 
 /** Makes a program and its children hang without suspending them. Returns whether the agent ends the program. */
 export async function isKilledWhenHung(pid: number, clock: Clock, step?: Step): Promise<boolean> {
-  if (!(await isRunning(pid))) throw new Error(`Process ${pid} is not running.`);
   return !(await whileHung([pid, ...(await listChildren(pid))], () => survives(pid, HANG_SECONDS, clock, step)));
 }
 

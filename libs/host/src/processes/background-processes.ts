@@ -159,6 +159,7 @@ export async function readProcessState({ pid, startTime }: BackgroundProcess): P
 const TICK_MS = 10;
 
 export interface ProcessStat {
+  readonly name: string;
   readonly state: string;
   readonly parentPid: number;
   readonly session: number;
@@ -173,6 +174,7 @@ export async function statOf(pid: number, threadId?: string): Promise<ProcessSta
   if (text === null) return null;
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return {
+    name: text.slice(text.indexOf('(') + 1, text.lastIndexOf(')')),
     state: fields[0] ?? 'X',
     parentPid: Number(fields[1]),
     session: Number(fields[3]),

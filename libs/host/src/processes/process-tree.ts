@@ -44,8 +44,8 @@ export class ProcessTree {
     return (await this.members()).length > 0;
   }
 
-  async pids(): Promise<number[]> {
-    return (await this.members()).map(({ pid }) => pid);
+  async pids(exceptNames: readonly string[] = []): Promise<number[]> {
+    return (await this.members()).filter(({ name }) => !exceptNames.includes(name)).map(({ pid }) => pid);
   }
 
   /** Whether a member is suspended by SIGSTOP or a debugger, so that it cannot react to a request to stop. */

@@ -1,4 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto';
+import { once } from 'node:events';
 import { open, readdir, rm } from 'node:fs/promises';
 import type { DatabaseServer } from '#libs/contracts';
 import { type BackgroundProcess, BackgroundProcesses, type CommandRunner, writeWhole } from '#libs/host';
@@ -31,6 +32,8 @@ type Settings = Pick<DatabaseServer, 'port' | 'memoryMegabytes' | 'clientAddress
 
 const POLL_MS = 100;
 const STOP_SECONDS = 60;
+/** Closes the connection of a probe that the watch has given up on. */
+const PROBE_MS = 35_000;
 const KILL_MS = 10_000;
 const LOG_TAIL_BYTES = 8192;
 /** The binary log is cut to this many files. A standby that needs older ones fetches a new copy. */
@@ -64,7 +67,10 @@ export class MariadbServer {
     this.directory = new DataDirectory(`${context.config.databasesDir}/${serviceId}`);
     this.filter = new PortFilter(context.commands, serviceId);
     this.access = rootAccess(context.config.databasesDir, serviceId);
-    this.watch = new HangWatch({ ...COSTLY_RESTART, excusedBy: 'main', ask: () => this.probe() }, context.clock);
+    this.watch = new HangWatch(
+      { ...COSTLY_RESTART, recoversWhileClosed: true, excusedBy: 'main', ask: (timeout) => this.probe(timeout) },
+      context.clock,
+    );
     this.marker = `${context.config.stateDir}:mariadb:${serviceId}`;
   }
 
@@ -168,8 +174,12 @@ export class MariadbServer {
     });
   }
 
-  private async probe(): Promise<ProbeResult> {
-    const result = await this.query((sql) => sql('SELECT 1')).then((): ProbeResult => 'answered', judgeSqlError);
+  async probe(timeout: AbortSignal): Promise<ProbeResult> {
+    const query = withSql(this.access, (sql) => sql('SELECT 1'), PROBE_MS, PROBE_MS);
+    const result = await Promise.race([
+      query.then((): ProbeResult => 'answered', judgeSqlError),
+      once(timeout, 'abort').then((): ProbeResult => 'silent'),
+    ]);
     // MariaDB waits until a full disk has space again, and could not recover there after a kill.
     return result !== 'answered' && (await this.directory.isDiskFull()) ? 'excused' : result;
   }
@@ -198,8 +208,7 @@ export class MariadbServer {
 function judgeSqlError(error: unknown): ProbeResult {
   const failure = error as NodeJS.ErrnoException;
   // Only the server's own errors, such as "Too many connections", have a positive number.
-  if ((failure.errno ?? 0) > 0) return 'answered';
-  return failure.code === 'PROTOCOL_SEQUENCE_TIMEOUT' ? 'silent' : judgeSocketError(failure);
+  return (failure.errno ?? 0) > 0 ? 'answered' : judgeSocketError(failure);
 }
 
 async function readTail(path: string): Promise<string> {

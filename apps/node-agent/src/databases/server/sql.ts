@@ -31,12 +31,13 @@ export async function withSql<T>(
   access: SqlAccess,
   work: (sql: Sql) => Promise<T>,
   timeoutMs = STATEMENT_MS,
+  connectMs = CONNECT_MS,
 ): Promise<T> {
   // The driver is slow to load, and most nodes never need it.
   const { createConnection } = await import('mysql2/promise');
   const connection = await createConnection({
     ...access,
-    connectTimeout: CONNECT_MS,
+    connectTimeout: connectMs,
     typeCast: (field) => field.string('utf8'),
     flags: ['-LOCAL_FILES'],
   });

@@ -157,7 +157,7 @@ export class UploadServer {
       stopTimeoutSeconds: STOP_SECONDS,
       ports: [port],
       logs: [this.places.errorLog, this.places.transferLog],
-      probe: { ...CHEAP_RESTART, excusedBy: 'all', ask: askSocket({ host: '127.0.0.1', port }) },
+      probe: { ...CHEAP_RESTART, excusedBy: 'main', ask: askSocket({ host: '127.0.0.1', port }) },
       restartAfterUpdate: (server) => this.stopIfIdle(server),
     };
   }
