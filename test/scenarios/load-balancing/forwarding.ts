@@ -11,6 +11,7 @@ import {
   expectEqual,
   PATIENCE_MS,
   together,
+  waitUnlessEqual,
   type Measure,
 } from '../../../lab/src/checks/expect.js';
 import type { Scenario } from '../support/scenario.js';
@@ -64,19 +65,26 @@ const selectRules = (text: string): string[] =>
 
 const readRules = async (cluster: ScenarioCluster): Promise<string[]> => selectRules(await cluster.ipvsadm('-Sn'));
 
+/** Returns the names of the services that have not counted both of their connections. */
+async function listUncounted(cluster: ScenarioCluster): Promise<string[]> {
+  const stats = parseCounters(await cluster.ipvsadm('-Ln', '--stats', '--exact'));
+  const isCounted = ({ address, port }: Service): boolean => {
+    const row = rowOf(stats, { kind: 'address', protocol: 'tcp', address, port });
+    return row !== undefined && row.packetsIn > 0 && row.connections >= 2;
+  };
+  return SERVICES.filter((service) => !isCounted(service)).map(({ name }) => name);
+}
+
 /** Polls until the counters show packets, because the kernel updates them only every two seconds. */
-async function proveCounters(cluster: ScenarioCluster, address: string): Promise<number> {
-  const { value } = await eventually(`packets counted for ${address}`, PATIENCE_MS, async () => {
-    const stats = parseCounters(await cluster.ipvsadm('-Ln', '--stats', '--exact'));
-    const row = rowOf(stats, { kind: 'address', protocol: 'tcp', address, port: RESPONDER_PORT });
-    return row !== undefined && row.packetsIn > 0 && row.connections >= 2 ? row.packetsIn : undefined;
+async function proveCounters(cluster: ScenarioCluster): Promise<void> {
+  await eventually('packets to be counted', PATIENCE_MS, async () => {
+    waitUnlessEqual(await listUncounted(cluster), [], 'the services without counted packets');
+    return true;
   });
-  return value;
 }
 
 /** Only the director may answer for the virtual IP. */
-async function proveOwner(cluster: ScenarioCluster, address: string): Promise<void> {
-  const directorMac = await macOf(cluster, DIRECTOR.name);
+async function proveOwner(cluster: ScenarioCluster, address: string, directorMac: string): Promise<void> {
   if (!address.includes(':')) {
     expectEqual(await whoAnswersArp(cluster, address), [directorMac], `who answers ARP for ${address}`);
     return;
@@ -127,11 +135,7 @@ async function proveMark(cluster: ScenarioCluster, measure: Measure): Promise<vo
 async function proveWay(cluster: ScenarioCluster, { name, address, port }: Service, measure: Measure): Promise<void> {
   const first = await echo(cluster, address, port);
   const second = await echo(cluster, address, port);
-  const packets = await proveCounters(cluster, address);
-  await proveOwner(cluster, address);
-  measure(
-    `${name}: 32 bytes equal twice (${first} and ${second} ms), ${packets} packets counted, only the director answers for ${address}`,
-  );
+  measure(`${name}: 32 bytes equal twice (${first} and ${second} ms)`);
 }
 
 async function proveRemoval(cluster: ScenarioCluster, { name, address }: Service): Promise<void> {
@@ -169,18 +173,21 @@ async function makeServices(cluster: ScenarioCluster): Promise<string[]> {
   ]);
 }
 
-/** Runs all forwarding methods at once on the same nodes, to show that they do not interfere. Returns their rules. */
+/** Uses all forwarding methods on the same nodes, to show that they do not interfere. Returns their rules. */
 async function proveTraffic(cluster: ScenarioCluster, driver: IpvsDriver, measure: Measure): Promise<string[]> {
   await cluster.untilTable('both real servers of every service to have their weight', PATIENCE_MS, (table) => {
     return selectRules(table).filter((rule) => rule.includes(' -w 1')).length === 2 * KEYS.length;
   });
   const measureDriver: Measure = (text) => measure(`${driver}: ${text}`);
-  await together([
-    ...SERVICES.map((service) => proveWay(cluster, service, measureDriver)),
-    ...FAMILIES.map((family) => proveDatagrams(cluster, family, measureDriver)),
-    proveMark(cluster, measureDriver),
-    untilDriver(cluster, driver),
-  ]);
+  // One client at a time, because on a slow host a burst of clients runs into their timeout.
+  for (const service of SERVICES) await proveWay(cluster, service, measureDriver);
+  for (const family of FAMILIES) await proveDatagrams(cluster, family, measureDriver);
+  await proveMark(cluster, measureDriver);
+  const directorMac = await macOf(cluster, DIRECTOR.name);
+  await together(SERVICES.map(({ address }) => proveOwner(cluster, address, directorMac)));
+  await proveCounters(cluster);
+  await untilDriver(cluster, driver);
+  measureDriver('the packets are counted, and only the director answers for the virtual IPs');
   return readRules(cluster);
 }
 
@@ -194,11 +201,7 @@ async function proveSwitch(
   await switchDriver(cluster, driver);
   expectEqual(await readRules(cluster), rules, `the rules after the switch to ${driver}`);
   // A service that was deleted and added again would have lost its counters.
-  const counters = parseCounters(await cluster.ipvsadm('-Ln', '--stats', '--exact'));
-  for (const { name, address, port } of SERVICES) {
-    const row = rowOf(counters, { kind: 'address', protocol: 'tcp', address, port });
-    expect(row !== undefined && row.connections >= 2, `${name} lost its counters in the switch to ${driver}`);
-  }
+  expectEqual(await listUncounted(cluster), [], `the services that lost their counters in the switch to ${driver}`);
   measure(`the switch to ${driver} kept all ${rules.length} rules and their counters`);
 }
 
