@@ -42,6 +42,7 @@ describe(HealthTracker.name, () => {
       state: 'down',
       since: second(3),
       reason: 'connection refused (2 in a row)',
+      lastingReason: 'connection refused',
       lastLatencyMs: 1,
     });
   });

@@ -133,6 +133,7 @@ describe('change sets', () => {
     expect(refused).toMatchObject({
       code: 'name-taken',
       detail: expect.stringContaining('Item 2') as string,
+      item: { index: 1 },
       errors: [{ pointer: '/items/1/body/name' }],
     });
     const names = ((await admin.get('/virtual-services')).body as { items: { name: string }[] }).items;

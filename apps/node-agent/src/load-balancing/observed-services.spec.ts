@@ -65,6 +65,7 @@ describe(observedServices.name, () => {
     const stages = told?.realServers[1]?.causes.map(({ stage }) => stage) ?? [];
     expect([stages[0], stages.at(-2), stages.at(-1)]).toEqual(['probe', 'weight', 'kernel']);
     expect(told?.realServers[1]?.causes.at(-1)?.text).toBe('The kernel has it at weight 0, as decided.');
+    expect(told?.realServers[1]?.isAsDecided).toBe(true);
     expect(told?.realServers[0]?.health).toMatchObject({ state: 'up', consecutive: 4, lastLatencyMs: 0.7 });
   });
 

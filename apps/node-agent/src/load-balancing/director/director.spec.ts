@@ -213,6 +213,10 @@ describe('the director', () => {
     rig.alive.add('10.0.0.11');
     rig.failing.add('b');
     await vi.waitFor(() => expect(rig.director.health(web.id, web.realServers[0]!.id)?.reason).toContain('b:'));
+    const { reason, lastingReason } = rig.director.health(web.id, web.realServers[0]!.id) ?? {};
+    expect(reason).toContain('in a row');
+    expect(lastingReason).toContain('b:');
+    expect(lastingReason).not.toContain('in a row');
     rig.failing.clear();
     await vi.waitFor(async () =>
       expect((await kernel())?.realServers.map(({ address }) => address)).not.toContain('10.0.0.99'),

@@ -12,6 +12,7 @@ describe('a TCP check', () => {
     expect(await probePort(port, check())).toMatchObject({
       ok: true,
       reason: `connected to 127.0.0.1 port ${port}`,
+      answer: 'connected',
       raw: null,
     });
   });
