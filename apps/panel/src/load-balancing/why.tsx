@@ -75,7 +75,8 @@ export function Why({ service }: { service: Service }): ReactElement {
           <div className="stack">
             <TopologyDrawing graph={graph} title={texts.topology.way} />
             {unhealthy.slice(0, MAX_SERVERS).map((server) => (
-              <Folded key={server.id} title={server.name} summary={server.reason}>
+              <Folded key={server.id} title={server.name} summary={texts.states[server.state]}>
+                <p>{server.reason}</p>
                 <Chain causes={server.causes} />
               </Folded>
             ))}
