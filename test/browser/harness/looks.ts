@@ -71,12 +71,19 @@ async function loaded(page: Page): Promise<void> {
   await expect.poll(() => waiting.count()).toBe(0);
 }
 
+/** PatternFly shows the menu beside the content in windows of at least this many pixels. */
+const MENU_OPENS_AT_WIDTH = 1200;
+
 /** Resizes the window and waits for the new layout, because a click before then could miss its target. */
 export async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
   const drawn = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(innerWidth))))`;
   // `waitForFunction` is not used, because the panel's Content Security Policy blocks its second poll.
   await expect.poll(() => page.evaluate(drawn)).toBe(width);
+  if ((await page.locator('.pf-v6-c-page__sidebar').count()) === 0) return;
+  // The menu narrows the content, and opens only some time after the window has grown.
+  const isMenuOpen = async (): Promise<boolean> => ((await page.locator('main').boundingBox())?.x ?? 0) > 280;
+  await expect.poll(isMenuOpen).toBe(width >= MENU_OPENS_AT_WIDTH);
 }
 
 /** Matches a dry run of a change. */

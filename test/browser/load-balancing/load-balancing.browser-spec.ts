@@ -492,9 +492,6 @@ describe('load balancing in the panel', () => {
       await page.locator('tbody tr').first().waitFor();
       for (const width of [768, 1280]) {
         await resize(page, width, 800);
-        // The menu takes room from the table, and opens only some time after the window has grown.
-        const isMenuOpen = async () => ((await page.getByRole('main').boundingBox())?.x ?? 0) > 280;
-        await expect.poll(isMenuOpen).toBe(width === 1280);
         await expect
           .poll(() =>
             page.evaluate(
