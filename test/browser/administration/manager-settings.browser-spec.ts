@@ -6,7 +6,8 @@ import { RunningProcess } from '../../../apps/manager/src/administration/process
 import type { ApiClient } from '../../e2e/harness/api-client.js';
 import { TestCluster } from '../../e2e/harness/cluster.js';
 import type { TestManager } from '../../e2e/harness/manager.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openBrowser, originOf, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 let cluster: TestCluster;
@@ -21,15 +22,7 @@ beforeAll(async () => {
   ({ manager, admin } = cluster);
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: originOf(manager.server),
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(manager.server));
   await page.goto('/panel/settings?tab=manager');
 });
 beforeEach(() => {

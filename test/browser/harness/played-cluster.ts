@@ -1,11 +1,12 @@
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
 import { TestCluster } from '../../e2e/harness/cluster.js';
 import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
+import { openBrowser, originOf } from '../../shared/clients/browser.js';
 import { makeServices, PlayedDirector } from '../../e2e/harness/played-director.js';
+import { openAdminPage } from './admin-page.js';
 
 export interface PlayedCluster {
   readonly stores: Stores;
@@ -15,14 +16,6 @@ export interface PlayedCluster {
   /** The admin's tab, on the dashboard. */
   readonly page: Page;
   readonly stop: () => Promise<void>;
-}
-
-async function logIn(browser: Browser, options: BrowserContextOptions): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', ...options });
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
-  return page;
 }
 
 /** A real manager with a simulated director, these web services (name → virtual IP), and an admin's browser. */
@@ -36,7 +29,7 @@ export async function playCluster(
   await cluster.setUp();
   await makeServices(admin, services);
   const browser = await openBrowser();
-  const page = await logIn(browser, { baseURL: originOf(manager.server), ...options });
+  const page = await openAdminPage(browser, originOf(manager.server), options);
   const stop = async (): Promise<void> => {
     await browser.close();
     await director.leave();

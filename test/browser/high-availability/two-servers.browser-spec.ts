@@ -7,14 +7,8 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
 import { PlayedServers, startManager } from '../../e2e/redundancy/played-server.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  takePicture,
-  tellPageOnFailure,
-} from '../../shared/clients/browser.js';
+import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 let stores: Stores;
@@ -34,14 +28,7 @@ beforeAll(async () => {
   const api = createApiClient({ url, caPem: null, ...(await token(manager.config, 'setup', new Date())) });
   await setUpFirstServer(api, joinKey, { virtualIp: '10.77.0.80', storeBytes: null }, () => undefined);
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: url,
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
+  page = await openAdminPage(browser, url);
 });
 afterAll(async () => {
   await browser.close();

@@ -7,14 +7,8 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { SharingDirectors } from '../../e2e/harness/sharing-directors.js';
 import type { Stores } from '../../e2e/harness/stores.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  takePicture,
-  tellPageOnFailure,
-} from '../../shared/clients/browser.js';
+import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 const VIRTUAL_IP = '192.0.2.80';
@@ -33,15 +27,7 @@ beforeAll(async () => {
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   await admin.post('/addresses', { spec: { address: VIRTUAL_IP } });
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: originOf(manager.server),
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(manager.server));
 });
 beforeEach(() => {
   tellPageOnFailure(page);

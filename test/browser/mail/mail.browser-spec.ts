@@ -5,7 +5,8 @@ import { MailNode, QUEUED } from '../../e2e/harness/mail-node.js';
 import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 let cluster: TestCluster;
@@ -31,12 +32,7 @@ beforeAll(async () => {
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
   browser = await openBrowser();
-  const viewport = { width: 1280, height: 800 };
-  page = await (
-    await browser.newContext({ viewport, baseURL: originOf(manager.server), reducedMotion: 'reduce' })
-  ).newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
+  page = await openAdminPage(browser, originOf(manager.server));
   await page
     .getByRole('navigation', { name: 'Main navigation' })
     .getByRole('link', { name: 'Sites', exact: true })

@@ -9,14 +9,8 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  takePicture,
-  tellPageOnFailure,
-} from '../../shared/clients/browser.js';
+import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 const BOND = { name: 'bond0', members: ['eth0', 'eth1'] };
@@ -45,11 +39,7 @@ beforeAll(async () => {
   };
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '10.77.0.1' } });
   browser = await openBrowser();
-  const context = await browser.newContext({ baseURL: originOf(manager.server), reducedMotion: 'reduce' });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(manager.server));
 });
 beforeEach(() => {
   tellPageOnFailure(page);

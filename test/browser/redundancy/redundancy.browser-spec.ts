@@ -6,14 +6,8 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
-import {
-  logInAs,
-  openBrowser,
-  originOf,
-  PATIENCE_MS,
-  takePicture,
-  tellPageOnFailure,
-} from '../../shared/clients/browser.js';
+import { openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 const AVAILABLE = 'Every role and shared virtual IP can fail over';
@@ -56,15 +50,7 @@ beforeAll(async () => {
   standby = await KeepingNode.join(manager, stores, arbiter, 2);
   await cluster.setUp();
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: originOf(manager.server),
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(manager.server));
 });
 beforeEach(() => {
   tellPageOnFailure(page);

@@ -33,6 +33,7 @@ import {
   takePicture,
   tellPageOnFailure,
 } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 import { triedAs } from '../../e2e/harness/played-director.js';
 
@@ -245,15 +246,7 @@ beforeAll(async () => {
   await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: originOf(manager.server),
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(manager.server));
 });
 beforeEach(() => {
   tellPageOnFailure(page);

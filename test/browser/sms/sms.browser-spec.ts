@@ -7,7 +7,8 @@ import { SmsWatch } from '../../../apps/manager/src/sms/watch/sms-watch.js';
 import { TestCluster } from '../../e2e/harness/cluster.js';
 import { bringTo, connectedLink, hearGateway } from '../../e2e/sms/admin/journal-by-hand.js';
 import { newCertificate } from '../../e2e/sms/harness/certificate.js';
-import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openBrowser, originOf, tellPageOnFailure } from '../../shared/clients/browser.js';
+import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 
 const [FIRST, SECOND] = ['A', 'B'].map((letter) => `01J9Z3N8Q4W7Y2T5R6V0X1B3C${letter}`) as [string, string];
@@ -35,15 +36,7 @@ beforeAll(async () => {
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);
   browser = await openBrowser();
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    baseURL: originOf(cluster.manager.server),
-    reducedMotion: 'reduce',
-  });
-  page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
-  await logInAs(page, 'admin', 'a password for tests only');
-  await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  page = await openAdminPage(browser, originOf(cluster.manager.server));
 });
 beforeEach(() => {
   tellPageOnFailure(page);
