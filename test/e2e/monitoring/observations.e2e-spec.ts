@@ -2,7 +2,7 @@ import { get as httpGet, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
+import type { CommandOutcome, MachineReport, MachineState, ObservedRealServer } from '#libs/contracts';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { RecordRetention } from '../../../apps/manager/src/fleet/observations/watch/record-retention.js';
 import { EventOverflow } from '../../../apps/manager/src/fleet/observations/reports/event-overflow.js';
@@ -26,6 +26,7 @@ let directorRedis: Redis;
 let nodeRedis: Redis;
 let state: MachineState | null = null;
 let nodeReport: Partial<MachineReport> = {};
+let directorOutcome: Partial<CommandOutcome> = {};
 let serviceId: string;
 const reporting = new Set<() => Promise<void>>();
 let timer: NodeJS.Timeout;
@@ -92,7 +93,7 @@ beforeAll(async () => {
   nodeRedis = await node.connect();
   await director.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') ({ state } = payload as { state: MachineState });
-    await director.answer(directorRedis, commandId);
+    await director.answer(directorRedis, commandId, directorOutcome);
   });
   await node.work(({ commandId }) => node.answer(nodeRedis, commandId));
   reporting.add(() => director.report(directorRedis, director.machineReport(directorReport())));
@@ -456,8 +457,10 @@ describe('a new quorum IP', () => {
 });
 
 describe('a node that is down', () => {
+  let away: HandMachine;
+
   it('is named by the operations that wait for it, and blocks no change to a service', async () => {
-    const away = await HandMachine.join(manager, stores, 'node-away', ['app-server']);
+    away = await HandMachine.join(manager, stores, 'node-away', ['app-server']);
     const { reader } = manager.app.get(Transactor, { strict: false });
     const addresses = JSON.stringify([{ address: '10.77.0.29', prefixLength: 24 }]);
     await reader.query('UPDATE machine SET addresses = $2 WHERE id = $1', [away.id, addresses]);
@@ -479,5 +482,23 @@ describe('a node that is down', () => {
       [away.id],
     );
     expect(unanswered).toHaveLength(1);
+  });
+
+  it('does not hide that a change has failed on another node', async () => {
+    await admin.post('/addresses', { spec: { address: '192.0.2.89' } }, { prefer: 'wait=30' });
+    directorOutcome = { outcome: 'failed', error: { code: 'command-failed', message: 'The kernel refused a rule.' } };
+    const made = await admin.post('/virtual-services', {
+      name: 'refused',
+      spec: { protocol: 'tcp', address: '192.0.2.89', port: 80 },
+      realServers: [{ spec: { nodeId: away.id } }],
+    });
+    expect(made.status, made.text).toBe(202);
+    const { operation } = made.body as { operation: { id: string } };
+    const read = async () => (await admin.get(`/operations/${operation.id}`)).body as { state: string };
+    await expect.poll(async () => (await read()).state).toMatch(/succeeded|failed/);
+    expect(await read()).toMatchObject({
+      state: 'failed',
+      error: { message: 'director-1: The kernel refused a rule.' },
+    });
   });
 });

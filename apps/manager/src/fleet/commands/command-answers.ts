@@ -2,6 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import { type CommandOutcome, type CommandType, hasSecretResult, UNKNOWN_BASE } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
+import type { OperationFailure } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { type Command, lineOf, pointedRevision } from './command.js';
 import { endingOf, failureOf, isResent } from './command-ending.js';
@@ -45,6 +46,11 @@ const isDecisive = ({ outcome }: Command): boolean => outcome !== null && !isRes
 function resultOf(commands: readonly Command[]): object | null {
   const [only, ...others] = commands.filter((command) => isDecisive(command) && ASKED.includes(command.type));
   return others.length === 0 ? (only?.outcome?.result ?? null) : null;
+}
+
+function findFailure(commands: readonly Command[]): OperationFailure | null {
+  const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
+  return failed?.outcome ? failureOf(failed.machineName, failed.outcome) : null;
 }
 
 /** A node's progress report for a command. */
@@ -152,9 +158,9 @@ export class CommandAnswers {
     if (await this.commands.isDriven(tx, operationId)) return;
     const commands = await this.commands.ofOperation(tx, operationId);
     if (commands.some(({ finishedAt }) => finishedAt === null)) return;
-    const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
-    if (failed?.outcome) {
-      await this.operations.fail(operationId, failureOf(failed.machineName, failed.outcome), tx);
+    const failure = findFailure(commands);
+    if (failure !== null) {
+      await this.operations.fail(operationId, failure, tx);
       return;
     }
     if (await this.commands.isAwaited(tx, operationId)) return;
@@ -163,6 +169,9 @@ export class CommandAnswers {
 
   /** Finishes an operation without waiting for the remaining nodes. `warning` names them. */
   async endEarly(tx: EntityManager, operationId: string, warning: string): Promise<void> {
-    await this.operations.succeed(operationId, resultOf(await this.commands.ofOperation(tx, operationId)), tx, warning);
+    const commands = await this.commands.ofOperation(tx, operationId);
+    const failure = findFailure(commands);
+    if (failure === null) await this.operations.succeed(operationId, resultOf(commands), tx, warning);
+    else await this.operations.fail(operationId, failure, tx);
   }
 }
