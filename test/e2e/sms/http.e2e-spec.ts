@@ -166,6 +166,7 @@ describe('the HTTP API of a gateway', () => {
         })
         .toBeGreaterThan(1);
       expect(heard[0]).toMatchObject({ kind: 'receipt', to: '447700900123', state: 'delivered' });
+      expect(heard[0]).not.toHaveProperty('providerFailure');
     } finally {
       receiver.close();
     }

@@ -123,6 +123,26 @@ describe('the message journal', () => {
     await expectBalance();
   });
 
+  it.each([{ state: 'rejected', code: '027' }, null, undefined])(
+    "copies a receipt's failure %j to its notice",
+    async (providerFailure) => {
+      const given = message();
+      await acceptMessages(pool, one, [given]);
+      await advanceMessages(pool, one, [step(given.id, 'sent', { providerId: given.id })]);
+      await applyReceipts(pool, one, [
+        { linkId: LINK, forms: [given.id], to: given.to, state: 'failed', reason: 'any words', providerFailure },
+      ]);
+      const notices = await claimNotices(pool, [], 10);
+      await settleNotices(
+        pool,
+        notices.map(({ id }) => ({ id, retryInMs: null })),
+      );
+      expect(notices.map(({ content }) => content.kind === 'receipt' && content.providerFailure)).toEqual([
+        providerFailure,
+      ]);
+    },
+  );
+
   it('stores a repeated batch once, and recognizes a message by its key', async () => {
     const key = { text: 'order-1', validForMs: 60_000 };
     const [plain, keyed] = [message(), message({ key })];
@@ -355,7 +375,7 @@ describe('receipts', () => {
     const alone = journalPool({ connectionString: stores.postgres.url, max: 1 });
     onTestFinished(() => alone.end());
     await applyReceipts(alone, one, [{ linkId: LINK, forms: ['none'], to: '', state: 'delivered', reason: null }]);
-    const { rows } = await alone.query(`EXPLAIN EXECUTE "sms-receipts" (${Array(10).fill('NULL').join()})`);
+    const { rows } = await alone.query(`EXPLAIN EXECUTE "sms-receipts" (${Array(11).fill('NULL').join()})`);
     const plan = JSON.stringify(rows);
     for (const start of ['(part_ids @> ', '((provider_id = ', '(recipient = ', '(id = '])
       expect(plan).toContain(`Index Cond: ${start}`);

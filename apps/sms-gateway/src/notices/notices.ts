@@ -123,6 +123,8 @@ export class Notices {
       return;
     }
     const target = action?.kind === 'post' ? action : accountsById.get(accountId ?? '')?.callback;
-    if (target !== undefined && target !== null) await postSigned(target.url, target.secret, `sms_${id}`, content);
+    if (target === undefined || target === null) return;
+    // `providerFailure` is not part of the callback's documented body.
+    await postSigned(target.url, target.secret, `sms_${id}`, { ...content, providerFailure: undefined });
   }
 }

@@ -3,7 +3,7 @@ import type { SmsAccount, SmsNotice } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { wholeCharacters } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
-import { parseReceiptReason } from '../shared/receipt-reason.js';
+import { providerFailureOf } from '../shared/provider-failure.js';
 import { formatReceipt } from '../smpp/delivery.js';
 
 type Receipt = Extract<SmsNotice['content'], { kind: 'receipt' }>;
@@ -61,7 +61,7 @@ function fillKannelUrl(
   linkName: string,
 ): string | null {
   const { state, reason, from, messageId, details } = receipt;
-  const failure = parseReceiptReason(reason).state === '' ? 'refused' : 'failed';
+  const failure = providerFailureOf(receipt) === null ? 'refused' : 'failed';
   const event = state === 'sent' || state === 'delivered' ? state : failure;
   if ((mask & KANNEL_EVENTS[event]) === 0) return null;
   const [at, providerId] = [new Date(receipt.at), details?.providerId ?? ''];
@@ -89,7 +89,8 @@ function fillKannelUrl(
   });
 }
 
-function fillOzekiUrl({ url, to }: Report, { state, reason, from, messageId, acceptedAt, at }: Receipt): string {
+function fillOzekiUrl({ url, to }: Report, receipt: Receipt): string {
+  const { state, reason, from, messageId, acceptedAt, at } = receipt;
   const isFailure = state !== 'sent' && state !== 'delivered';
   const status = isFailure ? 'deliveryfailed' : `deliveredto${state === 'sent' ? 'network' : 'handset'}`;
   // Swedish is the locale that writes the local time as YYYY-MM-DD hh:mm:ss.
@@ -101,7 +102,7 @@ function fillOzekiUrl({ url, to }: Report, { state, reason, from, messageId, acc
       messageid: messageId,
       recipient: to,
       originator: from,
-      statuscode: isFailure ? parseReceiptReason(reason).code || '1' : '0',
+      statuscode: isFailure ? (providerFailureOf(receipt)?.code ?? '1') : '0',
       statusmessage: reason ?? '',
       submitdate: localTime(acceptedAt),
       deliveredtonetworkdate: state === 'sent' ? localTime(at) : '',

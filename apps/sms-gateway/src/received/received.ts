@@ -50,6 +50,7 @@ export class Received {
       ...reported,
       to: oneLine(reported.to, 20),
       reason: reported.reason === null ? null : oneLine(reported.reason),
+      providerFailure: reported.providerFailure ?? null,
     };
     if (!(await this.receipts.add(receipt))) void this.retryReceipt({ ...receipt, isRetry: true });
   }

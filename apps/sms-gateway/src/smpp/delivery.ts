@@ -4,7 +4,7 @@ import { guessSenderKind, TON } from '#libs/sms';
 import { splitIntoParts } from '../links/long-texts.js';
 import { buildUserData, isLatin1, toShortMessage } from '../links/user-data.js';
 import { groupOf } from '../shared/new-id.js';
-import { parseReceiptReason } from '../shared/receipt-reason.js';
+import { providerFailureOf } from '../shared/provider-failure.js';
 import { receiptTime } from '../shared/smpp-time.js';
 
 type Content = SmsNotice['content'];
@@ -59,14 +59,16 @@ export function deliveriesOf(content: Content, alphabet?: SmsAccount['alphabet']
 
 /** Writes a receipt as in appendix B. A failure keeps the state and the error code that the provider gave. */
 export function formatReceipt(
-  { state, reason, acceptedAt, at }: Extract<Content, { kind: 'receipt' }>,
+  receipt: Extract<Content, { kind: 'receipt' }>,
   id: string,
 ): { readonly text: string; readonly messageState: number } {
-  const said = parseReceiptReason(reason);
+  const { state, acceptedAt, at } = receipt;
+  const failure = providerFailureOf(receipt);
+  const providerState = failure?.state ?? state;
   const [word, messageState] = ENDS[
-    state === 'failed' && ['rejected', 'deleted'].includes(said.state) ? said.state : state
+    state === 'failed' && ['rejected', 'deleted'].includes(providerState) ? providerState : state
   ] ?? ['UNKNOWN', 7];
-  const code = said.code || (state === 'delivered' || state === 'sent' ? '0' : '1');
+  const code = failure?.code ?? (state === 'delivered' || state === 'sent' ? '0' : '1');
   const text = [
     `id:${id} sub:001 dlvrd:${state === 'delivered' ? '001' : '000'} submit date:${receiptTime(new Date(acceptedAt))}`,
     `done date:${receiptTime(new Date(at))} stat:${word} err:${code.slice(0, 10).padStart(3, '0')} text:`,

@@ -140,6 +140,12 @@ export const messageStep = z.object({
   dueInMs: milliseconds,
 });
 
+/**
+ * The state and error code in a provider's receipt for an undelivered message, or null if there are none. Releases 0.2
+ * and 0.3 skip this field, so it is missing from whatever has passed through them.
+ */
+const providerFailure = z.object({ state: line(300), code: line(300).nullable() }).nullish();
+
 /** A delivery receipt from a provider. */
 export const messageReceipt = z.object({
   linkId: id,
@@ -156,6 +162,7 @@ export const messageReceipt = z.object({
   /** True if the receipt arrived during an outage. Its message may still be in the spool of another gateway. */
   isSpooled: z.boolean().optional(),
   reason,
+  providerFailure,
 });
 
 const receivedEnvelope = z.object({
@@ -223,6 +230,7 @@ export const smsNotice = z.object({
       to: line(20),
       state: z.enum(SMS_STATES),
       reason,
+      providerFailure,
       at: z.string(),
       acceptedAt: z.string(),
       details: z

@@ -1,7 +1,7 @@
 import type pg from 'pg';
 import type { MessageReceipt } from '#libs/contracts';
 import type { Writer } from './accept-messages.js';
-import { NOTICE_COLUMNS, QUEUE_FINAL_NOTICES } from './state-notices.js';
+import { NOTICE_COLUMNS, QUEUE_RECEIPT_NOTICES } from './state-notices.js';
 
 export interface AppliedReceipts {
   readonly strange: readonly number[];
@@ -10,8 +10,8 @@ export interface AppliedReceipts {
 
 const GIVEN = `given AS (
   SELECT * FROM unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[], $9::boolean[],
-    $10::boolean[])
-  AS one (place, rank, link_id, form, phone, state, reason, covers_all, must_fit))`;
+    $10::boolean[], $11::jsonb[])
+  AS one (place, rank, link_id, form, phone, state, reason, covers_all, must_fit, provider_fields))`;
 
 /** The ids are treated as a set, so that a repeated receipt counts once. */
 const DELIVERED_IDS = `ARRAY(SELECT DISTINCT unnest(message.delivered_ids || found.delivered_ids))`;
@@ -27,7 +27,8 @@ const END_STATE = `CASE
 const APPLY = `found AS (
     SELECT id, array_agg(form) AS delivered_ids, bool_or(covers_all) AS covers_all,
       (array_agg(state ORDER BY place) FILTER (WHERE state <> 'delivered'))[1] AS failure,
-      (array_agg(reason ORDER BY state = 'delivered', place))[1] AS reason
+      (array_agg(reason ORDER BY state = 'delivered', place))[1] AS reason,
+      (array_agg(provider_fields ORDER BY state = 'delivered', place))[1] AS provider_fields
     FROM matched GROUP BY id),
   done AS (
     UPDATE sms.message SET state = coalesce(${END_STATE}, message.state),
@@ -36,8 +37,8 @@ const APPLY = `found AS (
       history = CASE WHEN ${END_STATE} IS NULL THEN message.history
         ELSE message.history || ROW(${END_STATE}, now(), $1, message.link_id, found.reason)::sms.transition END
     FROM found WHERE message.id = found.id AND message.state IN ('sent', 'uncertain', 'sending', 'queued')
-    RETURNING ${NOTICE_COLUMNS}, found.reason),
-  ${QUEUE_FINAL_NOTICES}
+    RETURNING ${NOTICE_COLUMNS}, found.reason, found.provider_fields),
+  ${QUEUE_RECEIPT_NOTICES}
   SELECT (SELECT count(*) FROM notified) > 0 AS "hasNotices", array_agg(DISTINCT place) AS places FROM matched`;
 
 /** Compares the end of the number, because a receipt may have it in national format. */
@@ -130,6 +131,8 @@ const toColumns = (forms: readonly ReceiptForm[]): unknown[][] => [
   forms.map(({ reason }) => reason),
   forms.map(({ coversAllParts }) => coversAllParts === true),
   forms.map(({ mustFitNumber, isSpooled, to }) => mustFitNumber === true || (isSpooled === true && to !== '')),
+  // If a receipt of an earlier release lacks the field, its notice must lack it too.
+  forms.map(({ providerFailure }) => JSON.stringify({ providerFailure })),
 ];
 
 async function run(

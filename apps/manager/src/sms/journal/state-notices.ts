@@ -7,12 +7,15 @@ export const NOTICE_COLUMNS = `message.id, message.account_id, message.state, me
 /** A client's choice of states applies to its bind or report URL. The account's own callback gets the final ones. */
 const HAS_CHOICE = `channel <> 'post' AND done.options ? 'reportedStates'`;
 
-const queueNotices = (states: string): string => `
+const NO_PROVIDER_FAILURE = `'{"providerFailure": null}'::jsonb`;
+
+const queueNotices = (states: string, providerFields = NO_PROVIDER_FAILURE): string => `
   notified AS (
     INSERT INTO sms.notice (channel, account_id, content)
     SELECT channel, done.account_id, jsonb_build_object(
         'kind', 'receipt', 'messageId', done.id, 'from', done.sender, 'to', done.recipient, 'state', done.state,
         'reason', done.reason, 'at', now(), 'acceptedAt', done.accepted_at)
+      || ${providerFields}
       || CASE WHEN ${HAS_CHOICE} THEN jsonb_build_object('details', jsonb_strip_nulls(jsonb_build_object(
         'report', done.options -> 'report', 'linkId', done.link_id, 'providerId', done.provider_id))) ELSE '{}' END
     FROM done CROSS JOIN LATERAL unnest(string_to_array(done.tells, ',')) AS channel
@@ -23,3 +26,5 @@ const queueNotices = (states: string): string => `
 /** SQL fragments that queue notices to accounts about the messages in a CTE `done`. */
 export const QUEUE_FINAL_NOTICES = queueNotices(FINAL_STATES);
 export const QUEUE_SENT_AND_FINAL_NOTICES = queueNotices(`'sent', ${FINAL_STATES}`);
+/** For this fragment, `done` must also return `provider_fields`, a JSON object that is merged into the notice. */
+export const QUEUE_RECEIPT_NOTICES = queueNotices(FINAL_STATES, 'done.provider_fields');

@@ -3,7 +3,7 @@ import type { MessageReceipt, SmsTransport } from '#libs/contracts';
 import { DATA_CODING, encodeText, MOST_PARTS, partOf } from '#libs/smpp';
 import { TON } from '#libs/sms';
 import { oneLine } from '../../shared/one-line.js';
-import { formatReceiptReason } from '../../shared/receipt-reason.js';
+import { describeFailure } from '../../shared/provider-failure.js';
 import type { IncomingMessage } from '../transport.js';
 import { toPointer, valuesAt } from './json-pointer.js';
 
@@ -35,7 +35,7 @@ export function receiptsIn(rules: Rules, body: unknown, query: unknown): Omit<Me
         forms: [normalizeHttpId(id)],
         to: '',
         state,
-        reason: state === 'delivered' ? null : formatReceiptReason(word, code),
+        ...(state === 'delivered' ? { reason: null } : describeFailure(word, code)),
       },
     ];
   });

@@ -9,7 +9,7 @@ import {
   type Session,
 } from '#libs/smpp';
 import type { MessageReceipt } from '#libs/contracts';
-import { formatReceiptReason } from '../../shared/receipt-reason.js';
+import { describeFailure } from '../../shared/provider-failure.js';
 import type { OutgoingMessage, SendOutcome, Transport, TransportEvents } from '../transport.js';
 import { ProviderBind, type SmppProvider } from './provider-bind.js';
 import { candidateIds } from './provider-ids.js';
@@ -98,7 +98,6 @@ export class SmppTransport implements Transport {
     if (receipt !== null) {
       const state = ENDS[receipt.state];
       if (state === undefined) return;
-      const reason = state === 'delivered' ? null : formatReceiptReason(receipt.state, receipt.error);
       // A receipt travels back to the sender, so its source address is the message's recipient.
       await this.events.onReceipt({
         forms: candidateIds(receipt.messageId, this.provider.idForm, receipt.textId),
@@ -106,7 +105,7 @@ export class SmppTransport implements Transport {
         mustFitNumber: !isMarkedAsReceipt(request),
         to: digitsOf(source.address),
         state,
-        reason,
+        ...(state === 'delivered' ? { reason: null } : describeFailure(receipt.state, receipt.error)),
       });
       return;
     }
