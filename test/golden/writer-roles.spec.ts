@@ -63,6 +63,19 @@ describe('simulated writer roles', () => {
     expect(agents.get('s')?.elector.report()).toMatchObject([{ switches: [{ cause: 'failure', fromMachineId: 'a' }] }]);
   });
 
+  it.each([
+    ["a holder's failing service", ['set a ill'], 'a', /service is ill/, true],
+    ["a holder's packet filter", ['jam a'], 'a', /packet filter/, undefined],
+    ['a packet filter that fails together with the service', ['set a ill', 'jam a'], 'a', /packet filter/, undefined],
+    ["a standby's service", ['set s unready'], 's', /service is unready/, undefined],
+    ['a node that has given the role up', ['set a ill', 'wait 4'], 'a', /gave the role up/, undefined],
+  ])('reports whether trouble is service trouble: %s', async (_, faults, node, trouble, isServiceTrouble) => {
+    const { agents } = await simulate(['role web on=a,s', 'wait 3', ...faults, 'wait 3']);
+    const role = agents.get(node)?.elector.report()[0];
+    expect(role?.trouble).toMatch(trouble);
+    expect(role?.isServiceTrouble).toBe(isServiceTrouble);
+  });
+
   it('reports the gap from the failure of the services until they serve on the successor', async () => {
     const lines = ['role web on=a,s', 'wait 3', 'set a ill', 'set s warming', 'wait 20', 'repair s', 'wait 30'];
     const gapMs = (await simulate(lines)).agents.get('s')?.elector.report()[0]?.switches[0]?.gapMs;
