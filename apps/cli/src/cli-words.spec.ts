@@ -28,6 +28,10 @@ describe(inCliWords.name, () => {
       'Add a check by PATCH, such as {"spec": {"health": {"checks": [{"kind":"tcp","port":80}]}}}.',
       'Add a check with `services update`, such as --check tcp --check-port 80.',
     ],
+    [
+      'Wait a moment, then send it again with the same key.',
+      'Wait a moment, then run the command again with the same key.',
+    ],
     ['Choose another address.', 'Choose another address.'],
   ])('%s', (hint, words) => {
     expect(inCliWords(hint)).toBe(words);

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { currentFlagName } from './former-names.js';
 
+type Rewrite = readonly [RegExp, string | ((whole: string, first: string) => string)];
+
 /** API requests that appear in the manager's hints, and the equivalent commands. */
 const COMMANDS: readonly (readonly [RegExp, string])[] = [
   [
@@ -33,10 +35,11 @@ const checkOptions = (_whole: string, kind: string, port?: string): string =>
   `Add a check with \`services update\`, such as --check ${kind}${port === undefined ? '' : ` --check-port ${port}`}`;
 
 /** Phrases about request parameters in the manager's hints, and the equivalent phrases about options. */
-const OPTIONS: readonly (readonly [RegExp, string | ((whole: string, name: string) => string)])[] = [
+const OPTIONS: readonly Rewrite[] = [
   [/Send `Authorization: Bearer <token>`[;.].*/g, 'Log in with `login`, or set DIRECTORATE_TOKEN.'],
-  [/\b([Ss])end (?:it|the request) again with /g, 'Run the command again with '],
-  [/\bsend (?:the same request|it) again\b/g, 'run the same command again'],
+  [/\bSend (?:it|the request) again with /g, 'Run the command again with '],
+  [/\bsend (?:it|the request) again with /g, 'run the command again with '],
+  [/\bsend (?:the (?:same )?request|it) again\b/g, 'run the same command again'],
   [/\bSend the (?:same )?request again\b/g, 'Run the same command again'],
   [/\bsend (?="\w+": true)/g, 'give '],
   [/"(\w+)": true/g, (_whole, name) => optionOf(name)],
@@ -51,19 +54,16 @@ const OPTIONS: readonly (readonly [RegExp, string | ((whole: string, name: strin
 const optionOf = (field: string): string =>
   currentFlagName(`--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`);
 
+/** The rules in the order in which they apply. test/golden/hints.spec.ts checks them against the manager's hints. */
+export const CLI_REWRITES: readonly Rewrite[] = [[CHECK, checkOptions], ...COMMANDS, ...OPTIONS];
+
 /** Rewrites a hint from the API so that it names commands and options instead of requests and parameters. */
-export function inCliWords(hint: string): string {
-  const named = COMMANDS.reduce(
-    (text, [pattern, command]) => text.replace(pattern, command),
-    hint.replace(CHECK, checkOptions),
-  );
-  const given = OPTIONS.reduce(
+export const inCliWords = (hint: string): string =>
+  CLI_REWRITES.reduce(
     (text, [pattern, words]) =>
       typeof words === 'string' ? text.replace(pattern, words) : text.replace(pattern, words),
-    named,
+    hint,
   );
-  return given.replace(/(^|; )Run /g, '$1Run ').replace(/, Run the/g, ', run the');
-}
 
 /** Like `inCliWords`, for `apply`, where request fields are written in the document. */
 export const inDocumentWords = (hint: string): string =>
