@@ -2,7 +2,7 @@ import { selectByName } from '../../units/runner.js';
 import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
-import { hosting } from '../sites/hosting-suite.js';
+import { hosting } from '../suites/hosting-suite.js';
 import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../redundancy/manager-pair/two-machines.js';
@@ -16,7 +16,7 @@ import { replicatedStore } from '../storage/replica/drbd-suite.js';
 import { storeFencing } from '../storage/replica/fencing-suite.js';
 import { mailStore } from '../mail/mail-suite.js';
 import { servingStore } from '../storage/replica/serving-suite.js';
-import { balancing } from '../load-balancing/balancing-suite.js';
+import { balancing } from '../suites/balancing-suite.js';
 import type { Suite } from '../support/scenario.js';
 
 export const SUITES: readonly Suite<unknown>[] = [

@@ -5,7 +5,7 @@ import { CLIENT, MANAGER, type ScenarioMember } from '../../support/machines.js'
 import { eventually, expect, expectEqual } from '../../../../lab/src/checks/expect.js';
 import type { Scenario, Suite } from '../../support/scenario.js';
 import { LIMIT_MS, PAIR_IP, PairCluster, type Side, TOLERANCE_SECONDS } from './pair-cluster.js';
-import { smsOneBind } from '../../sms/sms-one-bind.js';
+import { smsOneBind } from './sms-one-bind.js';
 
 const command = ({ roles }: PairCluster, { api }: Side, member: ScenarioMember): Promise<ApiAnswer> =>
   api.call('POST', '/commands', {

@@ -1,48 +1,48 @@
 import { ScenarioCluster } from '../support/cluster.js';
 import { BALANCING, CONTROL_PLANE, HEALTH_CHECKS, HOSTING, SMS, STORAGE } from '../support/covered.js';
 import type { Suite } from '../support/scenario.js';
-import { addressConflict } from './address-conflict.js';
-import { adopt } from './adopt.js';
+import { addressConflict } from '../load-balancing/address-conflict.js';
+import { adopt } from '../load-balancing/adopt.js';
 import { bonding } from '../nodes/network/bonding.js';
-import { checks } from './checks/checks.js';
+import { checks } from '../load-balancing/checks/checks.js';
 import { dns } from '../dns/dns.js';
-import { drain } from './drain.js';
-import { drift } from './drift.js';
-import { firewall } from './firewall.js';
-import { forwarding } from './forwarding.js';
-import { hostContract } from './host-contract.js';
+import { drain } from '../load-balancing/drain.js';
+import { drift } from '../load-balancing/drift.js';
+import { firewall } from '../load-balancing/firewall.js';
+import { forwarding } from '../load-balancing/forwarding.js';
+import { hostContract } from '../load-balancing/host-contract.js';
 import { hungMount } from '../storage/hung-mount.js';
 import { identityStore } from '../redundancy/identity-store.js';
 import { join } from '../nodes/join.js';
 import { managerDown } from '../nodes/manager-down.js';
 import { nfsProbe } from '../storage/nfs-probe.js';
-import { nodeDown } from './node-down.js';
+import { nodeDown } from '../load-balancing/node-down.js';
 import { noisyNeighbour } from '../sites/noisy-neighbour.js';
-import { options } from './options.js';
-import { panel } from './panel.js';
-import { pathProbe } from './path-probe.js';
-import { persistence } from './persistence.js';
-import { ports } from './ports.js';
+import { options } from '../load-balancing/options.js';
+import { panel } from '../load-balancing/panel.js';
+import { pathProbe } from '../load-balancing/path-probe.js';
+import { persistence } from '../load-balancing/persistence.js';
+import { ports } from '../load-balancing/ports.js';
 import { queueChaos } from '../nodes/queue-chaos.js';
 import { rollback } from '../changes/rollback.js';
-import { schedulers } from './schedulers.js';
+import { schedulers } from '../load-balancing/schedulers.js';
 import { sftp } from '../sites/uploads/sftp.js';
 import { site } from '../sites/site.js';
-import { slowStart } from './slow-start.js';
+import { slowStart } from '../load-balancing/slow-start.js';
 import { smsWithoutManager } from '../sms/sms-without-manager.js';
 import { sms } from '../sms/sms.js';
-import { sorry } from './sorry.js';
+import { sorry } from '../load-balancing/sorry.js';
 import { storageExternal } from '../storage/storage-external.js';
 import { storageLocal } from '../storage/storage-local.js';
 import { storeMove } from '../storage/store-move.js';
-import { udp } from './udp.js';
+import { udp } from '../load-balancing/udp.js';
 import { upgrade } from '../nodes/upgrade.js';
-import { visitors } from './visitors.js';
+import { visitors } from '../load-balancing/visitors.js';
 
 /** One director, three nodes and a client. */
 export const balancing: Suite<ScenarioCluster> = {
   name: 'balancing',
-  file: 'test/scenarios/load-balancing/balancing-suite.ts',
+  file: 'test/scenarios/suites/balancing-suite.ts',
   covers: BALANCING,
   scenarios: [
     // These two scenarios can run concurrently: `hostContract` uses no node of the cluster, and `rollback` mostly waits

@@ -1,9 +1,9 @@
-import { SMS, WRITER_ROLES } from '../support/covered.js';
-import { CLIENT } from '../support/machines.js';
-import { eventually } from '../../../lab/src/checks/expect.js';
-import type { Scenario } from '../support/scenario.js';
-import { SmsTraffic } from '../support/sms-traffic.js';
-import { LIMIT_MS, PAIR_IP, type PairCluster, type Side } from '../redundancy/manager-pair/pair-cluster.js';
+import { SMS, WRITER_ROLES } from '../../support/covered.js';
+import { CLIENT } from '../../support/machines.js';
+import { eventually } from '../../../../lab/src/checks/expect.js';
+import type { Scenario } from '../../support/scenario.js';
+import { SmsTraffic } from '../../support/sms-traffic.js';
+import { LIMIT_MS, PAIR_IP, type PairCluster, type Side } from './pair-cluster.js';
 
 export const smsOneBind: Scenario<PairCluster> = {
   name: 'sms-one-bind',

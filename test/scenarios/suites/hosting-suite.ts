@@ -3,18 +3,18 @@ import type { Suite } from '../support/scenario.js';
 import { acme } from '../https/acme.js';
 import { cpanelImport } from '../site-imports/cpanel-import.js';
 import { databaseFailover } from '../databases/database-failover.js';
-import { HostingCluster } from './hosting-cluster.js';
+import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailFailover } from '../mail/mail-failover.js';
-import { siteIsolation } from './site-isolation.js';
-import { wordpressInstall } from './wordpress/wordpress-install.js';
-import { wordpress } from './wordpress/wordpress.js';
+import { siteIsolation } from '../sites/site-isolation.js';
+import { wordpressInstall } from '../sites/wordpress/wordpress-install.js';
+import { wordpress } from '../sites/wordpress/wordpress.js';
 
 const COVERS = [...HOSTING, 'apps/manager/src/databases', 'apps/node-agent/src/databases', 'libs/uploads'];
 
 export const hosting: Suite<HostingCluster> = {
   name: 'hosting',
-  file: 'test/scenarios/sites/hosting-suite.ts',
+  file: 'test/scenarios/suites/hosting-suite.ts',
   covers: COVERS,
   scenarios: [
     cpanelImport,
