@@ -26,6 +26,7 @@ const server = (id: string, state: ObservedState, change: Partial<RealServerStat
   causes: [],
   checks: [],
   drain: null,
+  isAsDecided: false,
   ...change,
 });
 const status = (state: ObservedState, servers: RealServerStatus[]): VirtualServiceStatus => ({
