@@ -107,13 +107,17 @@ async function checkNow(session: Session, id: string): Promise<Schemas['HttpsSta
 }
 
 function printStatus({ printer }: Session, status: Schemas['HttpsStatusView']): void {
+  printer.table(status, status.names, NAME_COLUMNS);
+  printer.note(safeText(summarizeStatus(status)));
+}
+
+export function summarizeStatus(status: Schemas['HttpsStatusView']): string {
   const { state, reason, names, authority, renewsAt, nextCheckAt } = status;
-  printer.table(status, names, NAME_COLUMNS);
   const sentences = [
     `State: ${state}.`,
-    names.some((name) => name.reason !== null && reason.endsWith(name.reason)) ? '' : reason,
+    state !== 'failing' && names.some((name) => name.reason !== null && reason.endsWith(name.reason)) ? '' : reason,
     authority === null || renewsAt === null ? '' : `Issued by ${authority}, renewal on ${renewsAt}.`,
     nextCheckAt === null ? '' : `Next check: ${nextCheckAt}.`,
   ];
-  printer.note(safeText(sentences.filter((sentence) => sentence !== '').join(' ')));
+  return sentences.filter((sentence) => sentence !== '').join(' ');
 }
