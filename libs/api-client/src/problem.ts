@@ -31,7 +31,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     message: text(fault['message']) ?? text(fault['detail']) ?? '',
     hint: text(fault['hint']),
   }));
-  const { index, detail } = isRecord(record['item']) ? record['item'] : {};
+  const { index, detail } = isRecord(record['item']) ? record['item'] : parseFormerItem(text(record['detail']));
   return new ApiProblem(
     status,
     text(record['code']) ?? 'unknown',
@@ -42,6 +42,12 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     text(record['overrideParameter']),
     typeof index === 'number' && typeof detail === 'string' ? { index, detail } : undefined,
   );
+}
+
+/** Managers up to 0.3 name the refused item of a change set only in their message. */
+function parseFormerItem(message = ''): Record<string, unknown> {
+  const [, place, detail] = /^Item (\d+): (.*)$/s.exec(message) ?? [];
+  return place === undefined ? {} : { index: Number(place) - 1, detail };
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {
