@@ -81,11 +81,12 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
         ipvs: isDirector ? await orFault('IPVS', capabilities.report(), null) : null,
       };
     },
-    report: ({ document }): Pick<MachineReport, 'virtualServices' | 'failover'> => {
+    report: ({ document, acceptsNewFields }): Pick<MachineReport, 'virtualServices' | 'failover'> => {
       const shared = failover.watch.report();
       return {
         virtualServices: observedServices({
           document,
+          acceptsNewFields,
           director: director.table.view(),
           statistics: measuredCounts,
           health: (serviceId, serverId) => director.health(serviceId, serverId),

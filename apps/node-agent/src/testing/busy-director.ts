@@ -104,6 +104,7 @@ export class BusyDirector {
       statistics: this.statistics(),
       health: () => health,
       drain: () => null,
+      acceptsNewFields: true,
     });
   }
 }

@@ -18,9 +18,9 @@ export interface WordpressInstallerOptions {
   readonly clock: Clock;
 }
 
-/** How long to wait for a site that was created a moment ago, and then for its database. */
 /** `php -r` accepts no opening tag. */
 const INSTALL_SCRIPT = embedFile(import.meta.url, './install-wordpress.php').replace('<?php', '');
+/** How long to wait for a site that was created a moment ago, and then for its database. */
 const PATIENCE_SECONDS = 60;
 const POLL_MS = 250;
 const INSTALL_MS = 600_000;
