@@ -1,6 +1,7 @@
 export * from './values.js';
 export * from './peers.js';
 export * from './health-check.js';
+export * from './backup-destination.js';
 export * from './backups.js';
 export * from './check-transport.js';
 export * from './pool.js';

@@ -34,7 +34,7 @@ export function canUnlockAfter(error: unknown, now: Date, bootedAt: Date): boole
 }
 
 /** Replaces restic's output with advice for the failures that an admin is likely to meet. */
-export function explainResticError(error: unknown, place: string, passwordFile: string): unknown {
+export function explainResticError(error: unknown, place: string, passwordFile: string | null): unknown {
   const output = messageOf(error);
   const options = { cause: error };
   if (hasExitedWith(error, NOT_FOUND) && /restic.*No such file/.test(output)) {
@@ -46,7 +46,11 @@ export function explainResticError(error: unknown, place: string, passwordFile: 
     return new DomainError('capacity', message, options);
   }
   if (output.includes('wrong password')) {
-    const message = `The backups in ${place} have another password. Put your copy of the password in ${passwordFile}.`;
+    const advice =
+      passwordFile === null
+        ? 'Give their password when you set the backup destination.'
+        : `Put your copy of the password in ${passwordFile}.`;
+    const message = `The backups in ${place} have another password. ${advice}`;
     return new DomainError('conflict', message, options);
   }
   if (output.includes('already locked')) {

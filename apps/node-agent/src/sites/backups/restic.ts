@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { rm, stat, writeFile } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { z } from 'zod';
-import type { StoreBackupConfig } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
-import { guardAgainstLinks, pipeProgram, wrapCommand, type PipedProgram, hasExitedWith } from '#libs/host';
+import { guardAgainstLinks, hasExitedWith, type ResticAccess, ResticProgram } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import { canUnlockAfter, explainResticError, renderExclusions } from './restic-text.js';
 import type { Snapshot } from './snapshots.js';
@@ -24,11 +23,6 @@ const NO_REPOSITORY = /(does not exist|no such file or directory)\s+Is there a r
  * is in use.
  */
 const SOME_UNREAD = 3;
-/**
- * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
- * itself out of the message.
- */
-const STACK_FRAME = /^\S+\n\t\S+:\d+\n/gm;
 /** The time limit for commands that transfer no file contents. */
 const QUERY_MS = HOUR_MS / 4;
 const PRUNE_MS = 12 * HOUR_MS;
@@ -58,8 +52,6 @@ export interface SavedFiles {
   readonly isWhole: boolean;
 }
 
-type Access = Pick<StoreBackupConfig, 'to' | 'passwordFile' | 'sshKeyFile'>;
-
 type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'occasion' | 'databaseIds'>;
 
 const renderTags = ({ without, backupName, occasion, databaseIds = [] }: Tagged): string[] => [
@@ -85,15 +77,16 @@ function parseTags(tags: readonly string[]): Tagged {
 export class Restic {
   /** Where the repositories are, for messages. */
   readonly place: string;
+  private readonly program: ResticProgram;
 
   constructor(
-    private readonly access: Access,
+    private readonly access: ResticAccess,
     /** The directory for restic's cache and for SSH host keys. */
     private readonly folder: string,
     private readonly clock: Clock,
   ) {
-    const { to } = access;
-    this.place = to.kind === 'folder' ? to.path : `${to.user}@${to.host}:${to.path}`;
+    this.program = new ResticProgram(access, folder);
+    this.place = this.program.place;
   }
 
   /** Returns null if the store has no repository yet. */
@@ -164,7 +157,7 @@ export class Restic {
 
   /** Streams one file of a snapshot, or one directory as a tar archive whose entries have their full paths. */
   async dump(store: string, id: string, path: string, to: (archive: Readable) => Promise<void>): Promise<void> {
-    await this.pipe(store, ['dump', '--no-lock', id, path], { output: to });
+    await this.program.pipe(store, ['dump', '--no-lock', id, path], { output: to });
   }
 
   /** Takes no lock, so that reading works on a full or read-only disk and despite the lock of a crashed run. */
@@ -186,7 +179,7 @@ export class Restic {
     };
     const attempt = (words: readonly string[]): Promise<void> =>
       withTimeLimit(this.clock, limitMs, `restic ${words[0]} on ${this.place}`, (signal) =>
-        this.pipe(store, words, { output, signal }, guard),
+        this.program.pipe(store, words, { output, signal }, guard),
       );
     try {
       await attempt(args).catch(async (error: unknown) => {
@@ -199,45 +192,7 @@ export class Restic {
     } catch (error) {
       // With exit status 3, the snapshot was saved despite the warnings, so pass the error on unchanged.
       if (hasExitedWith(error, SOME_UNREAD)) throw error;
-      throw explainResticError(error, this.place, this.access.passwordFile);
+      throw explainResticError(error, this.place, 'passwordFile' in this.access ? this.access.passwordFile : null);
     }
-  }
-
-  private async pipe(
-    store: string,
-    args: readonly string[],
-    io: Pick<PipedProgram, 'output' | 'signal'>,
-    guard: readonly string[] = [],
-  ): Promise<void> {
-    await mkdir(this.folder, { recursive: true, mode: 0o700 });
-    const command = wrapCommand(
-      { program: 'restic', args: [...this.repository(store), ...args] },
-      // Run restic at a low priority, so that it does not slow down the sites.
-      { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
-    );
-    const environment = {
-      RESTIC_PASSWORD_FILE: this.access.passwordFile,
-      RESTIC_CACHE_DIR: `${this.folder}/cache`,
-      RESTIC_PROGRESS_FPS: '0.01',
-      HOME: '/root',
-    };
-    await pipeProgram({ ...command, environment, errorNoise: STACK_FRAME, ...io });
-  }
-
-  private repository(store: string): string[] {
-    const { to, sshKeyFile } = this.access;
-    if (to.kind === 'folder') return ['-r', `${to.path}/${store}`];
-    const { user, host, port, path } = to;
-    const key = sshKeyFile === null ? '' : ` -i '${sshKeyFile}' -o IdentitiesOnly=yes`;
-    const options = ['BatchMode=yes', 'ConnectTimeout=20', 'ServerAliveInterval=15', 'ServerAliveCountMax=4'];
-    const known = ['StrictHostKeyChecking=accept-new', `UserKnownHostsFile=${this.folder}/known-hosts`];
-    const words = [...options, ...known].map((option) => ` -o ${option}`).join('');
-    const ssh = `ssh -p ${port}${key}${words} ${user}@${host} -s sftp`;
-    return [
-      '-o',
-      `sftp.command=${ssh}`,
-      '-r',
-      `sftp:${user}@${host.includes(':') ? `[${host}]` : host}:${path}/${store}`,
-    ];
   }
 }

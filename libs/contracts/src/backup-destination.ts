@@ -1,0 +1,50 @@
+import { z } from 'zod';
+import { id, instant } from './values.js';
+
+/** These values become arguments of restic and ssh, so they exclude quotes, line breaks and a leading dash. */
+const path = z.string().regex(/^\/[A-Za-z0-9._/@+=,~ -]{1,500}$/);
+const secret = z.string().regex(/^\P{Cc}{1,1024}$/u);
+
+/** Where the cluster's backup repositories are, with the credentials that reach them. */
+export const backupLocation = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('folder'), path }),
+  z.object({
+    kind: z.literal('sftp'),
+    user: z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9._-]{0,63}$/),
+    host: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9.:-]{0,252}$/),
+    port: z.int().min(1).max(65_535),
+    path,
+    privateKey: z.string().max(16_384),
+    /** Lines of a known_hosts file. Without them, the first key that the host presents is recorded. */
+    knownHosts: z.string().max(16_384).optional(),
+  }),
+  z.object({
+    kind: z.literal('s3'),
+    /** The endpoint, the bucket and an optional prefix, such as `https://s3.example/bucket/prefix`. */
+    url: z.url({ protocol: /^https?$/ }).max(1024),
+    region: secret.optional(),
+    accessKeyId: secret,
+    secretAccessKey: secret,
+  }),
+]);
+
+/** The name of the repository with the manager's backups. No store can have this name. */
+export const MANAGER_REPOSITORY = '_manager';
+/** The only file in each snapshot of that repository. */
+export const MANAGER_BACKUP_FILE = 'directorate.backup';
+
+/** Everything besides the repositories that is needed to rebuild a cluster. */
+export const recoveryKit = z.object({
+  format: z.literal('directorate-recovery-kit/1'),
+  clusterId: id,
+  clusterName: z.string().nullable(),
+  createdAt: instant,
+  location: backupLocation,
+  /** Encrypts the repositories of stores and database services. */
+  password: secret,
+  /** Encrypts the manager's repository. That repository has the cluster's keys, so no node gets this password. */
+  managerPassword: secret,
+});
+
+export type BackupLocation = z.infer<typeof backupLocation>;
+export type RecoveryKit = z.infer<typeof recoveryKit>;

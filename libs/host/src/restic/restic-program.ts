@@ -1,0 +1,94 @@
+import { createHash } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import type { BackupPlace } from '#libs/config';
+import type { BackupLocation } from '#libs/contracts';
+import { writeWhole } from '../files/whole-file.js';
+import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
+import { wrapCommand } from '../processes/run-as.js';
+
+/**
+ * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
+ * itself out of the message.
+ */
+const STACK_FRAME = /^\S+\n\t\S+:\d+\n/gm;
+const SSH_OPTIONS = ['BatchMode=yes', 'ConnectTimeout=20', 'ServerAliveInterval=15', 'ServerAliveCountMax=4'];
+
+/** A node's own setting names files with its secrets. The cluster's destination contains them. */
+export type ResticAccess =
+  | { readonly to: BackupPlace; readonly passwordFile: string; readonly sshKeyFile: string | null }
+  | { readonly to: BackupLocation; readonly password: string };
+
+type SftpPlace = Extract<ResticAccess['to'], { kind: 'sftp' }>;
+
+/** Starts restic(1) on the repositories at one destination. */
+export class ResticProgram {
+  /** Where the repositories are, for messages. */
+  readonly place: string;
+
+  constructor(
+    private readonly access: ResticAccess,
+    /** A private directory for restic's cache and for SSH keys. */
+    private readonly directory: string,
+  ) {
+    const { to } = access;
+    if (to.kind === 'sftp') this.place = `${to.user}@${to.host}:${to.path}`;
+    else this.place = to.kind === 's3' ? to.url : to.path;
+  }
+
+  /** `guard` is a command that starts restic, for example in a mount namespace. */
+  async pipe(
+    repository: string,
+    args: readonly string[],
+    io: Pick<PipedProgram, 'input' | 'output' | 'signal'>,
+    guard: readonly string[] = [],
+  ): Promise<void> {
+    await mkdir(this.directory, { recursive: true, mode: 0o700 });
+    const command = wrapCommand(
+      { program: 'restic', args: [...(await this.locate(repository)), ...args] },
+      // Run restic at a low priority, so that it does not slow down the sites.
+      { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
+    );
+    await pipeProgram({ ...command, environment: this.buildEnvironment(), errorNoise: STACK_FRAME, ...io });
+  }
+
+  private buildEnvironment(): Record<string, string> {
+    const { access } = this;
+    const { to } = access;
+    return {
+      ...('password' in access ? { RESTIC_PASSWORD: access.password } : { RESTIC_PASSWORD_FILE: access.passwordFile }),
+      ...(to.kind === 's3' && { AWS_ACCESS_KEY_ID: to.accessKeyId, AWS_SECRET_ACCESS_KEY: to.secretAccessKey }),
+      ...(to.kind === 's3' && to.region !== undefined && { AWS_DEFAULT_REGION: to.region }),
+      RESTIC_CACHE_DIR: `${this.directory}/cache`,
+      RESTIC_PROGRESS_FPS: '0.01',
+      HOME: '/root',
+    };
+  }
+
+  private async locate(repository: string): Promise<string[]> {
+    const { to } = this.access;
+    if (to.kind === 'folder') return ['-r', `${to.path}/${repository}`];
+    if (to.kind === 's3') return ['-r', `s3:${to.url}/${repository}`];
+    const host = to.host.includes(':') ? `[${to.host}]` : to.host;
+    const ssh = await this.renderSshCommand(to);
+    return ['-o', `sftp.command=${ssh}`, '-r', `sftp:${to.user}@${host}:${to.path}/${repository}`];
+  }
+
+  private async renderSshCommand(to: SftpPlace): Promise<string> {
+    const ownKeyFile = 'sshKeyFile' in this.access ? this.access.sshKeyFile : null;
+    const keyFile = 'privateKey' in to ? await this.writeSshFile(to.privateKey) : ownKeyFile;
+    const key = keyFile === null ? '' : ` -i '${keyFile}' -o IdentitiesOnly=yes`;
+    const known =
+      'knownHosts' in to && to.knownHosts !== undefined
+        ? ['StrictHostKeyChecking=yes', `UserKnownHostsFile=${await this.writeSshFile(to.knownHosts)}`]
+        : ['StrictHostKeyChecking=accept-new', `UserKnownHostsFile=${this.directory}/known-hosts`];
+    const options = [...SSH_OPTIONS, ...known].map((option) => ` -o ${option}`).join('');
+    return `ssh -p ${to.port}${key}${options} ${to.user}@${to.host} -s sftp`;
+  }
+
+  /** The file is named after its content, so that a test of a new destination does not disturb a running backup. */
+  private async writeSshFile(text: string): Promise<string> {
+    const file = `${this.directory}/ssh-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
+    await writeWhole(file, text, { mode: 0o600 });
+    return file;
+  }
+}
