@@ -30,4 +30,8 @@ export class ClusterEntity extends VersionedEntity {
 
   @Column('timestamptz', { nullable: true })
   setUpAt!: Date | null;
+
+  /** Whether this is a test copy of a cluster that still runs. Only `recover --rehearse` sets it; nothing clears it. */
+  @Column('boolean', { default: false })
+  isRehearsal!: boolean;
 }
