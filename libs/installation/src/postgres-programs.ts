@@ -1,37 +1,65 @@
 import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import type { DatabaseEndpoint } from '#libs/config';
-import { DomainError } from '#libs/errors';
+import { DomainError, messageOf } from '#libs/errors';
 import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
+import { findProgram, inspectDump } from './postgres-versions.js';
 
 const SCHEMA = 'public';
 
 /** Dumps the `public` schema in pg_dump's custom format, which every later PostgreSQL release can read. */
-export function dumpDatabase(endpoint: DatabaseEndpoint, output: (from: Readable) => Promise<void>): Promise<void> {
+export async function dumpDatabase(
+  endpoint: DatabaseEndpoint,
+  output: (from: Readable) => Promise<void>,
+): Promise<void> {
+  const program = await findProgram('pg_dump', await readServerVersion(endpoint));
   const args = ['--format=custom', '--compress=6', `--schema=${SCHEMA}`, '--no-owner', '--no-privileges'];
-  return explained(pipeProgram({ program: 'pg_dump', args, environment: environmentOf(endpoint), output }), 'pg_dump');
+  await explained(pipeProgram({ program, args, environment: environmentOf(endpoint), output }), 'pg_dump');
 }
 
 /** Dumps all schemas, including the SMS journal. Runs as `user`, because PostgreSQL may use peer authentication. */
-export function dumpWholeDatabase(
+export async function dumpWholeDatabase(
   endpoint: DatabaseEndpoint,
   user: ProcessUser,
   output: (from: Readable) => Promise<void>,
 ): Promise<void> {
-  const line = wrapCommand(
-    { program: 'pg_dump', args: ['--format=custom', '--compress=1'] },
-    { user, deathSignal: 'KILL' },
-  );
-  return explained(pipeProgram({ ...line, environment: environmentOf(endpoint), output }), 'pg_dump');
+  const program = await findProgram('pg_dump', await readServerVersion(endpoint, user));
+  const line = wrapCommand({ program, args: ['--format=custom', '--compress=1'] }, { user, deathSignal: 'KILL' });
+  await explained(pipeProgram({ ...line, environment: environmentOf(endpoint), output }), 'pg_dump');
 }
 
 /** Loads a dump into the empty schema in one transaction. */
-export function loadDump(endpoint: DatabaseEndpoint, input: Readable): Promise<void> {
+export async function loadDump(endpoint: DatabaseEndpoint, input: Readable): Promise<void> {
+  const { leastVersion, dump } = await inspectDump(input);
+  const serverVersion = await readServerVersion(endpoint);
+  const program = await findProgram('pg_restore', Math.max(serverVersion, leastVersion));
   const args = ['--format=custom', `--schema=${SCHEMA}`, '--no-owner', '--no-privileges'];
   const whole = ['--single-transaction', '--exit-on-error', `--dbname=${endpoint.database}`];
-  return explained(
-    pipeProgram({ program: 'pg_restore', args: [...args, ...whole], environment: environmentOf(endpoint), input }),
-    'pg_restore',
-  );
+  const run = pipeProgram({ program, args: [...args, ...whole], environment: environmentOf(endpoint), input: dump });
+  await explained(run, 'pg_restore').catch((cause: unknown) => {
+    if (!messageOf(cause).includes('unrecognized configuration parameter')) throw cause;
+    const hint =
+      leastVersion > serverVersion
+        ? `The backup was written by pg_dump ${leastVersion} or later. Upgrade the server with pg_upgradecluster, and restore again.`
+        : `Install the package postgresql-client-${serverVersion} (apt.postgresql.org has all versions).`;
+    throw new DomainError(
+      'unavailable',
+      `pg_restore is too new for the server, which runs PostgreSQL ${serverVersion}.`,
+      { hint, cause },
+    );
+  });
+}
+
+/** Returns the server's major version. Any version of psql can ask for it. */
+async function readServerVersion(endpoint: DatabaseEndpoint, user?: ProcessUser): Promise<number> {
+  const psql = { program: 'psql', args: ['-XAtw', '-c', 'SHOW server_version_num'] };
+  const line = user === undefined ? psql : wrapCommand(psql, { user, deathSignal: 'KILL' });
+  let answer = '';
+  const output = async (from: Readable): Promise<void> => {
+    answer = await text(from);
+  };
+  await explained(pipeProgram({ ...line, environment: environmentOf(endpoint), output }), 'psql');
+  return Math.floor(Number(answer) / 10_000);
 }
 
 /** Passes the connection settings as libpq variables instead of a URL, to keep the password out of the process list. */
