@@ -83,6 +83,7 @@ import { StoreQuotaPath1798920000000 } from './1798920000000-store-quota-path.js
 import { SiteShortTags1799000400000 } from './1799000400000-site-short-tags.js';
 import { TableChanges1799000500000 } from './1799000500000-table-changes.js';
 import { EventState1799000600000 } from './1799000600000-event-state.js';
+import { BackupDestination1799100100000 } from './1799100100000-backup-destination.js';
 import { Rehearsal1799100200000 } from './1799100200000-rehearsal.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -172,5 +173,6 @@ export const MIGRATIONS = [
   SiteShortTags1799000400000,
   TableChanges1799000500000,
   EventState1799000600000,
+  BackupDestination1799100100000,
   Rehearsal1799100200000,
 ];

@@ -44,13 +44,13 @@ export interface AgentConfig {
   readonly ipvsDriver: IpvsDriver;
   /** The device that resets this node after it has lost a tie-break. */
   readonly watchdogPath: string;
-  /** How this node backs up the stores that it serves. Null disables backups. */
-  readonly backup: StoreBackupConfig | null;
+  readonly backup: StoreBackupConfig;
   readonly logLevel: 'debug' | 'info' | 'warn' | 'error';
 }
 
 export interface StoreBackupConfig {
-  readonly to: BackupPlace;
+  /** This node's own destination. Null uses the cluster's. */
+  readonly to: BackupPlace | null;
   /** File with the password that encrypts the backups. It is created if it does not exist. */
   readonly passwordFile: string;
   /** Null uses root's SSH keys. */
@@ -113,16 +113,13 @@ const agentEnvironment = z
     device: env.DIRECTORATE_AGENT_DEVICE,
     ipvsDriver: env.DIRECTORATE_AGENT_IPVS_DRIVER,
     watchdogPath: env.DIRECTORATE_AGENT_WATCHDOG,
-    backup:
-      env.DIRECTORATE_AGENT_BACKUP_TO === null
-        ? null
-        : {
-            to: env.DIRECTORATE_AGENT_BACKUP_TO,
-            passwordFile: env.DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE,
-            sshKeyFile: env.DIRECTORATE_AGENT_BACKUP_SSH_KEY_FILE,
-            atMinute: env.DIRECTORATE_AGENT_BACKUP_AT,
-            keptDays: env.DIRECTORATE_AGENT_BACKUP_DAYS,
-          },
+    backup: {
+      to: env.DIRECTORATE_AGENT_BACKUP_TO,
+      passwordFile: env.DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE,
+      sshKeyFile: env.DIRECTORATE_AGENT_BACKUP_SSH_KEY_FILE,
+      atMinute: env.DIRECTORATE_AGENT_BACKUP_AT,
+      keptDays: env.DIRECTORATE_AGENT_BACKUP_DAYS,
+    },
     logLevel: env.DIRECTORATE_LOG_LEVEL,
   }));
 

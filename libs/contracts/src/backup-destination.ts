@@ -33,6 +33,22 @@ export const MANAGER_REPOSITORY = '_manager';
 /** The only file in each snapshot of that repository. */
 export const MANAGER_BACKUP_FILE = 'directorate.backup';
 
+/**
+ * A repository without backups, which the test of a destination creates. Its id shows that a node has reached the right
+ * place, and not an empty mount point or a directory of the same name on its own disk.
+ */
+export const MARKER_REPOSITORY = '_cluster';
+const repositoryId = z.string().regex(/^[0-9a-f]{64}$/);
+
+export const backupDestinationSection = z.object({
+  location: backupLocation,
+  password: secret,
+  /** The id of the marker repository. Null if no node could test the destination yet. */
+  markerId: repositoryId.nullable(),
+  /** If true, the node only restores. It writes nothing to the repositories, not even a lock. */
+  isReadOnly: z.boolean(),
+});
+
 /** Everything besides the repositories that is needed to rebuild a cluster. */
 export const recoveryKit = z.object({
   format: z.literal('directorate-recovery-kit/1'),
@@ -48,3 +64,4 @@ export const recoveryKit = z.object({
 
 export type BackupLocation = z.infer<typeof backupLocation>;
 export type RecoveryKit = z.infer<typeof recoveryKit>;
+export type BackupDestinationSection = z.infer<typeof backupDestinationSection>;

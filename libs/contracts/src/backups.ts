@@ -7,6 +7,8 @@ export const backupSchedule = z.object({
   /** Minutes after midnight, in the node's local time. */
   atMinute: z.int().min(0).max(1439),
   keptDays: z.int().min(1),
+  keptWeeks: z.int().min(0).optional(),
+  keptMonths: z.int().min(0).optional(),
 });
 
 /**

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { backupDestinationSection } from './backup-destination.js';
 import { backupSchedule } from './backups.js';
 import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
@@ -42,6 +43,8 @@ export const documentSections = z.object({
   databaseSockets: z.array(databaseSocket).max(64).optional(),
   /** When this node makes its backups. An agent that knows this section also knows the commands `backup.*`. */
   backupSchedule: backupSchedule.optional(),
+  /** Where this node's backups go, unless it has a destination of its own. */
+  backupDestination: backupDestinationSection.optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
   /**
@@ -95,6 +98,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   databaseServers: 'database services',
   databaseSockets: 'access to databases',
   backupSchedule: 'backup schedule',
+  backupDestination: 'backup destination',
   sites: 'sites',
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',

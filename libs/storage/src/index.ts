@@ -1,3 +1,4 @@
+export { type BackupRetention, selectKeptDays } from './backup-retention.js';
 export {
   progressIn,
   receiverSettings,

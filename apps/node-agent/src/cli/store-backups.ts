@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { AgentConfig, StoreBackupConfig } from '#libs/config';
+import type { AgentConfig } from '#libs/config';
 import type { KeptStore, MachineState, StoreDirectory } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { keptAt } from '#libs/storage';
@@ -10,7 +10,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { nameSnapshots, selectListed } from '../sites/backups/backup-names.js';
-import { composeBackups, resticOf } from '../sites/backups/compose-backups.js';
+import { type BackupDestination, composeBackups, findDestination, resticOf } from '../sites/backups/compose-backups.js';
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
 import { restoreSite } from '../sites/backups/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
@@ -44,10 +44,11 @@ function keptStores(document: MachineState | null): readonly KeptStore[] {
   });
 }
 
-function backupOf({ backup }: AgentConfig): StoreBackupConfig {
+function backupOf(config: AgentConfig, document: MachineState | null): BackupDestination {
+  const backup = findDestination(config, document);
   if (backup !== null) return backup;
   throw new DomainError('conflict', 'No backup destination is configured on this node.', {
-    hint: 'Set DIRECTORATE_AGENT_BACKUP_TO in /etc/default/directorate-agent to a directory or to sftp://user@host/directory.',
+    hint: 'Set one for the cluster with "directorate backups enable".',
   });
 }
 
@@ -72,8 +73,8 @@ export async function backUpNode(
   { config, clock, log, rootOf }: BackupContext,
   consent: BackupConsent,
 ): Promise<string> {
-  const backup = backupOf(config);
   const document = await readDocument(config, log);
+  const backup = backupOf(config, document);
   const services = await findServedServices(config, document);
   const stores =
     services.length === 0
@@ -133,8 +134,9 @@ export async function restoreFiles(
     const hint = 'For example: directorate-agent restore shop --day 2026-12-20';
     throw new DomainError('invalid-input', 'Name one site, or give --all.', { hint });
   }
-  const restic = resticOf(backupOf(config), config.stateDir, clock);
-  const stores = selectSites(keptStores(await readDocument(config, log)), site);
+  const document = await readDocument(config, log);
+  const restic = resticOf(backupOf(config, document), config.stateDir, clock);
+  const stores = selectSites(keptStores(document), site);
   const replaces = asked.replaces ? (all ? 'home' : 'pages') : 'nothing';
   const [lines, failures]: [string[], string[]] = [[], []];
   const noteFailure = (subject: string, error: unknown): undefined => {

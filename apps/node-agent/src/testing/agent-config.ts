@@ -14,7 +14,7 @@ export function agentConfigIn(base: string, port: number): AgentConfig {
     pagePort: 0,
     servicesDir: join(base, 'services'),
     queueFile: null,
-    backup: null,
+    backup: { to: null, passwordFile: '/nonexistent/backup-password', sshKeyFile: null, atMinute: 150, keptDays: 30 },
     importsDir: '/srv/imports',
     pairDir: '/nonexistent/pair',
     databasesDir: '/nonexistent/databases',

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import type { BackupPlace } from '#libs/config';
 import type { BackupLocation } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
 import { writeWhole } from '../files/whole-file.js';
 import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
 import { wrapCommand } from '../processes/run-as.js';
@@ -11,12 +12,17 @@ import { wrapCommand } from '../processes/run-as.js';
  * itself out of the message.
  */
 const STACK_FRAME = /^\S+\n\t\S+:\d+\n/gm;
+const READING_COMMANDS = new Set(['cat', 'diff', 'dump', 'find', 'list', 'ls', 'restore', 'snapshots', 'stats']);
 const SSH_OPTIONS = ['BatchMode=yes', 'ConnectTimeout=20', 'ServerAliveInterval=15', 'ServerAliveCountMax=4'];
 
 /** A node's own setting names files with its secrets. The cluster's destination contains them. */
-export type ResticAccess =
-  | { readonly to: BackupPlace; readonly passwordFile: string; readonly sshKeyFile: string | null }
-  | { readonly to: BackupLocation; readonly password: string };
+export type ResticAccess = (
+  | { readonly to: BackupPlace | BackupLocation; readonly passwordFile: string; readonly sshKeyFile: string | null }
+  | { readonly to: BackupLocation; readonly password: string }
+) & {
+  /** If true, nothing is written to a repository, not even a lock. */
+  readonly isReadOnly?: boolean;
+};
 
 type SftpPlace = Extract<ResticAccess['to'], { kind: 'sftp' }>;
 
@@ -44,11 +50,17 @@ export class ResticProgram {
   ): Promise<void> {
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
     const command = wrapCommand(
-      { program: 'restic', args: [...(await this.locate(repository)), ...args] },
+      { program: 'restic', args: [...(await this.locate(repository)), ...this.restrict(args)] },
       // Run restic at a low priority, so that it does not slow down the sites.
       { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
     );
     await pipeProgram({ ...command, environment: this.buildEnvironment(), errorNoise: STACK_FRAME, ...io });
+  }
+
+  private restrict(args: readonly string[]): readonly string[] {
+    if (this.access.isReadOnly !== true) return args;
+    if (READING_COMMANDS.has(args[0] ?? '')) return ['--no-lock', ...args];
+    throw new DomainError('conflict', `This cluster is a rehearsal, so it only reads the backups in ${this.place}.`);
   }
 
   private buildEnvironment(): Record<string, string> {

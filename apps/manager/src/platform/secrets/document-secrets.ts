@@ -7,6 +7,7 @@ import type {
   ServiceHealth,
   WriterRolesSection,
 } from '#libs/contracts';
+import { inBackupDestination } from './backup-secrets.js';
 import { mapSecrets, secretsIn } from './check-secrets.js';
 import { inDns } from './dns-secrets.js';
 import { inMail, inRelay } from './mail-secrets.js';
@@ -40,6 +41,8 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   if (sections?.dns !== undefined) inDns(sections.dns, (secret) => (keys.push(secret), secret));
   if (sections?.mail !== undefined) inMail(sections.mail, (secret) => (keys.push(secret), secret));
   if (sections?.uploads !== undefined) inUploads(sections.uploads, (secret) => (keys.push(secret), secret));
+  if (sections?.backupDestination !== undefined)
+    inBackupDestination(sections.backupDestination, (secret) => (keys.push(secret), secret));
   for (const site of sections?.sites?.served ?? []) inUploadAccounts(site, (secret) => (keys.push(secret), secret));
   for (const server of sections?.databaseServers ?? []) inDatabases(server, (secret) => (keys.push(secret), secret));
   const inGateway: string[] = [];
@@ -76,6 +79,9 @@ const inSections = (
   ...(sections.databaseServers === undefined
     ? {}
     : { databaseServers: sections.databaseServers.map((server) => inDatabases(server, change.password)) }),
+  ...(sections.backupDestination && {
+    backupDestination: inBackupDestination(sections.backupDestination, change.password),
+  }),
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
   ...(sections.dns === undefined ? {} : { dns: inDns(sections.dns, change.password) }),

@@ -13,6 +13,7 @@ import { SiteMailModule } from '../../mail/mail.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
 import { BackupScheduleEntity, readScheduleSections } from './backup-schedule.entity.js';
 import { backupScheduleApi, BackupSchedules } from './backup-schedules.service.js';
+import { BackupDestinationModule } from './destination/backup-destination.module.js';
 import { FormerObjects } from './former-objects.js';
 import { SiteBackupsController } from './site-backups.controller.js';
 import { SiteBackups } from './site-backups.service.js';
@@ -23,6 +24,7 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
 /** Backups and restores of sites. */
 @Module({
   imports: [
+    BackupDestinationModule,
     SiteObjectsModule,
     SitesModule,
     SiteDatabasesModule,

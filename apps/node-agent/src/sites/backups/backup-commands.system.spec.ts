@@ -8,7 +8,7 @@ import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
 import { asSiteUser } from '../../shared/site-user.js';
 import { StateDirectory } from '../../shared/state-directory.js';
-import { composeBackups } from './compose-backups.js';
+import { composeBackups, findDestination } from './compose-backups.js';
 import type { BackupOptions } from './nightly-backups.js';
 import { StoreBackups } from './store-backups.js';
 import { BackupRig, run } from '../../testing/backup-rig.js';
@@ -38,7 +38,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     rig = await BackupRig.create();
     await rig.addSite('shop');
     const ignore = () => undefined;
-    options = composeBackups(rig.config.backup!, {
+    options = composeBackups(findDestination(rig.config, null)!, {
       folder: rig.state,
       document: () => null,
       clock: systemClock,

@@ -53,7 +53,7 @@ export function backupCommands(parts: BackupParts): Pick<CommandHandlers, `backu
 
 function requireBackups<T>(backups: T | null): T {
   if (backups !== null) return backups;
-  throw new DomainError('conflict', 'This node has no backup destination. Set DIRECTORATE_AGENT_BACKUP_TO.');
+  throw new DomainError('conflict', 'This node has no backup destination. Set one with "directorate backups enable".');
 }
 
 async function listBackups(parts: BackupParts, { site, store, databaseIds }: SiteParts): Promise<BackupList> {

@@ -2,39 +2,69 @@ import { keptAt } from '#libs/storage';
 import type { FeatureContext } from '../../context.js';
 import type { Databases } from '../../databases/compose-databases.js';
 import type { Feature } from '../../feature.js';
+import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import type { Storage } from '../../storage/compose-storage.js';
 import { backupCommands } from './backup-commands.js';
-import { composeBackups } from './compose-backups.js';
+import { type BackupDestination, composeBackups, findDestination } from './compose-backups.js';
 import { DatabaseBackups, type ServedService, listServedServices } from './database-backups.js';
+import { DestinationSwitch } from './destination/destination-switch.js';
 import { StoreBackups } from './store-backups.js';
+
+const DESTINATION_POLL_MS = 2000;
 
 /** The backups of the stores and databases that this node hosts. */
 export function backupsFeature(context: FeatureContext, storage: Pick<Storage, 'listReady'>, databases: Databases) {
-  const { config, directory, outbox, clock, log } = context;
-  const backup =
-    config.backup &&
-    composeBackups(config.backup, {
-      folder: directory,
-      document: context.document,
-      clock,
-      log,
-      onChange: context.wakeReporter,
-      onPassword: (message) =>
-        outbox.event({ event: 'service-changed', severity: 'warning', subject: 'backups', message, steps: [] }),
-    });
-  const storeBackups = backup && new StoreBackups({ ...backup, stores: () => storage.listReady(), rootOf: keptAt });
-  const services = (): ServedService[] => listServedServices(databases.part);
-  const databaseBackups = backup && new DatabaseBackups({ ...backup, services, databasesDir: config.databasesDir });
-  return {
-    load: () => Promise.all([storeBackups?.load(), databaseBackups?.load()]),
-    start: {
-      duringApply: () => {
-        storeBackups?.start();
-        databaseBackups?.start();
-      },
+  const { config, clock, log } = context;
+  const backups = new DestinationSwitch(
+    () => findDestination(config, context.document()),
+    (destination) => buildBackups(destination, context, storage, databases),
+  );
+  const work = (): Promise<void> => backups.startWhenIdle();
+  const loop = new WakeableLoop({ name: 'starting backups', intervalMs: DESTINATION_POLL_MS, clock, log, work });
+  const parts = {
+    get storeBackups(): StoreBackups | null {
+      return backups.current?.storeBackups ?? null;
     },
-    stop: { loops: () => storeBackups?.stop(), afterRoles: () => databaseBackups?.stop() },
-    commands: backupCommands({ storeBackups, databaseBackups, databaseTransfers: databases.transfers, clock }),
-    exports: { storeBackups, databaseBackups },
+    get databaseBackups(): DatabaseBackups | null {
+      return backups.current?.databaseBackups ?? null;
+    },
+    databaseTransfers: databases.transfers,
+    clock,
+  };
+  return {
+    start: { duringApply: () => loop.start() },
+    stop: { loops: () => loop.stop().then(() => backups.current?.stop()) },
+    commands: backups.wrapCommands(backupCommands(parts)),
+    exports: parts,
   } satisfies Feature;
+}
+
+function buildBackups(
+  destination: BackupDestination,
+  { config, directory, document, outbox, clock, log, wakeReporter }: FeatureContext,
+  storage: Pick<Storage, 'listReady'>,
+  databases: Databases,
+) {
+  const options = composeBackups(destination, {
+    folder: directory,
+    document,
+    clock,
+    log,
+    onChange: wakeReporter,
+    onPassword: (message) =>
+      outbox.event({ event: 'service-changed', severity: 'warning', subject: 'backups', message, steps: [] }),
+  });
+  const storeBackups = new StoreBackups({ ...options, stores: () => storage.listReady(), rootOf: keptAt });
+  const services = (): ServedService[] => listServedServices(databases.part);
+  const databaseBackups = new DatabaseBackups({ ...options, services, databasesDir: config.databasesDir });
+  const loops = [storeBackups, databaseBackups];
+  return {
+    storeBackups,
+    databaseBackups,
+    load: () => Promise.all(loops.map((loop) => loop.load())),
+    start: (): void => {
+      if (destination.access.isReadOnly !== true) for (const loop of loops) loop.start();
+    },
+    stop: () => Promise.all(loops.map((loop) => loop.stop())),
+  };
 }

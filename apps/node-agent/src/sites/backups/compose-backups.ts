@@ -1,5 +1,7 @@
-import type { StoreBackupConfig } from '#libs/config';
+import { createHash } from 'node:crypto';
+import type { AgentConfig, StoreBackupConfig } from '#libs/config';
 import type { MachineState } from '#libs/contracts';
+import type { ResticAccess } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
@@ -8,9 +10,31 @@ import type { BackupOptions } from './nightly-backups.js';
 import { ensurePassword } from './password-file.js';
 import { Restic } from './restic.js';
 
+export interface BackupDestination {
+  readonly access: ResticAccess;
+  /** The id of the destination's marker repository, if it has one. */
+  readonly markerId: string | null;
+  /** The node's own settings. */
+  readonly settings: StoreBackupConfig;
+}
+
+/** Returns the node's own destination, or else the cluster's. Null if there is neither. */
+export function findDestination(
+  { backup: settings }: Pick<AgentConfig, 'backup'>,
+  document: MachineState | null,
+): BackupDestination | null {
+  const section = document?.sections?.backupDestination;
+  const isReadOnly = section?.isReadOnly === true;
+  const { to, passwordFile, sshKeyFile } = settings;
+  if (to !== null) return { access: { to, passwordFile, sshKeyFile, isReadOnly }, markerId: null, settings };
+  if (section === undefined) return null;
+  const { location, password, markerId } = section;
+  return { access: { to: location, password, isReadOnly }, markerId, settings };
+}
+
 /** Backups and restores on this node share one directory for SSH host keys and the repository cache. */
-export const resticOf = (backup: StoreBackupConfig, stateDir: string, clock: Clock): Restic =>
-  new Restic(backup, `${stateDir}/backups`, clock);
+export const resticOf = ({ access }: BackupDestination, stateDir: string, clock: Clock): Restic =>
+  new Restic(access, `${stateDir}/backups`, clock);
 
 interface Context {
   readonly folder: StateDirectory;
@@ -23,16 +47,31 @@ interface Context {
 }
 
 /** Builds what the backups of stores and of databases share, for both the running agent and its `backup` command. */
-export const composeBackups = (
-  backup: StoreBackupConfig,
+export function composeBackups(
+  destination: BackupDestination,
   { document, onPassword, ...context }: Context,
-): BackupOptions => ({
-  ...context,
-  restic: resticOf(backup, context.folder.path, context.clock),
-  schedule: () => document()?.sections?.backupSchedule ?? backup,
-  preparing: new Mutex(),
-  prepare: async () => {
-    if (!(await ensurePassword(backup.passwordFile))) return;
-    onPassword(`Backups are encrypted with the password in ${backup.passwordFile}. Keep a copy of it on another host.`);
-  },
-});
+): BackupOptions {
+  const { access, markerId, settings } = destination;
+  const { folder, clock } = context;
+  const { passwordFile } = settings;
+  const restic = resticOf(destination, folder.path, clock);
+  const isOwn = 'passwordFile' in access;
+  return {
+    ...context,
+    restic,
+    markerId,
+    records: isOwn ? folder : openRecords(folder, `${restic.place} ${markerId}`),
+    schedule: () => document()?.sections?.backupSchedule ?? settings,
+    preparing: new Mutex(),
+    prepare: async () => {
+      if (isOwn && (await ensurePassword(passwordFile)))
+        onPassword(`Backups are encrypted with the password in ${passwordFile}. Keep a copy of it on another host.`);
+    },
+  };
+}
+
+/** A new destination starts without records, so it gets a backup at once, and earlier backups do not count for it. */
+function openRecords(folder: StateDirectory, destination: string): BackupOptions['records'] {
+  const prefix = `destination-${createHash('sha256').update(destination).digest('hex').slice(0, 12)}-`;
+  return { read: (name) => folder.read(prefix + name), write: (name, text) => folder.write(prefix + name, text) };
+}

@@ -12,7 +12,8 @@ import { withDumpDirectory, writeDumpFile } from '../../databases/transfers/temp
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { nameSnapshots } from './backup-names.js';
 import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
-import { type BackupLabel, selectExpiredDumps, type Snapshot } from './snapshots.js';
+import { type BackupLabel, type Snapshot } from './snapshots.js';
+import { selectExpiredDumps } from './retention.js';
 
 /** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
 const SNAPSHOT_BYTES = 1024 ** 3;
@@ -122,8 +123,8 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     return true;
   }
 
-  protected selectExpired({ databases }: ServedService, snapshots: readonly Snapshot[], days: number): Snapshot[] {
-    return selectExpiredDumps(snapshots, { databaseIds: databases.map(({ id }) => id), days });
+  protected selectExpired({ databases }: ServedService, snapshots: readonly Snapshot[]): Snapshot[] {
+    return selectExpiredDumps(snapshots, { databaseIds: databases.map(({ id }) => id), ...this.options.schedule() });
   }
 
   private async saveDumps({ name, access, databases }: ServedService, label: BackupLabel): Promise<SavedBackup> {

@@ -59,12 +59,16 @@ export interface BackupOptions {
     Restic,
     'place' | 'readRepositoryId' | 'createRepository' | 'save' | 'snapshots' | 'forget' | 'dump'
   >;
-  /** Runs before each backup, to make sure that the password exists. */
-  readonly prepare: () => Promise<void>;
+  /** Runs before each backup, to make sure that there is a password for the repository. */
+  readonly prepare: (repository: string) => Promise<void>;
   /** Keeps two backups from creating the password or recording a repository at the same time. */
   readonly preparing: Mutex;
   readonly schedule: () => BackupSchedule;
   readonly folder: StateDirectory;
+  /** Holds what this node knows about the repositories. Each destination has its own records. */
+  readonly records: Pick<StateDirectory, 'read' | 'write'>;
+  /** The id of the destination's marker repository, if it has one. */
+  readonly markerId: string | null;
   readonly clock: Clock;
   readonly log: Log;
   readonly onChange: () => void;
@@ -96,7 +100,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
   }
 
   async load(): Promise<void> {
-    const text = await this.options.folder.read(this.file);
+    const text = await this.options.records.read(this.file);
     if (text !== null) this.known = records.parse(JSON.parse(text));
   }
 
@@ -190,7 +194,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
   async listSnapshots({ id, name }: Subject): Promise<Snapshot[]> {
     const { restic, preparing, prepare } = this.options;
     if (!this.hasBackup(id)) {
-      await preparing.run(prepare);
+      await preparing.run(() => prepare(name));
       if ((await restic.readRepositoryId(name)) === null) return [];
     }
     return restic.snapshots(name);
@@ -204,14 +208,14 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
   /** Whether these snapshots, newest first, together have everything that a backup of the subject would have. */
   protected abstract isCovered(subject: Subject, snapshots: readonly Snapshot[]): Promise<boolean>;
 
-  protected abstract selectExpired(subject: Subject, snapshots: readonly Snapshot[], days: number): Snapshot[];
+  protected abstract selectExpired(subject: Subject, snapshots: readonly Snapshot[]): Snapshot[];
 
   protected async prepareRepository(subject: Subject, newRepository = false): Promise<void> {
-    const { restic, folder, preparing, prepare } = this.options;
+    const { preparing, prepare } = this.options;
     await preparing.run(async () => {
-      await prepare();
+      await prepare(subject.name);
       const backedUp = this.listSubjects().filter(({ id }) => this.hasBackup(id));
-      await ensureRepository(restic, folder, { store: subject, backedUp, newRepository });
+      await ensureRepository(this.options, { store: subject, backedUp, newRepository });
     });
   }
 
@@ -221,9 +225,9 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
 
   /** Returns why the expired backups could not be removed, or null. */
   private async removeExpired(subject: Subject, hasNoSpace: boolean): Promise<string | null> {
-    const { restic, schedule, log } = this.options;
+    const { restic, log } = this.options;
     try {
-      const expired = this.selectExpired(subject, await restic.snapshots(subject.name), schedule().keptDays);
+      const expired = this.selectExpired(subject, await restic.snapshots(subject.name));
       const ids = expired.map(({ id }) => id);
       await restic.forget(subject.name, ids, hasNoSpace);
       return null;
@@ -241,6 +245,6 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
   private async note(id: string, last: z.infer<typeof lastBackup>): Promise<void> {
     await this.load();
     this.known = { ...this.known, [id]: { ...last, detail: oneLine(last.detail, 300) } };
-    await this.options.folder.write(this.file, JSON.stringify(this.known));
+    await this.options.records.write(this.file, JSON.stringify(this.known));
   }
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { KeptStore } from '#libs/contracts';
+import { type KeptStore, MARKER_REPOSITORY } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import type { Restic } from './restic.js';
@@ -10,6 +10,12 @@ const repositoryIds = z.record(z.string(), z.array(z.string()));
 const ASK = 'directorate-agent backup --new-repository';
 
 type Store = Pick<KeptStore, 'id' | 'name'>;
+
+interface Destination {
+  readonly restic: Pick<Restic, 'place' | 'readRepositoryId' | 'createRepository'>;
+  readonly records: Pick<StateDirectory, 'read' | 'write'>;
+  readonly markerId: string | null;
+}
 
 export interface RepositoryRequest {
   readonly store: Store;
@@ -25,12 +31,13 @@ export interface RepositoryRequest {
  * repository there would fill the system disk and look like a good backup.
  */
 export async function ensureRepository(
-  restic: Pick<Restic, 'place' | 'readRepositoryId' | 'createRepository'>,
-  folder: StateDirectory,
+  destination: Destination,
   { store, backedUp, newRepository }: RepositoryRequest,
 ): Promise<void> {
-  const known = repositoryIds.parse(JSON.parse((await folder.read(FILE)) ?? '{}'));
+  const { restic, records } = destination;
+  const known = repositoryIds.parse(JSON.parse((await records.read(FILE)) ?? '{}'));
   const ids = known[store.id] ?? [];
+  if (ids.length === 0 && !newRepository) await assertMarker(destination);
   let id = await restic.readRepositoryId(store.name);
   if (id === null) {
     // A new store has no earlier backup to check, but the repository of another store shows whether the backup disk is
@@ -49,5 +56,15 @@ export async function ensureRepository(
     const other = `The repository in ${restic.place}/${store.name} is not the one that has the earlier backups.`;
     throw new DomainError('conflict', `${other} Mount the right disk, or accept this one: ${ASK}`);
   }
-  if (!ids.includes(id)) await folder.write(FILE, JSON.stringify({ ...known, [store.id]: [...ids, id] }));
+  if (!ids.includes(id)) await records.write(FILE, JSON.stringify({ ...known, [store.id]: [...ids, id] }));
+}
+
+/** A node that has joined or taken over has no earlier backup by which to recognize the cluster's destination. */
+async function assertMarker({ restic, markerId }: Destination): Promise<void> {
+  if (markerId === null || (await restic.readRepositoryId(MARKER_REPOSITORY)) === markerId) return;
+  const message = `On this node, ${restic.place} does not have the cluster's backups.`;
+  throw new DomainError(
+    'not-found',
+    `${message} Mount its disk, or set the destination again: directorate backups enable`,
+  );
 }

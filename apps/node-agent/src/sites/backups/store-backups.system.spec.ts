@@ -180,6 +180,8 @@ describe(StoreBackups.name, () => {
       preparing: new Mutex(),
       schedule: () => ({ atMinute: 150, keptDays: 30 }),
       folder: new StateDirectory(base),
+      records: new StateDirectory(base),
+      markerId: null,
       clock,
       log: quiet,
       stores: () => [store],

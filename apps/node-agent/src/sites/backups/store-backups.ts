@@ -5,7 +5,8 @@ import { type BackupConsent, type BackupOptions, NightlyBackups, type SavedBacku
 import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
 import { restoreSite } from './restore-site.js';
 import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
-import { type BackupLabel, coversDirectory, selectExpired, type Snapshot } from './snapshots.js';
+import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
+import { selectExpired } from './retention.js';
 import { UnfinishedRestores } from './unfinished-restores.js';
 
 type Store = Pick<KeptStore, 'id' | 'name' | 'folders'>;
@@ -84,9 +85,9 @@ export class StoreBackups extends NightlyBackups<Store> {
     );
   }
 
-  protected selectExpired({ name, folders }: Store, snapshots: readonly Snapshot[], days: number): Snapshot[] {
+  protected selectExpired({ name, folders }: Store, snapshots: readonly Snapshot[]): Snapshot[] {
     const sites = folders.filter(({ state }) => state === 'present').map((folder) => folder.name);
-    return selectExpired(snapshots, { root: this.options.rootOf(name), sites, days });
+    return selectExpired(snapshots, { root: this.options.rootOf(name), sites, ...this.options.schedule() });
   }
 
   private findSite(storeName: string, site: string): { store: Store; root: string; directory: StoreDirectory } {

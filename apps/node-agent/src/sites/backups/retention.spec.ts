@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { selectExpired, selectExpiredDumps, type Snapshot } from './snapshots.js';
+import { selectExpired, selectExpiredDumps } from './retention.js';
+import type { Snapshot } from './snapshots.js';
 
 const snapshot = (id: string, time: string, path = '/main', without: string[] = []): Snapshot => ({
   id,
@@ -10,7 +11,7 @@ const snapshot = (id: string, time: string, path = '/main', without: string[] = 
 
 describe(selectExpired.name, () => {
   const expiredOf = (snapshots: Snapshot[]): string[] =>
-    selectExpired(snapshots, { root: '/main', sites: ['shop', 'blog'], days: 2 }).map(({ id }) => id);
+    selectExpired(snapshots, { root: '/main', sites: ['shop', 'blog'], keptDays: 2 }).map(({ id }) => id);
 
   it('keeps every snapshot of the last days, and ages out a path that is no longer used', () => {
     const snapshots = [
@@ -41,14 +42,14 @@ const named = (backupName: string, databaseIds: string[] = []): Snapshot => ({
 
 it('keeps the nightly backup when a user makes another one on that day', () => {
   const snapshots = [named('2026-12-20T14:05:00Z'), named('2026-12-20'), named('2026-12-19T09:00:00Z')];
-  expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], days: 1 })).toEqual([snapshots[2]]);
+  expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], keptDays: 1 })).toEqual([snapshots[2]]);
 });
 
 it('keeps the nightly backup when a later one of that day has another day in UTC', () => {
   vi.stubEnv('TZ', 'Asia/Tokyo');
   onTestFinished(() => void vi.unstubAllEnvs());
   const snapshots = [named('2026-12-19T23:00:00Z'), named('2026-12-20')];
-  expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], days: 1 })).toEqual([]);
+  expect(selectExpired(snapshots, { root: '/store', sites: ['shop'], keptDays: 1 })).toEqual([]);
 });
 
 it('keeps the newest dump of each current database, however old it is', () => {
@@ -57,5 +58,5 @@ it('keeps the newest dump of each current database, however old it is', () => {
     named('2026-12-19', ['a', 'removed']),
     named('2026-12-18', ['a', 'b']),
   ];
-  expect(selectExpiredDumps(snapshots, { databaseIds: ['a', 'b'], days: 1 })).toEqual([snapshots[1]]);
+  expect(selectExpiredDumps(snapshots, { databaseIds: ['a', 'b'], keptDays: 1 })).toEqual([snapshots[1]]);
 });
