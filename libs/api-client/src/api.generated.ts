@@ -12635,6 +12635,8 @@ export interface components {
             unwatched: components["schemas"]["GapView"][];
             /** Format: date-time */
             at: string;
+            /** @description True if this cluster is a test copy that `directorate-manager recover --rehearse` has made. Otherwise absent. */
+            isRehearsal?: boolean;
             /** @description Nodes by state, excluding those that are joining, leaving or in maintenance. */
             nodes: components["schemas"]["TallyView"];
             /** @description Enabled virtual services by state. */

@@ -2,6 +2,7 @@ import type { MachineReport } from './reports.js';
 
 /** The parts of a node's configuration. Each is reconciled with the machine document independently. */
 export const MACHINE_PARTS = [
+  'rehearsal',
   'service-watches',
   'ipvs-settings',
   'network',

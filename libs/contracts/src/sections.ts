@@ -31,6 +31,8 @@ import { uploadsSection } from './uploads.js';
  * and is sent no others, so a new part needs no new version: add an optional field here and a title below.
  */
 export const documentSections = z.object({
+  /** Set in a rehearsal of a recovery. The node then keeps its sites and servers from reaching other hosts. */
+  rehearsal: z.literal(true).optional(),
   /** The stores that this node hosts for others. */
   stores: z.array(keptStore).max(64).optional(),
   /** The store that this node replicates with another node. */
@@ -92,6 +94,7 @@ export type DocumentSections = z.infer<typeof documentSections>;
 
 /** The name of each section in messages for the admin. */
 export const SECTION_TITLES: Readonly<Record<string, string>> = {
+  rehearsal: 'rehearsal of a recovery',
   stores: 'hosted stores',
   storeReplica: 'replicated store',
   mounts: 'shared storage',

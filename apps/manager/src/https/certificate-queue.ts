@@ -11,6 +11,7 @@ import { type AttemptResult, CertificateAttempt } from './certificate-attempt.js
 import { CertificateStore, type DueCertificate } from './certificate-store.js';
 import { NameChecks } from './name-checks.js';
 import { nextAttemptAtMs } from './order-rules.js';
+import { Rehearsal } from '../platform/database/rehearsal.js';
 
 const INTERVAL_MS = 3000;
 const ATTEMPTS_AT_ONCE = 8;
@@ -28,6 +29,7 @@ export class CertificateQueue extends BackgroundLoop {
     private readonly dnsChallenges: DnsChallenges,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {
     super(INTERVAL_MS, 0, 'Certificates cannot be ordered');
   }
@@ -46,6 +48,10 @@ export class CertificateQueue extends BackgroundLoop {
     this.sessions.abort();
     await super.onApplicationShutdown();
     await Promise.all(this.attempts.values());
+  }
+
+  protected override isPaused(): boolean {
+    return this.rehearsal.isOn;
   }
 
   protected async work(): Promise<void> {

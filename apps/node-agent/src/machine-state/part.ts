@@ -33,5 +33,7 @@ export interface MachinePart {
   readonly id: MachinePartId;
   /** The name shown in logs and events. */
   readonly name: string;
+  /** If this part fails, the parts after it do not run. */
+  readonly isPrerequisite?: boolean;
   reconcile(document: MachineState | null): Promise<PartResult>;
 }

@@ -121,6 +121,7 @@ export class Reconciler {
       results.push(result);
       const ms = Math.round(this.options.clock.monotonicMs() - beganMs);
       if (ms > 0) tookMs[part.name] = ms;
+      if (part.isPrerequisite === true && result.failures.length > 0 && document !== null) break;
     }
     return results;
   }

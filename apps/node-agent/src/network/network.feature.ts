@@ -11,6 +11,7 @@ import { NetworkPart } from './network.part.js';
 import { Segment } from './segment.js';
 import { NetworkChanges } from './settings/network-changes.js';
 import { SettingsFiles } from './settings/settings-files.js';
+import { OutboundFilterPart } from './rehearsal/outbound-filter.part.js';
 
 interface NetworkDependencies {
   /** The addresses of the writer roles that this node holds. */
@@ -64,6 +65,7 @@ export function networkFeature(
     load: () => networkPart.load(),
     start: { beforeApply: () => networkChanges.start(), afterApply: () => addressWatch.start() },
     stop: { loops: () => addressWatch.stop(), afterCommands: () => networkChanges.stop() },
+    earlyParts: [new OutboundFilterPart(host.commands, directory)],
     parts: [networkPart],
     commands: {
       'addresses.ask': async ({ addresses }) => ({ answers: await segment.probeAddresses(addresses) }),

@@ -35,6 +35,7 @@ import { OperationsButton } from './operations-button.js';
 import { PaletteHost } from './palette/palette-host.js';
 import { SessionWarning } from './session-warning.js';
 import { UserButton } from './user-button.js';
+import { RehearsalBanner } from './rehearsal-banner.js';
 
 const CONTENT = 'content';
 const ChangeBar = lazy(async () => ({ default: (await import('../changes/change-bar.js')).ChangeBar }));
@@ -113,6 +114,7 @@ function PageFrame(): ReactElement {
       ) : (
         <>
           <GuideBanner />
+          <RehearsalBanner />
           <LostBanner />
           <Contained>
             <MaintenanceBanner />

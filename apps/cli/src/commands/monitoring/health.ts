@@ -6,6 +6,9 @@ import { renderTable, safeText, type Column } from '../../output/table.js';
 
 type Part = Schemas['HealthView']['parts'][number];
 
+const REHEARSAL =
+  'This is a rehearsal of a recovery. It has no virtual IPs, sends nothing, and runs no cron jobs or backups.';
+
 const PARTS: readonly Column<Part>[] = [
   { heading: 'PART', cell: ({ name }) => name },
   { heading: 'STATE', cell: ({ state }) => state },
@@ -30,6 +33,7 @@ export function addHealth(program: Command, sessionOf: SessionOf): void {
 function renderHealth(health: Schemas['HealthView']): string {
   const { state, reason, parts, nodes, virtualServices, outages, openAlarms, unwatched } = health;
   return [
+    ...(health.isRehearsal === true ? [REHEARSAL, ''] : []),
     safeText(`The cluster is ${state}: ${reason}`),
     '',
     renderTable(

@@ -9,6 +9,8 @@ import type { Command, NewCommand, NewDocumentCommand } from './command.js';
 import { CommandEntity } from './command.entity.js';
 import { withPayloadStandIns } from './payload-secrets.js';
 import { SupersededCommands } from './superseded-commands.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
+import { OUTWARD_COMMANDS } from '../rehearsal/outward-commands.js';
 
 const nextId = monotonicFactory();
 
@@ -22,6 +24,7 @@ export class CommandOutbox {
     private readonly notifications: Notifications,
     private readonly superseded: SupersededCommands,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {}
 
   /** Adds a step for the command to its operation. The operation finishes when all its commands are answered. */
@@ -42,6 +45,8 @@ export class CommandOutbox {
   }
 
   private async insert(tx: EntityManager, command: CommandRow): Promise<string> {
+    const outwardAction = OUTWARD_COMMANDS[command.type];
+    if (outwardAction !== undefined) this.rehearsal.refuse(outwardAction);
     const now = this.clock.now();
     const id = nextId(now.getTime());
     const { machineId, machineName, type, payload, operationId, step, stateRevision } = command;

@@ -15,6 +15,7 @@ import type {
   ViewedMachine,
 } from './cluster-view.js';
 import type { SectionSteps } from './section-steps.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 type SectionReaders = { [K in keyof ContributedSections]: (tx: EntityManager) => Promise<ContributedSections[K]> };
 /**
@@ -34,7 +35,10 @@ export class ClusterViewReader {
   private readonly machineSections: MachineSectionsReader[] = [];
   private readonly derivations: ((view: ClusterView) => ClusterView)[] = [];
 
-  constructor(private readonly machines: MachineRepository) {}
+  constructor(
+    private readonly machines: MachineRepository,
+    private readonly rehearsal: Rehearsal,
+  ) {}
 
   /** Registers the readers for a feature's part of the view. Feature modules call this at startup. */
   contribute(readers: Partial<SectionReaders>): void {
@@ -78,6 +82,7 @@ export class ClusterViewReader {
     const stored: ClusterView = {
       clusterId: cluster.id,
       epoch: Math.max(1, cluster.epoch),
+      isRehearsal: this.rehearsal.isOn,
       quorumCarrierIds: quorumCarriers(cluster),
       ...context,
       virtualServices: await this.section('virtualServices', tx),
@@ -110,7 +115,7 @@ export class ClusterViewReader {
 }
 
 const applyBalancingSwitch = (view: ClusterView): ClusterView =>
-  view.settings.cluster.isBalancingStopped === true
+  view.settings.cluster.isBalancingStopped === true || view.isRehearsal === true
     ? { ...view, virtualServices: view.virtualServices.map((service) => ({ ...service, isEnabled: false })) }
     : view;
 

@@ -77,6 +77,7 @@ export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | '
 export interface ClusterView extends ContributedSections, Pick<SectionContext, 'privateIp'> {
   readonly clusterId: string;
   readonly epoch: number;
+  readonly isRehearsal?: boolean;
   /** The nodes that hold the quorum IP. Defaults to the nodes with the role `manager`. */
   readonly quorumCarrierIds?: readonly string[] | undefined;
   /** The nodes, in the order in which they became members. */

@@ -17,6 +17,7 @@ import { activeDirectorOfAddress } from './active-director.js';
 import type { ClusterView, NetworkAddress, ViewedMachine } from './cluster-view.js';
 import { readableSections } from './readable-document.js';
 import { Preparations } from './real-server-preparations.js';
+import { isolateDocument } from '../rehearsal/isolate-document.js';
 
 function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[] {
   const virtualIps = view.virtualIps
@@ -121,7 +122,7 @@ export function buildMachineState(
   revision: number,
   realServer: MachineState['realServer'] = preparationsFor(machine, view),
 ): MachineState {
-  return {
+  const document: MachineState = {
     version: 1,
     ...(machine.messages >= 2 ? { messages: MESSAGES_VERSION } : {}),
     clusterId: view.clusterId,
@@ -143,6 +144,7 @@ export function buildMachineState(
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),
   };
+  return view.isRehearsal === true ? isolateDocument(document, machine) : document;
 }
 
 /** True if two configuration documents describe the same state, ignoring revision and epoch. */

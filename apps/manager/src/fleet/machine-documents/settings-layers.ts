@@ -28,9 +28,10 @@ export interface DirectorSettingsLayer {
   readonly isBalancingStopped?: boolean | undefined;
 }
 
-/** `isBalancingStopped` as an SQL condition. */
+/** `isBalancingStopped` as an SQL condition. A rehearsal never balances. */
 export const IS_BALANCING_STOPPED = `EXISTS (SELECT FROM director_settings
-  WHERE machine_id IS NULL AND settings @> '{"isBalancingStopped": true}')`;
+  WHERE machine_id IS NULL AND settings @> '{"isBalancingStopped": true}'
+  UNION ALL SELECT FROM cluster WHERE is_rehearsal)`;
 
 export interface SettingsLayers {
   readonly cluster: DirectorSettingsLayer;

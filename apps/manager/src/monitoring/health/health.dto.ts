@@ -61,6 +61,9 @@ export class HealthView {
 
   at!: Date;
 
+  /** True if this cluster is a test copy that `directorate-manager recover --rehearse` has made. Otherwise absent. */
+  isRehearsal?: boolean;
+
   /** Nodes by state, excluding those that are joining, leaving or in maintenance. */
   nodes!: TallyView;
 

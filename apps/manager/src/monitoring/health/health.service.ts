@@ -33,6 +33,7 @@ import { findUnheldVirtualIps, judgeRole } from './redundancy-conditions.js';
 import { addOutageAlarms, type PartConditions, queuePart, rollUp, tallyOf, weighSilentNodes } from './roll-up.js';
 import { judgeSms } from './sms-conditions.js';
 import { WatchGaps } from './watch-gaps.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 @Injectable()
 export class HealthService {
@@ -53,6 +54,7 @@ export class HealthService {
     private readonly writeProbe: WriteProbe,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {}
 
   /** Computes the current health of the whole cluster. */
@@ -73,6 +75,7 @@ export class HealthService {
     };
     return {
       ...rollUp(queuePart(this.runs.isReady, this.watchdog.silentForMs), addOutageAlarms(conditions, alarms.oldest)),
+      ...(this.rehearsal.isOn && { isRehearsal: true }),
       at: this.clock.now(),
       nodes: tallyOf(nodes),
       virtualServices: { ...tallyOf(settled), applying: services.length - settled.length },
@@ -100,6 +103,7 @@ export class HealthService {
    * counts as applying. A service that is down counts as down, even if it was just changed.
    */
   private async services(): Promise<(Condition & { readonly isApplying: boolean })[]> {
+    if (this.rehearsal.isOn) return [];
     const enabled = (await this.current.everyService()).filter(({ service }) => service.isEnabled);
     return enabled.map(({ service, status }) => ({
       ...named(service.name, status),
@@ -125,7 +129,7 @@ export class HealthService {
       databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases() : [],
       dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
       mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail() : [],
-      sms: machines.some(isGateway) ? judgeSms(await this.sms.read()) : [],
+      sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
       redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
     };
   }

@@ -5,6 +5,7 @@ import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manage
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import type { MailServer, NotificationEntity } from './notification.entity.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 /** Everything needed to send notifications. */
 export interface Reach {
@@ -32,11 +33,15 @@ export class Courier {
   constructor(
     private readonly cipher: SecretCipher,
     @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+    private readonly rehearsal: Rehearsal,
   ) {}
 
   /** Returns null on success, otherwise the reason for the failure. */
-  deliver(notice: Notice, reach: Reach): Promise<string | null> {
-    return deliver(notice, this.waysOf(reach), (sealed) => this.open(sealed));
+  async deliver(notice: Notice, reach: Reach): Promise<string | null> {
+    return (
+      this.rehearsal.explainRefusal('send notifications') ??
+      deliver(notice, this.waysOf(reach), (sealed) => this.open(sealed))
+    );
   }
 
   /** Returns the channel settings. Their secrets are still encrypted. */

@@ -8,6 +8,7 @@ import type { Reach } from './courier.js';
 import { NotificationService } from './notification.service.js';
 import { NoticeOutbox } from './outbox.js';
 import { markNotified, watchedAlarms } from './notified-alarms.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const CHECK_MS = 3000;
 
@@ -20,8 +21,13 @@ export class AlarmNotifier extends BackgroundLoop {
     private readonly outgoing: OutgoingMessages,
     private readonly outbox: NoticeOutbox,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {
     super(CHECK_MS, CHECK_MS, 'Alarm notifications are delayed');
+  }
+
+  protected override isPaused(): boolean {
+    return this.rehearsal.isOn;
   }
 
   async work(): Promise<void> {

@@ -10,6 +10,7 @@ import { DeliveryRepository } from './delivery.repository.js';
 import { pauseAfter } from './retry.js';
 import { activeSecrets, signedHeaders } from './signing.js';
 import { type Attempt, type DeliveryEntity, WebhookEntity } from './webhook.entity.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const GONE = 410;
 
@@ -21,6 +22,7 @@ export class DeliveryAttempt {
     private readonly cipher: SecretCipher,
     private readonly clock: Clock,
     @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+    private readonly rehearsal: Rehearsal,
   ) {}
 
   /** Makes one attempt and records the result. Only 2xx counts as success, and 410 disables the webhook. */
@@ -53,6 +55,7 @@ export class DeliveryAttempt {
   }
 
   private async send(webhook: WebhookEntity, { messageId, payload }: DeliveryEntity): Promise<PostAnswer> {
+    this.rehearsal.refuse('send webhooks');
     const now = this.clock.now();
     const opened = await Promise.all(
       activeSecrets(webhook.secrets, now).map(({ sealed }) => this.cipher.decrypt(sealed)),

@@ -4,6 +4,7 @@ import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Notifications } from '../../platform/database/notifications.js';
 import { DeliveryAttempt } from './delivery-attempt.js';
 import { DeliveryRepository } from './delivery.repository.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const POLL_MS = 1000;
 const MOST_AT_ONCE = 16;
@@ -23,6 +24,7 @@ export class WebhookDispatcher extends BackgroundLoop {
     private readonly deliveries: DeliveryRepository,
     private readonly attempt: DeliveryAttempt,
     private readonly notifications: Notifications,
+    private readonly rehearsal: Rehearsal,
   ) {
     super(POLL_MS, 0, 'Webhook deliveries are delayed');
   }
@@ -37,6 +39,10 @@ export class WebhookDispatcher extends BackgroundLoop {
     this.stopping.abort();
     await super.onApplicationShutdown();
     await Promise.all(this.busy.values());
+  }
+
+  protected override isPaused(): boolean {
+    return this.rehearsal.isOn;
   }
 
   protected async work(): Promise<void> {

@@ -9,6 +9,7 @@ import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const EVERY_MS = 5000;
 /**
@@ -36,8 +37,14 @@ export class EndpointCalls extends BackgroundLoop {
     private readonly endpoints: ManagerEndpointsService,
     private readonly calls: NodeCalls,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {
     super(EVERY_MS, EVERY_MS);
+  }
+
+  /** A node of the original cluster would trust this call, and would follow the rehearsal's manager. */
+  protected override isPaused(): boolean {
+    return this.rehearsal.isOn;
   }
 
   protected async work(): Promise<void> {

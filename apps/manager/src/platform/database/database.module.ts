@@ -7,6 +7,7 @@ import { Notifications } from './notifications.js';
 import { Transactor } from './transactor.js';
 import { TableChanges } from '../common/table-changes.js';
 import { TableListener } from './table-listener.js';
+import { Rehearsal } from './rehearsal.js';
 
 /** Global, because every background loop depends on `TableChanges`. */
 @Global()
@@ -26,7 +27,16 @@ import { TableListener } from './table-listener.js';
       },
     }),
   ],
-  providers: [Transactor, Notifications, { provide: TableChanges, useClass: TableListener }],
-  exports: [TypeOrmModule, Transactor, Notifications, TableChanges],
+  providers: [
+    Transactor,
+    Notifications,
+    { provide: TableChanges, useClass: TableListener },
+    {
+      provide: Rehearsal,
+      inject: [Transactor],
+      useFactory: (transactor: Transactor) => Rehearsal.read(transactor.reader),
+    },
+  ],
+  exports: [TypeOrmModule, Transactor, Notifications, TableChanges, Rehearsal],
 })
 export class DatabaseModule {}

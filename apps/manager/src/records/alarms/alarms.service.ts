@@ -1,9 +1,11 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { durationText } from '#libs/domain';
 import { EventsService } from '../events/events.service.js';
 import type { Alarm, AlarmCode, NewAlarm } from './alarm.js';
 import { AlarmRepository } from './alarm.repository.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
+import { REHEARSAL_ALARMS } from './rehearsal-alarms.js';
 
 const endOf = ({ message, raisedAt, clearedAt }: Alarm): string =>
   `Resolved after ${durationText((clearedAt ?? raisedAt).getTime() - raisedAt.getTime())}: ${message}`;
@@ -13,14 +15,21 @@ const endOf = ({ message, raisedAt, clearedAt }: Alarm): string =>
  * cleared.
  */
 @Injectable()
-export class AlarmsService {
+export class AlarmsService implements OnModuleInit {
   constructor(
     private readonly alarms: AlarmRepository,
     private readonly events: EventsService,
+    private readonly rehearsal: Rehearsal,
   ) {}
+
+  /** A rehearsal inherits the alarms that the original cluster had at the time of the backup. */
+  async onModuleInit(): Promise<void> {
+    if (this.rehearsal.isOn) await this.alarms.clearAllBut([...REHEARSAL_ALARMS]);
+  }
 
   /** Call this last in a transaction (see `EventsService.record`). Returns true if an event was recorded. */
   async raise(tx: EntityManager, alarm: NewAlarm): Promise<boolean> {
+    if (this.rehearsal.isOn && !REHEARSAL_ALARMS.has(alarm.code)) return false;
     const { former, occurrences, severity, subject, message } = await this.alarms.raise(tx, alarm);
     const isNews = occurrences === 1 || (former === 'warning' && severity === 'error');
     if (isNews) await this.events.record(tx, { type: 'alarm-raised', severity, subject, message });

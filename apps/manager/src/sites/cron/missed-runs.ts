@@ -6,6 +6,7 @@ import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { deleteOldRuns } from './cron-runs.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const INTERVAL_MS = 15 * 60_000;
 /** A node may start a run late, and then needs time to report it. */
@@ -26,8 +27,13 @@ export class MissedRuns extends BackgroundLoop {
   constructor(
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    private readonly rehearsal: Rehearsal,
   ) {
     super(INTERVAL_MS, INTERVAL_MS);
+  }
+
+  protected override isPaused(): boolean {
+    return this.rehearsal.isOn;
   }
 
   async work(): Promise<void> {

@@ -7,6 +7,7 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { SitesService } from '../core/sites.service.js';
+import { Rehearsal } from '../../platform/database/rehearsal.js';
 
 const TIMEOUT_MS = 5000;
 
@@ -18,10 +19,12 @@ export class SiteProofs {
     private readonly trials: CheckTrials,
     private readonly machines: MachineDirectory,
     private readonly transactor: Transactor,
+    private readonly rehearsal: Rehearsal,
   ) {}
 
   /** Fetches the site through its virtual IP. */
   async visit(id: string): Promise<Visit> {
+    this.rehearsal.refuse('visit virtual IPs, at which the original cluster answers');
     const site = await this.sites.get(id);
     return visit({ virtualIp: site.virtualIp, domain: hostOf(site), from: 'the manager' });
   }

@@ -24,7 +24,7 @@ export function findDestination(
   document: MachineState | null,
 ): BackupDestination | null {
   const section = document?.sections?.backupDestination;
-  const isReadOnly = section?.isReadOnly === true;
+  const isReadOnly = section?.isReadOnly === true || document?.sections?.rehearsal === true;
   const { to, passwordFile, sshKeyFile } = settings;
   if (to !== null) return { access: { to, passwordFile, sshKeyFile, isReadOnly }, markerId: null, settings };
   if (section === undefined) return null;

@@ -41,6 +41,8 @@ export const frame = {
   },
   problem: { unreachable: 'The manager is not responding', trace: 'Trace ID' },
   guide: { about: 'This is a demo cluster. Try it out.', open: 'Open the guide' },
+  rehearsal:
+    'This is a rehearsal of a recovery. It has no virtual IPs, sends nothing, and runs no cron jobs or backups.',
   shell: {
     skip: 'Skip to content',
     navigation: 'Main navigation',

@@ -1,0 +1,11 @@
+import type { CommandType } from '#libs/contracts';
+
+/**
+ * The commands that a rehearsal refuses, with what they do. A command that finds the other host in the node's document
+ * needs no entry, because `isolateDocument` has removed that host.
+ */
+export const OUTWARD_COMMANDS: Partial<Record<CommandType, string>> = {
+  'backup.create': 'make backups',
+  'filer.examine': 'contact external NFS servers',
+  'health.trial': 'check virtual IPs or real servers',
+};
