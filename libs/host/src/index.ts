@@ -75,4 +75,6 @@ export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';
 export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';
+export { explainResticError, resticFaultOf, resticOutputOf, shortenResticLine } from './restic/restic-errors.js';
+export { retryAfterUnlock } from './restic/restic-locks.js';
 export { type ResticAccess, ResticProgram } from './restic/restic-program.js';

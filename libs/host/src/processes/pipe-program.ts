@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
@@ -23,6 +24,8 @@ export interface PipedProgram {
    * `g` flag.
    */
   readonly errorNoise?: RegExp;
+  /** Is called with each line of the error output. */
+  readonly onErrorLine?: ((line: string) => void) | undefined;
 }
 
 const SHOWN_OF_STDERR = 800;
@@ -46,6 +49,7 @@ export async function pipeProgram(command: PipedProgram): Promise<void> {
     if (command.errorNoise !== undefined) words = words.replaceAll(command.errorNoise, '');
     words = words.slice(-SHOWN_OF_STDERR);
   });
+  if (command.onErrorLine !== undefined) createInterface({ input: child.stderr }).on('line', command.onErrorLine);
   const ended = new Promise<DomainError | null>((resolve) => {
     child.once('error', (cause) =>
       resolve(new DomainError('command-failed', `${command.program}: ${messageOf(cause)}`, { cause })),

@@ -6,6 +6,7 @@ import { DomainError } from '#libs/errors';
 import { writeWhole } from '../files/whole-file.js';
 import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
 import { wrapCommand } from '../processes/run-as.js';
+import { stopFutileRetries } from './futile-retries.js';
 
 /**
  * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
@@ -45,7 +46,7 @@ export class ResticProgram {
   async pipe(
     repository: string,
     args: readonly string[],
-    io: Pick<PipedProgram, 'input' | 'output' | 'signal'>,
+    io: Pick<PipedProgram, 'input' | 'output' | 'signal' | 'onErrorLine'>,
     guard: readonly string[] = [],
   ): Promise<void> {
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
@@ -54,7 +55,13 @@ export class ResticProgram {
       // Run restic at a low priority, so that it does not slow down the sites.
       { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
     );
-    await pipeProgram({ ...command, environment: this.buildEnvironment(), errorNoise: STACK_FRAME, ...io });
+    await pipeProgram({
+      ...command,
+      environment: this.buildEnvironment(),
+      errorNoise: STACK_FRAME,
+      ...io,
+      ...stopFutileRetries(io),
+    });
   }
 
   private restrict(args: readonly string[]): readonly string[] {

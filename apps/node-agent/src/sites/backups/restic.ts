@@ -1,13 +1,20 @@
 import { randomUUID } from 'node:crypto';
 import { rm, stat, writeFile } from 'node:fs/promises';
-import { uptime } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { z } from 'zod';
-import { DomainError, messageOf } from '#libs/errors';
-import { guardAgainstLinks, hasExitedWith, type ResticAccess, ResticProgram } from '#libs/host';
+import { DomainError } from '#libs/errors';
+import {
+  explainResticError,
+  resticFaultOf,
+  retryAfterUnlock,
+  guardAgainstLinks,
+  hasExitedWith,
+  type ResticAccess,
+  ResticProgram,
+} from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
-import { canUnlockAfter, explainResticError, renderExclusions } from './restic-text.js';
+import { renderExclusions } from './restic-text.js';
 import type { Snapshot } from './snapshots.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 
@@ -16,8 +23,6 @@ const WITHOUT_TAG = 'without:';
 const BACKUP_TAG = 'backup:';
 const OCCASION_TAG = 'occasion:';
 const DATABASE_TAG = 'database:';
-/** restic's error message for a repository that does not exist yet. */
-const NO_REPOSITORY = /(does not exist|no such file or directory)\s+Is there a repository at/;
 /**
  * Exit status 3 means that some files could not be read and all others were saved. Files often vanish on a store that
  * is in use.
@@ -94,7 +99,7 @@ export class Restic {
     try {
       return repositoryConfig.parse(await this.query(store, ['cat', 'config'])).id;
     } catch (error) {
-      if (NO_REPOSITORY.test(messageOf(error))) return null;
+      if (resticFaultOf(error) === 'missing') return null;
       throw error;
     }
   }
@@ -182,13 +187,10 @@ export class Restic {
         this.program.pipe(store, words, { output, signal }, guard),
       );
     try {
-      await attempt(args).catch(async (error: unknown) => {
-        const now = new Date();
-        if (!canUnlockAfter(error, now, new Date(now.getTime() - uptime() * 1000))) throw error;
-        // `restic unlock` removes only the locks of runs that were killed.
-        await attempt(['unlock']);
-        await attempt(args);
-      });
+      await retryAfterUnlock(
+        () => attempt(args),
+        () => attempt(['unlock']),
+      );
     } catch (error) {
       // With exit status 3, the snapshot was saved despite the warnings, so pass the error on unchanged.
       if (hasExitedWith(error, SOME_UNREAD)) throw error;
