@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { mailboxAddress } from './mail.js';
 import { directoryName } from './storage.js';
 import { id, instant } from './values.js';
 
@@ -20,6 +21,18 @@ const backupName = z.string().regex(BACKUP_NAME);
 /** How many backups a node lists for the files or for one database. */
 export const BACKUPS_LISTED = 100;
 
+/** The message version that introduced single paths and mailboxes, `backup.browse`, `isTrial` and `hidesDestination`. */
+export const PARTIAL_RESTORES_SINCE = 4;
+/** How many paths, and how many mailboxes, one restore may name. */
+export const RESTORED_ITEMS_MAX = 100;
+export const BACKUP_ENTRIES_PER_PAGE = 200;
+
+/** A path below a site's directory. It cannot point outside. */
+const sitePath = z
+  .string()
+  .max(2000)
+  .refine((path) => !path.includes('\0') && path.split('/').every((name) => !['', '.', '..'].includes(name)));
+
 /** The parts of one site that a node has. */
 export const siteParts = z.strictObject({
   site: directoryName,
@@ -27,6 +40,8 @@ export const siteParts = z.strictObject({
   store: directoryName.nullable(),
   /** The ids of the data of the site's databases. */
   databaseIds: z.array(id).max(100),
+  /** Set for the site's owner, whose messages must not describe the backup destination. */
+  hidesDestination: z.boolean().optional(),
 });
 export const siteBackup = siteParts.extend({ backup: backupName });
 /** After `until`, the node refuses to begin, so that a node that was down does not undo days of work when it returns. */
@@ -36,6 +51,34 @@ export const siteRestore = siteBackup.extend({
   restores: z.enum(['pages', 'mail', 'pages-and-mail']).optional(),
   /** Whether a database is replaced even if its present contents cannot be dumped first. */
   discardsDamaged: z.boolean().optional(),
+  /** These are restored in place of the pages. None of them is inside another. */
+  paths: z.array(sitePath).min(1).max(RESTORED_ITEMS_MAX).optional(),
+  /** These are restored in place of all mail. */
+  mailboxes: z.array(mailboxAddress).min(1).max(RESTORED_ITEMS_MAX).optional(),
+  /** Only check that the dumps can be fetched, and change nothing. */
+  isTrial: z.boolean().optional(),
+});
+
+export const backupBrowsing = siteBackup.omit({ databaseIds: true }).extend({
+  store: directoryName,
+  /** Empty for the site's directory itself. */
+  path: sitePath.or(z.literal('')),
+  offset: z.int().min(0),
+});
+export const BACKUP_ENTRY_TYPES = ['directory', 'file', 'link'] as const;
+/** One page of a directory in a backup, sorted by name. */
+export const backupDirectory = z.object({
+  entries: z
+    .array(
+      z.object({
+        name: z.string().max(255),
+        type: z.enum(BACKUP_ENTRY_TYPES),
+        sizeBytes: z.number().min(0),
+        modifiedAt: instant.nullable(),
+      }),
+    )
+    .max(BACKUP_ENTRIES_PER_PAGE),
+  total: z.int().min(0),
 });
 
 const backupNames = z.array(backupName).max(BACKUPS_LISTED);
@@ -50,4 +93,5 @@ export const backupList = z.object({
 export type BackupSchedule = z.infer<typeof backupSchedule>;
 export type SiteParts = z.infer<typeof siteParts>;
 export type RestoredFiles = NonNullable<z.infer<typeof siteRestore>['restores']>;
+export type BackupDirectory = z.infer<typeof backupDirectory>;
 export type BackupList = z.infer<typeof backupList>;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { PACKAGE_SETS } from './package-sets.js';
-import { siteBackup, siteParts, siteRestore } from './backups.js';
+import { backupBrowsing, siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
 import { databaseDump, databaseImport, importGuard, siteDumpTransfer } from './databases.js';
@@ -130,6 +130,8 @@ export const commandPayloads = {
   'mail.import-cpanel': cpanelMailImport,
   /** List the backups of a site's files and databases. Repeatable. */
   'backup.list': siteParts,
+  /** List one directory in a backup of a site's files. Repeatable. Needs message version 4. */
+  'backup.browse': backupBrowsing,
   /** Back up a site's files and databases now. Repeatable. */
   'backup.create': siteBackup,
   /** Replace a site's pages and databases with those of a backup. Never repeated after an interruption. */
@@ -163,8 +165,9 @@ export type CommandType = keyof typeof commandPayloads;
 export const COMMAND_TYPES = Object.keys(commandPayloads) as [CommandType, ...CommandType[]];
 export type CommandPayload<T extends CommandType> = z.infer<(typeof commandPayloads)[T]>;
 
-/** The results of these commands contain password hashes, mail addresses or lines of a site's files. All are repeatable. */
+/** The results of these commands contain password hashes, mail addresses or names or lines of a site's files. All are repeatable. */
 const WITH_SECRET_RESULT: ReadonlySet<string> = new Set<CommandType>([
+  'backup.browse',
   'htaccess.examine',
   'cpanel.examine',
   'mail.examine-cpanel',

@@ -4,6 +4,7 @@ export { runToEnd } from './processes/run-to-end.js';
 export { isUnitRestarting } from './processes/restart-job.js';
 export { InstalledUnits, type UnitState } from './systemd/installed-units.js';
 export { findUser } from './processes/find-user.js';
+export { projectsOf, setProject } from './storage/directory-project.js';
 export { guardAgainstLinks } from './storage/link-guard.js';
 export { missingPackagesOf } from './storage/installed.js';
 export { wrapCommand, type CommandLine, type ProcessUser, type RunAs } from './processes/run-as.js';

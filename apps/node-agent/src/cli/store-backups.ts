@@ -14,6 +14,7 @@ import { type BackupDestination, composeBackups, findDestination, resticOf } fro
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
 import { restoreSite } from '../sites/backups/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
+import { SiteSnapshots } from '../sites/backups/site-snapshots.js';
 import { coversDirectory, type Snapshot } from '../sites/backups/snapshots.js';
 import { StoreBackups } from '../sites/backups/store-backups.js';
 
@@ -137,6 +138,7 @@ export async function restoreFiles(
   const document = await readDocument(config, log);
   const restic = resticOf(backupOf(config, document), config.stateDir, clock);
   const stores = selectSites(keptStores(document), site);
+  const state = new StateDirectory(config.stateDir);
   const replaces = asked.replaces ? (all ? 'home' : 'pages') : 'nothing';
   const [lines, failures]: [string[], string[]] = [[], []];
   const noteFailure = (subject: string, error: unknown): undefined => {
@@ -150,10 +152,14 @@ export async function restoreFiles(
     for (const folder of folders) {
       try {
         const { name, uid } = folder;
-        const chosen = backup === undefined ? snapshots : [findBackup(snapshots, root, name, backup)];
-        const restored = await restoreSite({ restic, snapshots: chosen, store, root, site: name, uid, day, replaces });
-        const loans = await lendQuotaForCopies(new StateDirectory(config.stateDir), folder, restored, clock.now());
-        lines.push(describeRestore({ site: name, root, replaces: asked.replaces }, restored, loans));
+        const place = { root, site: name, uid };
+        // In a cluster that was set up again by hand, each site has a new uid, and so only backups of a namesake.
+        const own = backup === undefined ? [] : await new SiteSnapshots(restic, state).select(store, snapshots, place);
+        const chosen =
+          backup === undefined ? snapshots : [findBackup(own.length > 0 ? own : snapshots, root, name, backup)];
+        const wanted = { ...place, restic, snapshots: chosen, store, day, replaces, acceptsNamesake: true } as const;
+        const restored = await restoreSite(wanted);
+        lines.push(describeRestore(wanted, restored, await lendQuotaForCopies(state, folder, restored, clock.now())));
       } catch (error) {
         noteFailure(folder.name, error);
       }

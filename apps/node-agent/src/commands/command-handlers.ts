@@ -57,6 +57,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'mail.examine-cpanel': true,
   'mail.import-cpanel': true,
   'backup.list': true,
+  'backup.browse': true,
   'backup.create': true,
   'backup.restore': false,
   'packages.install': true,

@@ -66,6 +66,7 @@ class Rig {
     'mail.examine-cpanel': () => Promise.resolve(null),
     'mail.import-cpanel': () => Promise.resolve(null),
     'cpanel.import': () => Promise.resolve(null),
+    'backup.browse': () => Promise.resolve(null),
     'backup.list': () => Promise.resolve(null),
     'backup.create': () => Promise.resolve(null),
     'backup.restore': () => Promise.resolve(null),

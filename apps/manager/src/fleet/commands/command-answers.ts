@@ -38,6 +38,7 @@ const ASKED: readonly CommandType[] = [
   'mail.test',
   'mail.examine-cpanel',
   'backup.list',
+  'backup.browse',
 ];
 
 const isDecisive = ({ outcome }: Command): boolean => outcome !== null && !isResent(outcome);

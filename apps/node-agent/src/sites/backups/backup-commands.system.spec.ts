@@ -54,6 +54,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
       databaseBackups: node.agent.backups,
       databaseTransfers: node.agent.transfers,
       clock: systemClock,
+      log: options.log,
     });
   }, 300_000);
   afterAll(async () => {

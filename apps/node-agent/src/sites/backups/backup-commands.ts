@@ -1,12 +1,16 @@
-import { type BackupList, type SiteParts } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { type BackupList, type CommandPayload, type SiteParts } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import { resticFaultOf } from '#libs/host';
 import { type DatabaseBackups, nameDumps } from './database-backups.js';
 import { type DatabaseTransfers, describeImport } from '../../databases/transfers/database-transfers.js';
 import type { Clock } from '../../shared/clock.js';
+import type { Log } from '../../shared/log.js';
 import { selectListed } from './backup-names.js';
+import { RestoreRefused } from './extraction/snapshot-entries.js';
+import { RepositoryQuestions } from './repository-questions.js';
 import type { Snapshot } from './snapshots.js';
 import type { StoreBackups } from './store-backups.js';
-import type { CommandHandlers } from '../../commands/command-handlers.js';
+import type { CommandContext, CommandHandlers } from '../../commands/command-handlers.js';
 
 export interface BackupParts {
   /** Null if this node has no backup destination. */
@@ -14,41 +18,91 @@ export interface BackupParts {
   readonly databaseBackups: DatabaseBackups | null;
   readonly databaseTransfers: DatabaseTransfers;
   readonly clock: Clock;
+  readonly log: Log;
 }
 
 /** The commands for the backups of one site. Each concerns only those parts of the site that this node has. */
-export function backupCommands(parts: BackupParts): Pick<CommandHandlers, `backup.${'list' | 'create' | 'restore'}`> {
+export function backupCommands(
+  parts: BackupParts,
+): Pick<CommandHandlers, `backup.${'list' | 'browse' | 'create' | 'restore'}`> {
+  const questions = new RepositoryQuestions(parts.clock);
   return {
-    'backup.list': (asked) => listBackups(parts, asked),
-    'backup.create': async ({ site, store, databaseIds, backup }, context) => {
-      // The databases are saved first, so that the backup has every uploaded file that they refer to.
-      if (databaseIds.length > 0) {
-        const databases = requireBackups(parts.databaseBackups);
-        context.progress(50, await databases.backUpSelected(databases.select(databaseIds), backup));
-      }
-      if (store !== null)
-        context.progress(99, await requireBackups(parts.storeBackups).backUpSite(store, site, backup));
-      return { backup };
-    },
-    'backup.restore': async (
-      { site, store, databaseIds, backup, until, restores = 'pages', discardsDamaged },
-      context,
-    ) => {
-      if (Date.parse(until) < parts.clock.now().getTime())
-        throw new DomainError('conflict', 'The request reached this node too late, so nothing was restored here.');
-      if (databaseIds.length > 0) {
-        const databases = requireBackups(parts.databaseBackups);
-        const selection = databases.select(databaseIds);
-        await databases.fetchDumps(selection, backup, async (paths) => {
-          for (const [name, result] of await parts.databaseTransfers.replace(selection.id, paths, { discardsDamaged }))
-            context.progress(50, describeImport(name, 'restored', result));
-        });
-      }
-      if (store !== null)
-        context.progress(99, await requireBackups(parts.storeBackups).restoreFiles(store, site, backup, restores));
-      return { backup };
-    },
+    'backup.list': (asked) => questions.answer(() => listBackups(parts, asked)).catch(explainTo(parts, asked)),
+    'backup.browse': (asked) =>
+      questions.answer(async () => requireBackups(parts.storeBackups).browse(asked)).catch(explainTo(parts, asked)),
+    'backup.create': (asked, context) => createBackup(parts, asked, context).catch(explainTo(parts, asked)),
+    'backup.restore': (asked, context) => restoreBackup(parts, asked, context).catch(explainTo(parts, asked)),
   };
+}
+
+/** restic's errors name hosts, users and paths of the destination, which are not for a site's owner. */
+const explainTo =
+  ({ log }: BackupParts, { site, hidesDestination }: Pick<SiteParts, 'site' | 'hidesDestination'>) =>
+  (error: unknown): never => {
+    if (hidesDestination !== true || error instanceof RestoreRefused) throw error;
+    log.error("a request for a site's backups failed", { site, error: messageOf(error) });
+    const what = resticFaultOf(error) === 'damaged' ? 'This backup is damaged.' : 'The backup system has a problem.';
+    throw new DomainError('command-failed', `${what} Ask an operator, who finds the details in the agent's log.`);
+  };
+
+async function createBackup(
+  parts: BackupParts,
+  { site, store, databaseIds, backup, hidesDestination }: CommandPayload<'backup.create'>,
+  context: CommandContext,
+): Promise<{ backup: string }> {
+  const report = (percent: number, place: string, summary: string): void =>
+    context.progress(
+      percent,
+      hidesDestination === true ? summary.replaceAll(place, 'the backup destination') : summary,
+    );
+  // The databases are saved first, so that the backup has every uploaded file that they refer to.
+  if (databaseIds.length > 0) {
+    const databases = requireBackups(parts.databaseBackups);
+    report(50, databases.place, await databases.backUpSelected(databases.select(databaseIds), backup));
+  }
+  if (store !== null) {
+    const stores = requireBackups(parts.storeBackups);
+    report(99, stores.place, await stores.backUpSite(store, site, backup));
+  }
+  return { backup };
+}
+
+/** Fetches everything first. The databases are replaced before the files, because loading can fail and renaming hardly. */
+async function restoreBackup(
+  parts: BackupParts,
+  asked: CommandPayload<'backup.restore'>,
+  context: CommandContext,
+): Promise<{ backup: string }> {
+  const { site, store, backup, until, restores = 'pages', paths, mailboxes, isTrial } = asked;
+  if (Date.parse(until) < parts.clock.now().getTime())
+    throw new RestoreRefused('conflict', 'The request reached this node too late, so nothing was restored here.');
+  const beforeReplacing = (): Promise<void> => restoreDatabases(parts, asked, context);
+  if (store === null || isTrial === true) {
+    await restoreDatabases(parts, asked, context);
+  } else {
+    const choice = { replaces: restores, paths, mailboxes, beforeReplacing };
+    context.progress(99, await requireBackups(parts.storeBackups).restoreFiles(store, site, backup, choice));
+  }
+  return { backup };
+}
+
+async function restoreDatabases(
+  { databaseBackups, databaseTransfers }: BackupParts,
+  { databaseIds, backup, discardsDamaged, isTrial }: CommandPayload<'backup.restore'>,
+  context: CommandContext,
+): Promise<void> {
+  if (databaseIds.length === 0) return;
+  const databases = requireBackups(databaseBackups);
+  const selection = databases.select(databaseIds);
+  await databases.fetchDumps(selection, backup, async (paths) => {
+    if (isTrial === true) return;
+    const results = await databaseTransfers
+      .replace(selection.id, paths, { discardsDamaged })
+      .catch((cause: unknown) => {
+        throw cause instanceof DomainError ? new RestoreRefused(cause.code, cause.message, { cause }) : cause;
+      });
+    for (const [name, result] of results) context.progress(50, describeImport(name, 'restored', result));
+  });
 }
 
 function requireBackups<T>(backups: T | null): T {

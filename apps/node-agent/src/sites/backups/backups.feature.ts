@@ -30,6 +30,7 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
     },
     databaseTransfers: databases.transfers,
     clock,
+    log,
   };
   return {
     start: { duringApply: () => loop.start() },

@@ -57,7 +57,7 @@ const NO_CONSENT: BackupConsent = { newRepository: false, resume: false };
 export interface BackupOptions {
   readonly restic: Pick<
     Restic,
-    'place' | 'readRepositoryId' | 'createRepository' | 'save' | 'snapshots' | 'forget' | 'dump'
+    'place' | 'readRepositoryId' | 'createRepository' | 'save' | 'snapshots' | 'forget' | 'dump' | 'read' | 'clock'
   >;
   /** Runs before each backup, to make sure that there is a password for the repository. */
   readonly prepare: (repository: string) => Promise<void>;
@@ -97,6 +97,10 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
       await this.removeLeftovers?.();
     };
     this.loop = new WakeableLoop({ name: `backing up ${kind}s`, intervalMs: POLL_MS, clock, log, work });
+  }
+
+  get place(): string {
+    return this.options.restic.place;
   }
 
   async load(): Promise<void> {

@@ -14,6 +14,8 @@ import {
   ResticProgram,
 } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
+import { stopAtFirstError, withIdleLimit } from './extraction/read-limits.js';
+import type { ReadOptions } from './extraction/snapshot-entries.js';
 import { renderExclusions } from './restic-text.js';
 import type { Snapshot } from './snapshots.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
@@ -78,6 +80,12 @@ function parseTags(tags: readonly string[]): Tagged {
   };
 }
 
+const readLines =
+  (onLine: ((line: string) => void) | undefined) =>
+  async (from: Readable): Promise<void> => {
+    for await (const line of createInterface({ input: from })) onLine?.(line);
+  };
+
 /** Runs restic(1), which encrypts and deduplicates the files. Every store and database service has its own repository. */
 export class Restic {
   /** Where the repositories are, for messages. */
@@ -88,7 +96,7 @@ export class Restic {
     private readonly access: ResticAccess,
     /** The directory for restic's cache and for SSH host keys. */
     private readonly folder: string,
-    private readonly clock: Clock,
+    readonly clock: Clock,
   ) {
     this.program = new ResticProgram(access, folder);
     this.place = this.program.place;
@@ -160,9 +168,25 @@ export class Restic {
     return found.sort((one, other) => other.at.getTime() - one.at.getTime());
   }
 
-  /** Streams one file of a snapshot, or one directory as a tar archive whose entries have their full paths. */
-  async dump(store: string, id: string, path: string, to: (archive: Readable) => Promise<void>): Promise<void> {
-    await this.program.pipe(store, ['dump', '--no-lock', id, path], { output: to });
+  /** Streams one file of a snapshot. */
+  async dump(store: string, id: string, path: string, to: (file: Readable) => Promise<void>): Promise<void> {
+    await withIdleLimit(this.clock, to, (io) => this.pipeUnlocked(store, ['dump', id, path], io));
+  }
+
+  /** Runs a command that does not change the repository, such as `ls` or `restore`. */
+  async read(store: string, args: readonly string[], { onLine, signal, guard }: ReadOptions): Promise<void> {
+    if (signal === undefined) await this.run(store, [...args, '--no-lock'], QUERY_MS, onLine, guard);
+    else await this.pipeUnlocked(store, args, { ...stopAtFirstError(signal), output: readLines(onLine) }, guard);
+  }
+
+  private async pipeUnlocked(...[store, args, io, guard]: Parameters<ResticProgram['pipe']>): Promise<void> {
+    await this.program.pipe(store, [...args, '--no-lock'], io, guard).catch((error: unknown) => {
+      throw this.explain(error);
+    });
+  }
+
+  private explain(error: unknown): unknown {
+    return explainResticError(error, this.place, 'passwordFile' in this.access ? this.access.passwordFile : null);
   }
 
   /** Takes no lock, so that reading works on a full or read-only disk and despite the lock of a crashed run. */
@@ -179,9 +203,7 @@ export class Restic {
     onLine?: (line: string) => void,
     guard: readonly string[] = [],
   ): Promise<void> {
-    const output = async (from: Readable): Promise<void> => {
-      for await (const line of createInterface({ input: from })) onLine?.(line);
-    };
+    const output = readLines(onLine);
     const attempt = (words: readonly string[]): Promise<void> =>
       withTimeLimit(this.clock, limitMs, `restic ${words[0]} on ${this.place}`, (signal) =>
         this.program.pipe(store, words, { output, signal }, guard),
@@ -194,7 +216,7 @@ export class Restic {
     } catch (error) {
       // With exit status 3, the snapshot was saved despite the warnings, so pass the error on unchanged.
       if (hasExitedWith(error, SOME_UNREAD)) throw error;
-      throw explainResticError(error, this.place, 'passwordFile' in this.access ? this.access.passwordFile : null);
+      throw this.explain(error);
     }
   }
 }

@@ -1,27 +1,21 @@
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
-import { statfs } from 'node:fs/promises';
-import { Readable } from 'node:stream';
+import { rename } from 'node:fs/promises';
 import type { RestoredFiles } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
+import { mailboxHomeOf } from '#libs/mail';
 import { asSiteUser, replacePages, type RunAsSite, statAsSite } from '../../shared/site-user.js';
+import { fetchFiles, type SiteOnStore, syncStore } from './extraction/fetch-files.js';
+import { addMissingFiles, replacePaths } from './extraction/place-files.js';
+import { measurePaths, readOwners, type RepositoryReader, RestoreRefused } from './extraction/snapshot-entries.js';
 import { formatLocalDay, parseEndOfLocalDay } from './local-time.js';
-import type { Restic } from './restic.js';
 import { mergeRestoredMail } from './restore-mail.js';
 import { coversDirectory, type Snapshot } from './snapshots.js';
 
-/** The share of the store's free space that a restore may use, so that the other sites can still write. */
-const USABLE_SHARE = 0.95;
-
-export interface SiteRestore {
-  readonly restic: Pick<Restic, 'dump'>;
+export interface SiteRestore extends SiteOnStore {
+  readonly restic: RepositoryReader;
   /** The store's snapshots, newest first. */
   readonly snapshots: readonly Snapshot[];
   readonly store: string;
-  /** Where the store is mounted on this node, which hosts it. */
-  readonly root: string;
-  readonly site: string;
-  readonly uid: number;
   /**
    * A date such as `2026-12-20` selects the last backup up to the end of that day. Undefined selects the newest backup.
    */
@@ -31,6 +25,14 @@ export interface SiteRestore {
    * directory, and `mail` adds lost messages. `home` does both, and restores the other entries that the site has lost.
    */
   readonly replaces: 'nothing' | RestoredFiles | 'home';
+  /** Narrows the pages to these paths below the site's directory. None of them may be inside another. */
+  readonly paths?: readonly string[] | undefined;
+  /** Narrows the mail to the mailboxes with these addresses. */
+  readonly mailboxes?: readonly string[] | undefined;
+  /** Accept the files of another site of this name. A site that is added again gets another uid. */
+  readonly acceptsNamesake?: boolean;
+  /** Is called when all files are fetched. If it throws, the site's files stay as they are. */
+  readonly beforeReplacing?: (() => Promise<void>) | undefined;
   /** Is called with the directory for the restored files before it is created. */
   readonly announce?: (path: string) => Promise<void>;
 }
@@ -39,56 +41,90 @@ export interface RestoredSite {
   readonly at: Date;
   /** The directory with the restored files that were not moved into place. Null if there are none. */
   readonly folder: string | null;
-  /** The directory that holds the replaced pages. Null if none were replaced. */
+  /** The directory that holds the replaced files. Null if none were replaced. */
   readonly replaced: string | null;
   /** Whether messages were merged into the site's mailboxes. */
   readonly hasMail: boolean;
+  /** Sentences that the user must read. */
+  readonly notes: readonly string[];
 }
 
-/** Restores the files of a site next to its current files, so that nothing is overwritten. */
+const NAMESAKE = 'Warning: these files belonged to an earlier site of the same name.';
+
+/** Restores files of a site. Its current files are not touched until all restored ones are on the disk. */
 export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   const { restic, store, root, site, uid, replaces } = wanted;
   const { id, at } = chooseSnapshot(wanted);
+  const source = { restic, repository: store, snapshotId: id };
   const home = `${root}/${site}`;
   const date = formatLocalDay(at);
-  const token = randomBytes(4).toString('hex');
-  const folder = `${home}/restored-${date}-${token}`;
-  const replaced = `${home}/html-before-${date}-${token}`;
+  const needed = listNeededPaths(wanted, home);
+  const measured = await measurePaths(source, [...needed.keys()]);
+  const owner = measured.found.get(home)?.uid ?? (await readOwners(source, root))[site];
+  if (owner === undefined || (owner !== uid && wanted.acceptsNamesake !== true)) {
+    const hint = 'The site may have been created later, or had another name. Try a later backup.';
+    throw new RestoreRefused('not-found', `The backup of ${date} has no site ${site}.`, { hint });
+  }
+  for (const [path, lack] of needed) {
+    if (lack !== null && !measured.found.has(path))
+      throw new RestoreRefused('not-found', `The backup of ${date} has no ${lack} Nothing was changed.`);
+  }
+  return fetchFiles(source, wanted, measured, async ({ copy, notes }) => {
+    const suffix = `${date}-${randomBytes(4).toString('hex')}`;
+    const folder = `${home}/restored-${suffix}`;
+    await wanted.beforeReplacing?.();
+    await wanted.announce?.(folder);
+    // rename(2) does not follow a link of that name. From here on, only the site's user touches the files.
+    await rename(copy, folder);
+    const placed =
+      replaces === 'nothing'
+        ? { folder, replaced: null, hasMail: false }
+        : await moveIntoPlace(wanted, folder, suffix).finally(() => removeCopy(uid, folder));
+    await syncStore(root);
+    return { at, ...placed, notes: owner === uid ? notes : [NAMESAKE, ...notes] };
+  });
+}
+
+/** Maps each absolute path to the words that report its absence, or to null if the backup need not have it. */
+function listNeededPaths({ replaces, paths, mailboxes }: SiteRestore, home: string): Map<string, string | null> {
+  const needed = new Map<string, string | null>();
+  if (replaces === 'nothing' || replaces === 'home') return needed.set(home, null);
+  if (replaces !== 'mail') {
+    if (paths === undefined) needed.set(`${home}/html`, 'html directory. Choose an earlier backup.');
+    for (const path of paths ?? []) needed.set(`${home}/${path}`, describeMissingPath(path));
+  }
+  if (replaces !== 'pages') {
+    if (mailboxes === undefined) needed.set(`${home}/mail`, replaces === 'mail' ? 'mail.' : null);
+    for (const address of mailboxes ?? []) needed.set(mailboxHomeOf(home, address), `mail of ${address}.`);
+  }
+  return needed;
+}
+
+/** Continues the sentence "The backup has no". */
+function describeMissingPath(path: string): string {
+  const lack = `file or directory "${path}".`;
+  if (path.includes('\uFFFD')) return `${lack} A name that is not UTF-8 can be restored only with its directory.`;
+  if (path.includes('\\')) return `${lack} Separate directories with "/".`;
+  if (path.split('/')[0] === 'html') return `${lack} Names are case-sensitive, and links are not followed.`;
+  return `${lack} Paths start in the site's directory, so its pages are below "html/".`;
+}
+
+async function moveIntoPlace(
+  { root, site, uid, replaces, paths }: SiteRestore,
+  copy: string,
+  suffix: string,
+): Promise<Pick<RestoredSite, 'folder' | 'replaced' | 'hasMail'>> {
   // Ignore the quota, because the site holds both its current and its restored files for a while.
   const run = asSiteUser(uid, { ignoresQuota: true });
-  const { bavail, bsize } = await statfs(root);
-  await wanted.announce?.(folder);
-  // An archive of the mail alone has no entry for the directory `mail`, which tar would open to all users.
-  await run('/usr/bin/mkdir', ['-m', '0700', folder, ...(replaces === 'mail' ? [`${folder}/mail`] : [])]);
-  try {
-    const depth = home.split('/').filter(Boolean).length;
-    const args = ['-x', '-p', '-f', '-', '--no-same-owner', '-C', folder, `--strip-components=${depth}`];
-    await restic.dump(store, id, replaces === 'mail' ? `${home}/mail` : home, async (archive) => {
-      // restic prints nothing if the path is missing, and the error of tar would hide that reason.
-      await once(archive, 'readable');
-      if (archive.readableLength === 0) return;
-      const input = Readable.from(limitArchive(archive, bavail * bsize * USABLE_SHARE, store));
-      await run('/usr/bin/tar', args, { input });
-    });
-    if (replaces === 'nothing') return { at, folder, replaced: null, hasMail: false };
-    if (replaces !== 'mail') await movePagesIntoPlace(run, { home, folder, replaced, date });
-  } catch (error) {
-    await removeCopy(uid, folder);
-    if (!/not found in snapshot/.test(messageOf(error))) throw error;
-    if (replaces === 'mail') throw new DomainError('not-found', `The backup of ${date} has no mail.`, { cause: error });
-    throw new DomainError('not-found', `The backup of ${date} has no site ${site}.`, {
-      hint: 'The site may have been created later, or had another name. Try a later backup.',
-      cause: error,
-    });
-  }
-  if (replaces === 'home') {
-    // An entry that cannot be moved stays in `folder`, which the result names.
-    const move = ['-exec', '/usr/bin/mv', '-n', '-t', home, '{}', ';'];
-    await run('/usr/bin/find', [folder, '-mindepth', '1', '-maxdepth', '1', ...move]);
-  }
-  const hasMail = replaces !== 'pages' && (await mergeRestoredMail(run, folder, home));
-  const formerPages = replaces === 'mail' ? null : await keepUnlessEmpty(run, replaced);
-  return { at, folder: await keepUnlessEmpty(run, folder), replaced: formerPages, hasMail };
+  const home = `${root}/${site}`;
+  const kept = `${home}/${paths === undefined ? 'html' : 'files'}-before-${suffix}`;
+  if (paths === undefined) await movePagesIntoPlace(run, copy, home, kept);
+  else if (replaces !== 'mail') await replacePaths(run, { copy, home, kept }, paths);
+  const hasMail = replaces !== 'pages' && (await mergeRestoredMail(run, copy, home));
+  if (replaces === 'home') await addMissingFiles(run, copy, home);
+  // This succeeds only if nothing was replaced.
+  await run('/usr/bin/rmdir', [kept]).catch(() => undefined);
+  return { folder: null, replaced: (await statAsSite(run, kept)) === null ? null : kept, hasMail };
 }
 
 export async function removeCopy(uid: number, path: string): Promise<void> {
@@ -98,46 +134,16 @@ export async function removeCopy(uid: number, path: string): Promise<void> {
   await run('/usr/bin/rm', ['-rf', path]);
 }
 
-/**
- * Passes the archive through, and fails if it exceeds `maxBytes`. Sparse files and hard links are restored as full
- * files, so an archive can be much larger than the site ever was.
- */
-async function* limitArchive(archive: AsyncIterable<Buffer>, maxBytes: number, store: string): AsyncGenerator<Buffer> {
-  let bytes = 0;
-  for await (const chunk of archive) {
-    bytes += chunk.length;
-    if (bytes > maxBytes) {
-      throw new DomainError('capacity', `The store ${store} has too little free space for the restored files.`, {
-        hint: `Nothing was changed. Delete files, or enlarge the store: directorate stores update ${store} --size …`,
-      });
-    }
-    yield chunk;
-  }
-}
-
-async function movePagesIntoPlace(
-  run: RunAsSite,
-  { home, folder, replaced, date }: Readonly<Record<'home' | 'folder' | 'replaced' | 'date', string>>,
-): Promise<void> {
-  const pages = `${folder}/html`;
+async function movePagesIntoPlace(run: RunAsSite, copy: string, home: string, replaced: string): Promise<void> {
+  const pages = `${copy}/html`;
   const found = await statAsSite(run, pages);
-  if (found === null) {
-    throw new DomainError('not-found', `The backup of ${date} has no html directory. Nothing was changed.`, {
-      hint: 'It was deleted before that backup: choose an earlier one with --day.',
-    });
-  }
+  if (found === null) return;
   // Moving a directory to another parent needs write permission on the directory itself.
   const isReadOnly = found.isDirectory && (found.mode & 0o200) === 0;
   if (isReadOnly) await run('/usr/bin/chmod', ['u+w', pages]);
   await replacePages(run, home, pages, replaced);
   if (isReadOnly) await run('/usr/bin/chmod', ['u-w', `${home}/html`]);
 }
-
-const keepUnlessEmpty = (run: RunAsSite, directory: string): Promise<string | null> =>
-  run('/usr/bin/rmdir', [directory]).then(
-    () => null,
-    () => directory,
-  );
 
 function chooseSnapshot({ snapshots, store, root, site, day }: SiteRestore): Snapshot {
   const end = day === undefined ? null : parseEndOfLocalDay(day);

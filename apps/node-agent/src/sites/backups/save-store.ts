@@ -3,6 +3,7 @@ import type { KeptStore } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { errorOutputOf } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
+import { SCRATCH } from './extraction/scratch.js';
 import type { Restic, SavedFiles } from './restic.js';
 import { MAX_SKIPPED_FILES, scanStore, type ScannedDirectory } from './scan-store.js';
 import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
@@ -53,7 +54,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
       backupName,
       occasion,
       without: separate.map(({ name }) => name),
-      skipped: [],
+      skipped: [Buffer.from(`${root}/${SCRATCH}`)],
       parentId: earlier.find(({ path }) => path === root)?.id,
       limitMs: timeLimitFor(scanned.filter((directory) => !needsOwnSnapshot(directory))),
     });
@@ -68,6 +69,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   let failuresInARow = 0;
   for (const directory of separate.toSorted((one, other) => one.readBytes - other.readBytes)) {
     const { name } = directory;
+    if (name === SCRATCH) continue;
     if (directory.hasTooManyHoles) {
       failures.push({ name, reason: TOO_MANY_HOLES });
       continue;

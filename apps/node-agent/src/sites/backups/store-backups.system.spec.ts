@@ -1,30 +1,15 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import {
-  chmod,
-  chown,
-  mkdir,
-  mkdtemp,
-  readdir,
-  readFile,
-  rm,
-  stat,
-  symlink,
-  truncate,
-  writeFile,
-} from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, readdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { StoreDirectory } from '#libs/contracts';
-import { pipeProgram, CommandFailed } from '#libs/host';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { CommandFailed } from '#libs/host';
 import { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { ensurePassword } from './password-file.js';
 import { Restic } from './restic.js';
-import { restoreSite, type SiteRestore } from './restore-site.js';
 import { saveStore, type StoreToSave } from './save-store.js';
 import { StoreBackups, type StoreBackupsOptions } from './store-backups.js';
 import { HOUR_MS } from '../../shared/time-limit.js';
@@ -100,65 +85,6 @@ describe('time limits', { timeout: 300_000 }, () => {
   });
 });
 
-/** The restore runs as the site's user, which needs root. */
-describe.runIf(process.getuid?.() === 0)(restoreSite.name, () => {
-  /** There are backups from two days. The older backup does not contain the site. */
-  const days = ['2026-12-20', '2026-12-18'];
-  const restic: SiteRestore['restic'] = {
-    dump: async (_store, id, path, to) => {
-      if (id === '2026-12-18') throw new Error(`path "${path}" not found in snapshot`);
-      await pipeProgram({ program: 'tar', args: ['-c', '-C', '/', path.slice(1)], output: to });
-    },
-  };
-  const restore = (day?: string) => {
-    const snapshots = days.map((id) => ({ id, at: new Date(`${id}T02:30:00`), path: root, without: [] }));
-    return restoreSite({ restic, snapshots, store: 'main', root, site: 'shop', uid: UID, day, replaces: 'nothing' });
-  };
-
-  it('restores the files next to the existing ones', async () => {
-    const { folder, replaced } = await restore('2026-12-21');
-    expect(await readFile(`${folder}/html/index.html`, 'utf8')).toBe('first');
-    expect((await stat(`${folder}/html/index.html`)).uid).toBe(UID);
-    expect([replaced, await readFile(join(home, 'html/index.html'), 'utf8')]).toEqual([null, 'first']);
-  });
-
-  it.each([
-    ['pages', 'has no html directory'],
-    ['mail', 'false'],
-  ] as const)('does not look into another site if its directory becomes a link (%s)', async (replaces, outcome) => {
-    for (const name of ['html', 'mail']) await mkdir(join(root, 'other', name), { recursive: true, mode: 0o700 });
-    const dump = async (): Promise<void> => {
-      const restored = join(home, (await readdir(home)).find((name) => name.startsWith('restored-')) ?? '');
-      await rm(restored, { recursive: true });
-      await symlink('../other', restored);
-    };
-    const snapshots = [{ id: 'one', at: new Date(), path: root, without: [] }];
-    const wanted = { snapshots, store: 'main', root, site: 'shop', uid: UID, day: undefined, replaces };
-    const restoring = restoreSite({ ...wanted, restic: { dump } });
-    expect(await restoring.then(({ hasMail }) => String(hasMail), String)).toContain(outcome);
-  });
-
-  it('names backups by the local day, which is the day that selects them', async () => {
-    vi.stubEnv('TZ', 'Asia/Tokyo');
-    onTestFinished(() => void vi.unstubAllEnvs());
-    expect(new Date('2026-12-20T02:30:00').getUTCDate()).toBe(19);
-    expect((await restore('2026-12-20')).folder).toContain('restored-2026-12-20-');
-    await expect(restore('2026-12-18')).rejects.toThrow('The backup of 2026-12-18 has no site');
-    await expect(restore('2026-12-17')).rejects.toMatchObject({ hint: 'The oldest backup is from 2026-12-18.' });
-  });
-
-  it.each([
-    ['2026-12-17', 'There is no backup of shop on main from 2026-12-17 or earlier.'],
-    ['2026-12-19', 'The backup of 2026-12-18 has no site shop.'],
-    ['monday', 'monday is not a valid date.'],
-    ['2026-02-31', '2026-02-31 is not a valid date.'],
-    ['2027-02-29', '2027-02-29 is not a valid date.'],
-  ])('changes nothing with %s', async (day, said) => {
-    await expect(restore(day)).rejects.toThrow(said);
-    expect(await readdir(home)).toEqual(['html']);
-  });
-});
-
 describe(StoreBackups.name, () => {
   const clock = new FakeClock();
   const make = async (
@@ -174,6 +100,8 @@ describe(StoreBackups.name, () => {
         save: () => Promise.resolve({ files: 3, bytes: 4_000_000, isWhole: true }),
         forget: () => Promise.resolve(),
         dump: () => Promise.resolve(),
+        read: () => Promise.resolve(),
+        clock,
         ...restic,
       },
       prepare: () => Promise.resolve(),
@@ -215,27 +143,6 @@ describe(StoreBackups.name, () => {
     await vi.waitFor(() => expect(agent.statusOf(STORE.id).state).toBe('done'), { timeout: 30_000 });
     await agent.stop();
   });
-
-  it.runIf(process.getuid?.() === 0)(
-    "deletes the half-restored copy of a killed agent, which fills the site's quota",
-    async () => {
-      const store = { ...STORE, folders: [{ name: 'shop', uid: UID, state: 'present' } as StoreDirectory] };
-      const snapshots = () =>
-        Promise.resolve([{ id: '1', at: new Date(), path: root, without: [], backupName: '2026-12-20' }]);
-      const killed = await make({ snapshots, dump: () => new Promise(() => undefined) }, store);
-      void killed.restoreFiles('main', 'shop', '2026-12-20', 'pages');
-      const copy = await vi.waitUntil(async () => (await readdir(home)).find((name) => name !== 'html'), {
-        timeout: 30_000,
-      });
-      const next = await make({}, store);
-      next.start();
-      onTestFinished(() => next.stop());
-      await vi.waitUntil(() => !existsSync(join(home, copy)) && next.statusOf(STORE.id).state === 'done', {
-        timeout: 20_000,
-      });
-      expect(await readdir(home)).toEqual(['html']);
-    },
-  );
 
   it('reports a backup as successful even if older backups could not be pruned', async () => {
     const backups = await make({ forget: () => Promise.reject(new Error('locked')) });

@@ -1,10 +1,15 @@
-import type { KeptStore, RestoredFiles, StoreDirectory } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { join } from 'node:path';
+import type { BackupDirectory, CommandPayload, KeptStore, StoreDirectory } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
 import { nameSnapshots } from './backup-names.js';
+import { browseDirectory } from './extraction/browse-directory.js';
+import { removeAbandonedScratch } from './extraction/scratch.js';
+import { RestoreRefused } from './extraction/snapshot-entries.js';
 import { type BackupConsent, type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
 import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
-import { restoreSite } from './restore-site.js';
+import { restoreSite, type SiteRestore } from './restore-site.js';
 import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
+import { SiteSnapshots } from './site-snapshots.js';
 import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
 import { selectExpired } from './retention.js';
 import { UnfinishedRestores } from './unfinished-restores.js';
@@ -21,16 +26,28 @@ export interface StoreBackupsOptions extends BackupOptions {
 /** Backs up the stores that this node hosts, and restores the files of their sites. */
 export class StoreBackups extends NightlyBackups<Store> {
   private readonly unfinished: UnfinishedRestores;
+  private readonly siteSnapshots: SiteSnapshots;
 
   constructor(protected override readonly options: StoreBackupsOptions) {
     super(options, 'store', options.stores);
     this.unfinished = new UnfinishedRestores(options.folder);
+    this.siteSnapshots = new SiteSnapshots(options.restic, options.folder);
   }
 
   /** Lists the snapshots that have the site's files by their names, newest first. */
   async listSnapshotsOf(storeName: string, site: string): Promise<Map<string, Snapshot>> {
-    const { store, root } = this.findSite(storeName, site);
-    return nameSnapshots((await this.listSnapshots(store)).filter((one) => coversDirectory(one, root, site)));
+    const { store, root, directory } = this.findSite(storeName, site);
+    const all = await this.listSnapshots(store);
+    return nameSnapshots(await this.siteSnapshots.select(storeName, all, { root, site, uid: directory.uid }));
+  }
+
+  async browse({ store, site, backup, path, offset }: CommandPayload<'backup.browse'>): Promise<BackupDirectory> {
+    const { restic, rootOf } = this.options;
+    const { id } = await this.findSnapshot(store, site, backup);
+    const directory = join(rootOf(store), site, path);
+    const page = await browseDirectory({ restic, repository: store, snapshotId: id }, directory, offset);
+    if (page === null) throw new RestoreRefused('not-found', `The backup ${backup} has no directory "${path}".`);
+    return page;
   }
 
   /** Backs up one site now, and returns a summary. */
@@ -41,25 +58,25 @@ export class StoreBackups extends NightlyBackups<Store> {
     return this.describe(await saveSite({ restic, clock, store, root, site, backupName }));
   }
 
-  /** Replaces the site's pages, adds its lost mail, or both, and returns a summary. */
-  async restoreFiles(store: string, site: string, backupName: string, replaces: RestoredFiles): Promise<string> {
+  /** Replaces files of the site, adds its lost mail, or both, and returns a summary. */
+  async restoreFiles(
+    store: string,
+    site: string,
+    backupName: string,
+    choice: Pick<SiteRestore, 'replaces' | 'paths' | 'mailboxes' | 'beforeReplacing'>,
+  ): Promise<string> {
     const { restic, folder, clock } = this.options;
     const { root, directory } = this.findSite(store, site);
-    const snapshot = (await this.listSnapshotsOf(store, site)).get(backupName);
-    const { uid } = directory;
-    const snapshots = snapshot === undefined ? [] : [snapshot];
-    const restored = await this.unfinished.track(store, uid, (announce) =>
-      restoreSite({ restic, snapshots, store, root, site, uid, day: undefined, replaces, announce }),
-    );
-    const loans = await lendQuotaForCopies(folder, directory, restored, clock.now());
-    return [
-      ...(replaces === 'mail' ? [] : [describeRestore({ site, root, replaces: true }, restored, loans)]),
-      ...(restored.hasMail ? ['The mailboxes got the messages of the backup that they lacked.'] : []),
-    ].join(' ');
+    const snapshots = [await this.findSnapshot(store, site, backupName)];
+    const wanted = { ...choice, restic, snapshots, store, root, site, uid: directory.uid, day: undefined };
+    const restored = await this.unfinished.track(store, wanted.uid, (announce) => restoreSite({ ...wanted, announce }));
+    return describeRestore(wanted, restored, await lendQuotaForCopies(folder, directory, restored, clock.now()));
   }
 
-  protected override removeLeftovers(): Promise<void> {
-    return this.unfinished.removeAbandoned(this.options.stores().map(({ name }) => name));
+  protected override async removeLeftovers(): Promise<void> {
+    const names = this.options.stores().map(({ name }) => name);
+    await this.unfinished.removeAbandoned(names);
+    for (const name of names) await removeAbandonedScratch(this.options.rootOf(name));
   }
 
   protected async save(store: Store, label: BackupLabel, { resume }: BackupConsent): Promise<SavedBackup> {
@@ -72,6 +89,7 @@ export class StoreBackups extends NightlyBackups<Store> {
       resume,
       ...label,
     });
+    await this.readOwnersAhead(store.name);
     for (const path of saved.skipped) log.warn('a sparse file was not backed up', { store: store.name, path });
     for (const { name, reason } of saved.failures) log.error('a site was not backed up', { site: name, error: reason });
     return { detail: this.describe(saved), isPartial: saved.failures.length > 0 };
@@ -90,11 +108,26 @@ export class StoreBackups extends NightlyBackups<Store> {
     return selectExpired(snapshots, { root: this.options.rootOf(name), sites, ...this.options.schedule() });
   }
 
+  private async readOwnersAhead(store: string): Promise<void> {
+    const { restic, rootOf, log } = this.options;
+    try {
+      await this.siteSnapshots.readAhead(store, rootOf(store), await restic.snapshots(store));
+    } catch (error) {
+      log.warn('the sites in the backups were not listed', { store, error: messageOf(error) });
+    }
+  }
+
+  private async findSnapshot(store: string, site: string, backupName: string): Promise<Snapshot> {
+    const snapshot = (await this.listSnapshotsOf(store, site)).get(backupName);
+    if (snapshot !== undefined) return snapshot;
+    throw new RestoreRefused('not-found', `There is no backup ${backupName} of the files of ${site}.`);
+  }
+
   private findSite(storeName: string, site: string): { store: Store; root: string; directory: StoreDirectory } {
     const store = this.options.stores().find(({ name }) => name === storeName);
     const directory = store?.folders.find(({ name, state, isCopy }) => name === site && state === 'present' && !isCopy);
     if (store === undefined || directory === undefined)
-      throw new DomainError('conflict', `This node does not serve the files of ${site} at the moment.`);
+      throw new RestoreRefused('conflict', `This node does not serve the files of ${site} at the moment.`);
     return { store, root: this.options.rootOf(storeName), directory };
   }
 
