@@ -6,6 +6,9 @@ import { type BackupPlace, parseBackupPlace } from './backup-place.js';
 import { parsed } from './parsed.js';
 import { readEnvironment, type Environment } from './environment.js';
 
+/** How long backups are kept in a cluster without a backup schedule. */
+export const DEFAULT_BACKUP_DAYS = 30;
+
 /** The settings of the node agent. Ports are TCP. */
 export interface AgentConfig {
   /** Directory with all of the agent's state, mode 0700. */
@@ -93,7 +96,7 @@ const agentEnvironment = z
     DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE: absolutePath.default('/etc/directorate/backup-password'),
     DIRECTORATE_AGENT_BACKUP_SSH_KEY_FILE: absolutePath.nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_AT: timeOfDay.default(150),
-    DIRECTORATE_AGENT_BACKUP_DAYS: z.coerce.number().int().min(1).max(3650).default(30),
+    DIRECTORATE_AGENT_BACKUP_DAYS: z.coerce.number().int().min(1).max(3650).default(DEFAULT_BACKUP_DAYS),
     DIRECTORATE_LOG_LEVEL: z.enum(['debug', 'info', 'warn', 'error']).default('info'),
   })
   .transform((env): AgentConfig => ({

@@ -1,4 +1,4 @@
-export { readAgentConfig, type AgentConfig, type StoreBackupConfig } from './agent.js';
+export { DEFAULT_BACKUP_DAYS, readAgentConfig, type AgentConfig, type StoreBackupConfig } from './agent.js';
 export type { BackupPlace } from './backup-place.js';
 export { readCliConfig, writeCliConfig, type CliConfig } from './cli.js';
 export type { DatabaseEndpoint, DatabaseTls, Target } from './database-url.js';

@@ -79,7 +79,7 @@ export const PACKAGES = {
       // is run. The redis-server package provides such a link in /usr/bin, but that package would also start a second,
       // unused Redis.
       link('/usr/bin/redis-check-rdb', root, `${LIBRARY}/manager/redis-server`);
-      for (const unit of ['backup', 'init', 'redis']) {
+      for (const unit of ['backup', 'backup-destination', 'init', 'redis']) {
         const settings = `usr/lib/systemd/system/directorate-${unit}.service.d/sandbox.conf`;
         link('../directorate-manager.service.d/sandbox.conf', root, settings);
       }

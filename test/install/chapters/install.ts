@@ -9,7 +9,13 @@ const [APT_INSTALL = '', SETUP = ''] = block(
 );
 const DOCTOR = command('directorate-manager doctor');
 const TOKEN = command('directorate-manager token NAME');
-const UNITS = ['directorate-manager', 'directorate-redis', 'directorate-init', 'directorate-backup'];
+const UNITS = [
+  'directorate-manager',
+  'directorate-redis',
+  'directorate-init',
+  'directorate-backup',
+  'directorate-backup-destination',
+];
 /** The answers for name, topology and quorum IP. An empty answer accepts the default. */
 const ANSWERS = ['shop', '', ''];
 

@@ -1,7 +1,11 @@
+import type { WrittenBackup } from './back-up.js';
 import type { Differences } from './restore/former-database.js';
 import type { Restored } from './restore/restore.js';
 
 const UNDO = 'directorate-manager restore --undo';
+
+export const backupReport = ({ file, bytes }: WrittenBackup, isEncrypted: boolean): string =>
+  `${file}: ${(bytes / 1024 ** 2).toFixed(1)} MiB, ${isEncrypted ? 'encrypted' : 'not encrypted'}`;
 
 /** The output of a restore: what was restored, how the nodes differ from it, and how to continue or undo. */
 export function restoreReport({ head, differences }: Restored): string {

@@ -6,19 +6,21 @@ import { installedSite, siteConfig } from '../installation/site.js';
 import { REDIS_UNIT, systemctl, unitState } from '../installation/units.js';
 import { backUp } from './back-up.js';
 import { readPassphrase } from './passphrase.js';
-import { restoreReport } from './report.js';
+import { backupReport, restoreReport } from './report.js';
 import { forgetFormer, restore, undoRestore } from './restore/restore.js';
 import { exchangeSettings, restoreSettings } from './restore/restored-settings.js';
-import { copyBackup } from './copies/copy-backup.js';
-import { backUpAsScheduled, isRestingStandby } from './scheduled.js';
+import { UnitSandbox } from './repository/unit-sandbox.js';
+import { runScheduled, SCHEDULED_STEPS } from './run-scheduled.js';
 
 export const BACKUP_USAGE = `directorate-manager backup FILE | --scheduled
   Writes the database, certificates, keys and settings to one file. The manager keeps running.
 
   --passphrase-file FILE   encrypt the backup with the first line of this file
   --scheduled              write to the directory of scheduled backups, delete the oldest ones,
-                           and copy the backup to DIRECTORATE_BACKUP_COPY_TO, if that is set
-  --new-place              with --scheduled: make the copy even if the earlier copies are missing
+                           and copy the backup to DIRECTORATE_BACKUP_COPY_TO, if that is set;
+                           then save a backup at the cluster's backup destination, if it has one
+  --only local|destination with --scheduled: make only the first or the second of these backups
+  --new-place              with --scheduled: continue even if the earlier copies or backups are missing
 `;
 
 export const RESTORE_USAGE = `directorate-manager restore FILE | --undo | --forget
@@ -39,6 +41,9 @@ export async function runBackup(args: readonly string[]): Promise<number> {
     options: {
       'passphrase-file': { type: 'string' },
       scheduled: { type: 'boolean' },
+      only: { type: 'string' },
+      // Like `--only prepare`, this is only for directorate-backup-destination.service.
+      sandbox: { type: 'string' },
       'new-place': { type: 'boolean' },
       help: { type: 'boolean', short: 'h' },
     },
@@ -50,24 +55,23 @@ export async function runBackup(args: readonly string[]): Promise<number> {
   if (values['new-place'] === true && !isScheduled) {
     return misused(`--new-place works only with --scheduled, because other backups are not copied.\n\n${BACKUP_USAGE}`);
   }
+  const only = SCHEDULED_STEPS.find((step) => isScheduled && step === values.only);
+  const sandbox = values.sandbox === undefined ? undefined : new UnitSandbox(values.sandbox);
+  if (only !== values.only || (only === 'prepare' && sandbox === undefined)) return misused(BACKUP_USAGE);
   const site = installedSite();
   const config = await siteConfig(site, processEnvironment());
-  if (isScheduled && (await isRestingStandby(config))) {
-    return print(
-      'No backup was made: this manager is on standby and its database is stopped. The active manager makes the backups.',
-    );
+  const passphraseFile = values['passphrase-file'];
+  if (file !== undefined) {
+    const passphrase = await readPassphrase(passphraseFile);
+    return print(backupReport(await backUp(site, config, { file: resolve(file), passphrase }), passphrase !== null));
   }
-  const passphraseFile = values['passphrase-file'] ?? (isScheduled ? config.backupPassphraseFile : undefined);
-  const passphrase = await readPassphrase(passphraseFile);
-  const written =
-    file === undefined
-      ? await backUpAsScheduled(site, config, passphrase)
-      : await backUp(site, config, { file: resolve(file), passphrase });
-  printLine(
-    `${written.file}: ${(written.bytes / 1024 ** 2).toFixed(1)} MiB, ${passphrase === null ? 'not encrypted' : 'encrypted'}`,
-  );
-  const place = file === undefined ? await copyBackup(site, config, written.file, values['new-place'] === true) : null;
-  if (place !== null) printLine(`A copy is at ${place}`);
+  await runScheduled(site, config, {
+    only,
+    sandbox,
+    passphraseFile,
+    isNewPlace: values['new-place'] === true,
+    printLine,
+  });
   return 0;
 }
 

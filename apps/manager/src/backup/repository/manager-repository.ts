@@ -3,13 +3,15 @@ import { rename, rm } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
-import { MANAGER_BACKUP_FILE } from '#libs/contracts';
+import { MANAGER_BACKUP_FILE, MANAGER_REPOSITORY, type RecoveryKit } from '#libs/contracts';
 import { ManagerRestic, QUERY_MINUTES, type RepositoryAccess, TRANSFER_MINUTES } from './manager-restic.js';
 
 export interface ManagerSnapshot {
   readonly id: string;
   readonly at: Date;
 }
+
+type ManagerAccess = Pick<RecoveryKit, 'location' | 'managerPassword'> & Pick<RepositoryAccess, 'mountedAt'>;
 
 const PATH = `/${MANAGER_BACKUP_FILE}`;
 const snapshots = z.array(z.object({ id: z.string(), time: z.string() })).nullable();
@@ -21,8 +23,8 @@ export class ManagerRepository {
   protected readonly restic: ManagerRestic;
 
   /** `workDirectory` is a private directory for SSH keys. */
-  constructor(access: RepositoryAccess, workDirectory: string) {
-    this.restic = new ManagerRestic(access, workDirectory);
+  constructor({ location, managerPassword: password, mountedAt }: ManagerAccess, workDirectory: string) {
+    this.restic = new ManagerRestic({ location, repository: MANAGER_REPOSITORY, password, mountedAt }, workDirectory);
     this.place = this.restic.place;
   }
 

@@ -2,14 +2,18 @@ import { access, constants, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { MANAGER_REPOSITORY, type RecoveryKit } from '#libs/contracts';
+import { z } from 'zod';
+import type { BackupLocation } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { ResticProgram } from '#libs/installation';
+import { explainResticError, resticFaultOf, ResticProgram, retryAfterUnlock } from '#libs/installation';
 
-export type RepositoryAccess = Pick<RecoveryKit, 'location' | 'managerPassword'> & {
+export interface RepositoryAccess {
+  readonly location: BackupLocation;
+  readonly repository: string;
+  readonly password: string;
   /** Where this process finds the repository of a directory, if a sandbox hides the directory itself. */
-  readonly mountedAt?: string;
-};
+  readonly mountedAt?: string | undefined;
+}
 
 export interface ResticCall {
   readonly args: readonly string[];
@@ -22,23 +26,41 @@ export interface ResticCall {
 export const QUERY_MINUTES = 3;
 export const TRANSFER_MINUTES = 120;
 
-/** Runs restic(1) on the manager's repository, and explains its failures. */
+/** Runs restic(1) on one repository from the manager's host, and explains its failures. */
 export class ManagerRestic {
   /** Where the repository is, for messages. */
   readonly place: string;
   private readonly program: ResticProgram;
+  private readonly name: string;
   /** Null unless the repository is in a directory. */
   private readonly directory: string | null;
 
-  constructor({ location, managerPassword: password, mountedAt }: RepositoryAccess, workDirectory: string) {
+  constructor({ location, repository, password, mountedAt }: RepositoryAccess, workDirectory: string) {
     const isLocal = location.kind === 'folder';
-    this.directory = isLocal ? (mountedAt ?? join(location.path, MANAGER_REPOSITORY)) : null;
+    this.directory = isLocal ? (mountedAt ?? join(location.path, repository)) : null;
+    this.name = isLocal ? '.' : repository;
     this.program = new ResticProgram({ to: isLocal ? { ...location, path: '.' } : location, password }, workDirectory);
-    this.place = `${isLocal ? location.path : this.program.place}/${MANAGER_REPOSITORY}`;
+    this.place = `${isLocal ? location.path : this.program.place}/${repository}`;
+  }
+
+  /** Returns null if there is no repository. */
+  async readRepositoryId(): Promise<string | null> {
+    try {
+      const printed = await this.run({ args: ['cat', 'config', '--no-lock'], limitMinutes: QUERY_MINUTES });
+      return z.object({ id: z.string() }).parse(JSON.parse(printed)).id;
+    } catch (error) {
+      if (error instanceof DomainError && error.code === 'not-found') return null;
+      throw error;
+    }
   }
 
   /** Returns what restic prints, unless `output` consumes that. */
-  async run({ args, limitMinutes, input, output }: ResticCall): Promise<string> {
+  run(call: ResticCall): Promise<string> {
+    const unlock = () => this.runOnce({ args: ['unlock'], limitMinutes: QUERY_MINUTES });
+    return retryAfterUnlock(() => this.runOnce(call), unlock);
+  }
+
+  private async runOnce({ args, limitMinutes, input, output }: ResticCall): Promise<string> {
     let printed = '';
     const collect = async (from: Readable): Promise<void> => void (printed = await text(from));
     const signal = AbortSignal.timeout(limitMinutes * 60_000);
@@ -46,7 +68,7 @@ export class ManagerRestic {
       const guard = this.directory === null ? [] : await enterDirectory(this.directory, args.includes('--no-lock'));
       const io = { signal, output: output ?? collect, ...(input !== undefined && { input: input() }) };
       // The repository is small, and a cache would hide damage from the checks.
-      await this.program.pipe(this.directory === null ? MANAGER_REPOSITORY : '.', [...args, '--no-cache'], io, guard);
+      await this.program.pipe(this.name, [...args, '--no-cache'], io, guard);
       return printed;
     } catch (error) {
       if (!signal.aborted) throw explainFailure(error, this.place);
@@ -73,32 +95,22 @@ async function enterDirectory(directory: string, onlyReads: boolean): Promise<st
   return [...enter, '/usr/bin/setpriv', `--reuid=${uid}`, `--regid=${gid}`, '--clear-groups', '--'];
 }
 
-function explainFailure(error: unknown, place: string): DomainError {
+/** Differs from the advice for nodes where that would lead the admin astray. */
+function explainFailure(error: unknown, place: string): unknown {
   const output = messageOf(error).replace(/^\/usr\/bin\/\w+: exit \d+: /, '');
+  const fault = /^ENOENT.*, stat /.test(output) ? 'missing' : resticFaultOf(error);
   const fail = (code: DomainError['code'], message: string): DomainError =>
     new DomainError(code, message, { cause: error });
-  if (output.includes('failed to execute restic')) {
-    return fail('command-failed', 'restic is not installed on this host: apt install restic');
-  }
-  if (
-    /^ENOENT.*, stat |repository does not exist|(does not exist\.?|no such file or directory)\s+Is there a repo/.test(
-      output,
-    )
-  ) {
-    return fail('not-found', `There is no backup of the manager in ${place}. Check that its disk is mounted.`);
-  }
-  if (output.includes('wrong password')) {
+  if (output.startsWith('ENOSPC')) return fail('capacity', 'This host has too little free space for the backup.');
+  if (fault === 'missing') return fail('not-found', `There is no repository ${place}. Check that its disk is mounted.`);
+  if (fault === 'password') {
     return fail('conflict', `The backups in ${place} have another password. They may belong to another cluster.`);
   }
-  if (output.includes('already locked')) {
-    return fail(
-      'conflict',
-      `Another restic has locked ${place}. If it has crashed, its lock expires within 30 minutes.`,
-    );
+  if (fault === 'damaged' || (fault === null && output.includes('repository contains errors'))) {
+    const advice = 'To continue the backups, rename it and run: directorate-manager backup --scheduled --new-place';
+    return fail('conflict', `The repository ${place} is damaged. ${advice}`);
   }
-  if (/no space left on device|disk quota exceeded/i.test(output)) {
-    const isLocalDisk = /^E[A-Z]+:|restic-temp-pack/.test(output);
-    return fail('capacity', `${isLocalDisk ? 'A disk of this host' : `The disk with ${place}`} is full: ${output}`);
-  }
-  return fail('command-failed', `restic failed on ${place}: ${output}`);
+  return fault === null
+    ? fail('command-failed', `restic failed on ${place}: ${output}`)
+    : explainResticError(error, place, null);
 }

@@ -11,6 +11,7 @@ export const ALARM_CODES = [
   'hostile-script',
   'invalid-reports',
   'maintenance-overdue',
+  'manager-backup',
   'node-state',
   'bond-degraded',
   'router-check',

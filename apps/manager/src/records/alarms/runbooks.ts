@@ -129,6 +129,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Check the cable and the switch port. If a member is missing, "dmesg" shows what happened to its network card.',
     ],
   },
+  'manager-backup': {
+    meaning:
+      "The manager's backup at the cluster's destination has failed or has not started, or its repository is damaged.",
+    effect: 'No effect yet. A recovery would lack the sites and the changes since the last good backup.',
+    steps: [
+      'Fix the cause that the alarm names. The host of the active manager must reach the destination itself.',
+      'Read the log on that host: journalctl -u directorate-backup-destination',
+      'Try again: directorate backups run --wait',
+    ],
+  },
   'node-state': {
     meaning: 'A node has stopped reporting to the manager, or has not applied its configuration.',
     effect:
