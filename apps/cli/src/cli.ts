@@ -27,6 +27,7 @@ import { addPolicies } from './commands/load-balancing/policies.js';
 import { addRealServers } from './commands/load-balancing/real-servers.js';
 import { addRolling } from './commands/redundancy/rolling.js';
 import { addDatabaseServices } from './commands/databases/database-services.js';
+import { addClusterBackups } from './commands/sites/backups/cluster-backups.js';
 import { addSites } from './commands/sites/sites.js';
 import { addSms } from './commands/sms/sms.js';
 import { addRedundancyGroups } from './commands/redundancy/groups.js';
@@ -119,6 +120,7 @@ export function buildCli(world: CliWorld): Command {
 
   program.commandsGroup('Web hosting:');
   addSites(program, sessionOf, world.prompt);
+  addClusterBackups(program, sessionOf, world.prompt);
   addStores(program, sessionOf);
   addCertificateAuthorities(program, sessionOf, world.prompt);
   addServiceDomains(program, sessionOf, world.prompt);

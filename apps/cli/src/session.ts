@@ -58,8 +58,13 @@ export class Session {
     return this.#client;
   }
 
+  /** Creates a client for a request that takes longer than usual. */
+  withTimeout(silenceMs: number): ApiClient {
+    return this.connect(this.config.token, this.config.url, { silenceMs });
+  }
+
   /** Creates a client with the given token instead of the saved one. */
-  connect(token: string | null, url = this.config.url): ApiClient {
+  connect(token: string | null, url = this.config.url, limits: { silenceMs?: number } = {}): ApiClient {
     const { caFile } = this.config;
     if (url === null) {
       throw new UsageError(
@@ -69,6 +74,7 @@ export class Session {
     return createApiClient({
       url,
       token,
+      ...limits,
       caPem: caFile === null ? null : readCa(caFile),
       userAgent: `directorate-cli/${VERSION}`,
       ...(this.#isCurl ? { beforeSending: (request) => showCurl(request, { url, caFile }, this.#print) } : {}),

@@ -4404,6 +4404,93 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backup-destination": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows where the cluster is backed up to, and the last backup of each of its parts. */
+        get: operations["backupDestination.get"];
+        /** Tests a destination, and then enables backups to it. The test takes some seconds for each node. */
+        put: operations["backupDestination.enable"];
+        post?: never;
+        /** Disables backups. The existing backups, their passwords and the recovery kit stay valid. */
+        delete: operations["backupDestination.disable"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup-destination/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Tests a destination from each node that would use it, without saving it. A failed test is a `conflict`. */
+        post: operations["backupDestination.test"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup-destination/ssh-key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Shows the public key with which the cluster logs in to an SFTP destination. The first call generates it. */
+        post: operations["backupDestination.sshKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup-destination/kit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Downloads the recovery kit. Whoever has it can read all backups, including the cluster's keys. */
+        post: operations["backupDestination.kit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup-destination/runs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Backs up the cluster now. The operation follows the nodes, and `coverage` shows the manager's backup. */
+        post: operations["backupDestination.run"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/commands": {
         parameters: {
             query?: never;
@@ -4810,7 +4897,7 @@ export interface components {
         /** @enum {string} */
         SessionKind: "bearer" | "cookie";
         /** @enum {string} */
-        Scope: "cluster:read" | "cluster:write" | "nodes:read" | "nodes:write" | "addresses:read" | "addresses:write" | "services:read" | "services:write" | "services:drain" | "storage:read" | "storage:write" | "sites:read" | "sites:write" | "sms:read" | "sms:write" | "operations:read" | "commands:read" | "commands:write" | "events:read" | "alarms:read" | "alarms:write" | "health:read" | "users:read" | "users:write" | "tokens:read" | "tokens:write" | "audit:read" | "statistics:read" | "metrics:read" | "webhooks:read" | "webhooks:write";
+        Scope: "cluster:read" | "cluster:write" | "nodes:read" | "nodes:write" | "addresses:read" | "addresses:write" | "services:read" | "services:write" | "services:drain" | "storage:read" | "storage:write" | "sites:read" | "sites:write" | "sms:read" | "sms:write" | "operations:read" | "commands:read" | "commands:write" | "events:read" | "alarms:read" | "alarms:write" | "health:read" | "users:read" | "users:write" | "tokens:read" | "tokens:write" | "audit:read" | "statistics:read" | "metrics:read" | "webhooks:read" | "webhooks:write" | "backups:write";
         /** @enum {string} */
         UserRole: "admin" | "operator" | "viewer" | "customer";
         UserSpecView: {
@@ -11412,7 +11499,7 @@ export interface components {
             spec: components["schemas"]["ChangeControlSpecPatch"];
         };
         /** @enum {string} */
-        EventType: "agent-started" | "alarm-cleared" | "alarm-raised" | "apply-failed" | "drift-repaired" | "foreign-found" | "pool-changed" | "drain-finished" | "service-quarantined" | "health-changed" | "maintenance-ended" | "maintenance-started" | "node-changed" | "node-joined" | "node-quarantined" | "node-readmitted" | "node-removed" | "node-state-changed" | "redundancy-changed" | "revision-rolled-back" | "role-switched" | "service-changed" | "service-state-changed" | "virtual-ips-moved" | "configuration-created" | "configuration-changed" | "configuration-deleted";
+        EventType: "agent-started" | "alarm-cleared" | "alarm-raised" | "apply-failed" | "backup-destination-changed" | "recovery-kit-downloaded" | "drift-repaired" | "foreign-found" | "pool-changed" | "drain-finished" | "service-quarantined" | "health-changed" | "maintenance-ended" | "maintenance-started" | "node-changed" | "node-joined" | "node-quarantined" | "node-readmitted" | "node-removed" | "node-state-changed" | "redundancy-changed" | "revision-rolled-back" | "role-switched" | "service-changed" | "service-state-changed" | "virtual-ips-moved" | "configuration-created" | "configuration-changed" | "configuration-deleted";
         /** @enum {string} */
         EventSeverity: "info" | "warning" | "error";
         EventView: {
@@ -12448,8 +12535,106 @@ export interface components {
              */
             minutes?: number;
         };
+        BackupCoverageView: {
+            /**
+             * @description What is backed up. A store includes the mail of its sites.
+             * @enum {string}
+             */
+            kind: "manager" | "store" | "database-service";
+            /** @description The node that makes the backups. */
+            nodeName: string | null;
+            /**
+             * @description Where the backups go. Null if none are made, or if the place is unknown.
+             * @example sftp://backup@nas.example/srv/backups
+             */
+            place: string | null;
+            /**
+             * @description The state of the last backup.
+             * @enum {string}
+             */
+            state: "off" | "unknown" | "waiting" | "running" | "done" | "failed";
+            /**
+             * Format: date-time
+             * @description When the last successful backup began.
+             */
+            backedUpAt: string | null;
+            /** @description The name of the store or the database service. */
+            name: string;
+            /** @description The result of the last backup, or why there is none. */
+            detail: string;
+        };
+        BackupDestinationView: {
+            /**
+             * @description Null if no destination was ever set.
+             * @example sftp://backup@nas.example/srv/backups
+             */
+            place: string | null;
+            /** @description For S3. */
+            accessKeyId: string | null;
+            /** @description For S3. */
+            region: string | null;
+            /** @description For SFTP: the only key that the host may present, as in a `known_hosts` file. */
+            hostKey: string | null;
+            /**
+             * Format: date-time
+             * @description When the current recovery kit was last downloaded. A change of the place or its credentials resets it to null.
+             */
+            kitDownloadedAt: string | null;
+            /** @description The backups of the manager, and of each store and database service. */
+            coverage: components["schemas"]["BackupCoverageView"][];
+            /** @description Weaknesses of the destination, and nodes that do not use it. */
+            warnings: string[];
+            /** @description Increases with each change. */
+            revision: number;
+            /** @description Whether backups are made to the place. */
+            isEnabled: boolean;
+        };
+        SetBackupDestination: {
+            /**
+             * @description A directory, `sftp://user@host/directory` or `s3:https://host/bucket/prefix`. The default is the saved place.
+             * @example sftp://backup@nas.example/srv/backups
+             */
+            place?: string;
+            /**
+             * @description For S3. The saved credentials and region are the defaults as long as the host stays the same.
+             * @example
+             */
+            accessKeyId?: string;
+            /**
+             * @description For S3. It is stored encrypted, and only the recovery kit shows it.
+             * @example
+             */
+            secretAccessKey?: string;
+            /**
+             * @description For S3, if the provider needs it. An empty text removes the saved region.
+             * @example
+             */
+            region?: string;
+            /** @description For SFTP: accept the host's present key, although another one is saved. */
+            acceptNewHostKey?: boolean;
+        };
+        DestinationTestView: {
+            /** @description The nodes that wrote to the destination, read the data back and deleted it. */
+            nodeNames: string[];
+            /** @description Weaknesses of the destination, and nodes that could not test it. */
+            warnings: string[];
+        };
+        BackupSshKeyView: {
+            /** @description A line for the file `authorized_keys` on the SFTP host. */
+            publicKey: string;
+        };
+        RecoveryKitView: {
+            /** @description The content of the file. It contains secrets, so it is null in a replayed response. */
+            text: string | null;
+            /** @description A suggested name for the file. */
+            fileName: string;
+        };
+        RunBackups: {
+            /** @description Whether to back up the manager too. The default is true. */
+            manager?: boolean;
+        };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -13234,8 +13419,12 @@ export interface components {
         BackupSchedule: {
             /** @description When the daily backups begin, in each node's time zone. */
             time: string;
-            /** @description Older backups are deleted permanently after the next backup. */
+            /** @description Older backups are deleted permanently after the next backup, except weekly and monthly ones. */
             keptDays: number;
+            /** @description The last backup of each of this many weeks is also kept. */
+            keptWeeks: number;
+            /** @description The last backup of each of this many months is also kept. */
+            keptMonths: number;
         };
         BackupScheduleSpec: {
             /**
@@ -13243,8 +13432,12 @@ export interface components {
              * @example 02:30
              */
             time?: string;
-            /** @description Older backups are deleted permanently after the next backup. The default is 30. */
+            /** @description Older backups are deleted permanently after the next backup, except weekly and monthly ones. The default is 30. */
             keptDays?: number;
+            /** @description The last backup of each of this many weeks is also kept. The default is 0. */
+            keptWeeks?: number;
+            /** @description The last backup of each of this many months is also kept. The default is 0. */
+            keptMonths?: number;
         };
         Cause: {
             /** @enum {string} */
@@ -41926,6 +42119,440 @@ export interface operations {
             403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupDestinationView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.enable": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetBackupDestination"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.disable": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.test": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetBackupDestination"];
+            };
+        };
+        responses: {
+            /** @description No node has failed the test. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DestinationTestView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.sshKey": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The public key. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupSshKeyView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.kit": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The recovery kit. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryKitView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupDestination.run": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RunBackups"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -18,6 +18,8 @@ export interface ApiClientOptions {
   readonly caPem: string | null;
   /** The client's name, such as `directorate-cli/1.0`. It is shown in the list of sessions. */
   readonly userAgent?: string;
+  /** How long the manager may take to answer. The default is one minute. */
+  readonly silenceMs?: number;
   /** Called before each request is sent. It can cancel the request by throwing. */
   readonly beforeSending?: (request: Request) => Promise<void>;
 }
@@ -25,7 +27,12 @@ export interface ApiClientOptions {
 /** A client of the public API, typed by its OpenAPI document. */
 export function createApiClient(options: ApiClientOptions): ApiClient {
   const endpoint = parseEndpoint(options.url);
-  const transport = createTransport(options.caPem === null ? { endpoint } : { endpoint, caPem: options.caPem });
+  const { caPem, silenceMs } = options;
+  const transport = createTransport({
+    endpoint,
+    ...(caPem !== null && { caPem }),
+    ...(silenceMs !== undefined && { silenceMs }),
+  });
   return createClient<paths>({
     baseUrl: endpoint.baseUrl,
     fetch: async (request) => {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { id, instant } from './values.js';
+import { id, instant, line } from './values.js';
 
 /** These values become arguments of restic and ssh, so they exclude quotes, line breaks and a leading dash. */
 const path = z.string().regex(/^\/[A-Za-z0-9._/@+=,~ -]{1,500}$/);
@@ -49,6 +49,31 @@ export const backupDestinationSection = z.object({
   isReadOnly: z.boolean(),
 });
 
+export const destinationTest = z.strictObject({
+  location: backupLocation,
+  password: secret,
+  /** The marker repository that must be there. If null, any is accepted, and a missing one is created. */
+  markerId: repositoryId.nullable(),
+  /** The repositories that this node would write to. */
+  repositories: z.array(z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)).max(128),
+});
+export const destinationTestResult = z.object({
+  markerId: repositoryId,
+  /** The key of the SFTP host, if the location had none. */
+  knownHosts: z.string().max(16_384).optional(),
+  warnings: z.array(line(1000)).max(10),
+});
+
+type WithoutKey<Location> = Location extends unknown ? Omit<Location, 'privateKey'> : never;
+
+/** Writes a location without its secrets, in the form in which an admin enters it. */
+export function formatBackupLocation(location: WithoutKey<BackupLocation>): string {
+  if (location.kind === 'folder') return location.path;
+  if (location.kind === 's3') return `s3:${location.url}`;
+  const { user, host, port } = location;
+  return `sftp://${user}@${host.includes(':') ? `[${host}]` : host}${port === 22 ? '' : `:${port}`}${location.path}`;
+}
+
 /** Everything besides the repositories that is needed to rebuild a cluster. */
 export const recoveryKit = z.object({
   format: z.literal('directorate-recovery-kit/1'),
@@ -65,3 +90,5 @@ export const recoveryKit = z.object({
 export type BackupLocation = z.infer<typeof backupLocation>;
 export type RecoveryKit = z.infer<typeof recoveryKit>;
 export type BackupDestinationSection = z.infer<typeof backupDestinationSection>;
+export type DestinationTest = z.infer<typeof destinationTest>;
+export type DestinationTestResult = z.infer<typeof destinationTestResult>;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { destinationTest } from './backup-destination.js';
 import { PACKAGE_SETS } from './package-sets.js';
 import { backupBrowsing, siteBackup, siteParts, siteRestore } from './backups.js';
 import { checkTrial } from './check-trial.js';
@@ -128,6 +129,10 @@ export const commandPayloads = {
   'mail.examine-cpanel': cpanelMailQuestion,
   /** Add the messages of a cPanel backup to the mailboxes of the same addresses. Repeatable. */
   'mail.import-cpanel': cpanelMailImport,
+  /** Write to a backup destination, read the data back and delete it. Repeatable. Needs the section `backupDestination`. */
+  'backup.test': destinationTest,
+  /** Back up the node's stores and database services now. Repeatable. Needs the section `backupDestination`. */
+  'backup.run': z.strictObject({ requestedAt: instant, subjects: z.array(z.object({ id, name: line(63) })).max(128) }),
   /** List the backups of a site's files and databases. Repeatable. */
   'backup.list': siteParts,
   /** List one directory in a backup of a site's files. Repeatable. Needs message version 4. */

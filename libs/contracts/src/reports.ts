@@ -234,6 +234,8 @@ export const machineReport = z.object({
   etcdVersion: etcdVersion.optional(),
   /** The programs that were updated, but that the agent cannot restart without an interruption. Absent if none. */
   restartsNeeded: z.array(restartNeeded).max(64).optional(),
+  /** The node's own backup destination, which replaces the cluster's. Absent if it has none. */
+  ownBackupPlace: line(1000).optional(),
   /** The Debian packages that the node's stores, sites and databases need, and that it lacks. Absent if none. */
   missingPackages: z.array(line(60)).max(200).optional(),
   /** The addresses and bonds that were configured through the cluster. Agents before 0.3 omit it. */

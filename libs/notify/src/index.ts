@@ -1,7 +1,17 @@
 export { deliver } from './deliver.js';
 export { collectNews, FLAPPING, type StoredAlarm } from './flapping.js';
 export { isFinal, type News } from './news.js';
-export { keyOf, type Notice, noticesOf, type Recipient, recipientsOf, shownAs, type Way, WAYS } from './notices.js';
+export {
+  buildAnnouncement,
+  keyOf,
+  type Notice,
+  noticesOf,
+  type Recipient,
+  recipientsOf,
+  shownAs,
+  type Way,
+  WAYS,
+} from './notices.js';
 export { post, type PostAnswer } from './post.js';
 export { IMPLICIT_TLS_PORT, sendMail } from './send-mail.js';
 export { readReceiver } from './snmp.js';

@@ -86,6 +86,24 @@ export function noticesOf(news: readonly News[], { settings, cluster, now, waiti
   });
 }
 
+/** Builds the notices for a message that is not an alarm. SNMP has no trap for it, and it is never escalated. */
+export function buildAnnouncement(
+  message: string,
+  { settings, cluster, now }: Pick<Occasion, 'settings' | 'cluster' | 'now'>,
+): Notice[] {
+  const { subject, mail, sms } = wordingOf(cluster, [{ type: 'alarm-raised', at: now, message }]);
+  return recipientsOf(settings)
+    .filter(({ way, isFurther }) => way !== 'snmp' && !isFurther)
+    .map(({ way, to }) => ({
+      id: ulid(now.getTime()),
+      way,
+      to,
+      subject,
+      text: way === 'mail' ? mail : (sms ?? message),
+      trap: null,
+    }));
+}
+
 function lineOf(news: News, now: Date): Line {
   const { kind, notified } = news;
   const { raisedAt, clearedAt, message, hint } = news.alarm;

@@ -29,7 +29,7 @@ async function createRsaKey(): Promise<HostKey> {
 }
 
 /** ProFTPD reads Ed25519 keys only in the format of OpenSSH's PROTOCOL.key, which Node.js cannot write. */
-async function createEd25519Key(): Promise<HostKey> {
+export async function createEd25519Key(): Promise<HostKey> {
   const { privateKey } = await generate('ed25519', {});
   const [point, seed] = [partOf(privateKey, 'x'), partOf(privateKey, 'd')];
   const blob = encodeStrings('ssh-ed25519', point);

@@ -93,7 +93,15 @@ const WITH_DRAIN =
 const OWN = /^\/api\/v1\/(sessions|users\/me)(\/|$)/;
 const ROLES = ['admin', 'operator', 'viewer'] as const;
 type Role = (typeof ROLES)[number];
-const ADMIN_ONLY = ['users:read', 'users:write', 'audit:read', 'cluster:write', 'webhooks:read', 'webhooks:write'];
+const ADMIN_ONLY = [
+  'backups:write',
+  'users:read',
+  'users:write',
+  'audit:read',
+  'cluster:write',
+  'webhooks:read',
+  'webhooks:write',
+];
 const WITH_ONE_TIME_PASSWORD = [
   'GET /api/v1/users/me',
   'POST /api/v1/users/me/password',

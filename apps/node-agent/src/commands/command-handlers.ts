@@ -56,6 +56,8 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'mail.test': true,
   'mail.examine-cpanel': true,
   'mail.import-cpanel': true,
+  'backup.test': true,
+  'backup.run': true,
   'backup.list': true,
   'backup.browse': true,
   'backup.create': true,

@@ -67,6 +67,8 @@ class Rig {
     'mail.import-cpanel': () => Promise.resolve(null),
     'cpanel.import': () => Promise.resolve(null),
     'backup.browse': () => Promise.resolve(null),
+    'backup.test': () => Promise.resolve(null),
+    'backup.run': () => Promise.resolve(null),
     'backup.list': () => Promise.resolve(null),
     'backup.create': () => Promise.resolve(null),
     'backup.restore': () => Promise.resolve(null),

@@ -65,7 +65,7 @@ export function explainResticError(error: unknown, place: string, passwordFile: 
     case 'password': {
       const advice =
         passwordFile === null
-          ? 'Give their password when you set the backup destination.'
+          ? 'They belong to another cluster, or were made with the password file of a single node.'
           : `Put your copy of the password in ${passwordFile}.`;
       return explain(`The backups in ${place} have another password. ${advice}`);
     }

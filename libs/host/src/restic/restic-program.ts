@@ -42,6 +42,11 @@ export class ResticProgram {
     else this.place = to.kind === 's3' ? to.url : to.path;
   }
 
+  /** Where the key of an SFTP host is recorded if the destination names none. */
+  get knownHostsFile(): string {
+    return `${this.directory}/known-hosts`;
+  }
+
   /** `guard` is a command that starts restic, for example in a mount namespace. */
   async pipe(
     repository: string,
@@ -99,9 +104,11 @@ export class ResticProgram {
     const known =
       'knownHosts' in to && to.knownHosts !== undefined
         ? ['StrictHostKeyChecking=yes', `UserKnownHostsFile=${await this.writeSshFile(to.knownHosts)}`]
-        : ['StrictHostKeyChecking=accept-new', `UserKnownHostsFile=${this.directory}/known-hosts`];
+        : ['StrictHostKeyChecking=accept-new', `UserKnownHostsFile=${this.knownHostsFile}`];
     const options = [...SSH_OPTIONS, ...known].map((option) => ` -o ${option}`).join('');
-    return `ssh -p ${to.port}${key}${options} ${to.user}@${to.host} -s sftp`;
+    // The cluster's destination must work on an empty host too, so it relies on no alias and no key of this one.
+    const isolation = 'privateKey' in to ? ' -F none -o GlobalKnownHostsFile=/dev/null' : '';
+    return `ssh -p ${to.port}${isolation}${key}${options} ${to.user}@${to.host} -s sftp`;
   }
 
   /** The file is named after its content, so that a test of a new destination does not disturb a running backup. */

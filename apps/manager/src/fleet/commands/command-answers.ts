@@ -37,6 +37,7 @@ const ASKED: readonly CommandType[] = [
   'mail.trace',
   'mail.test',
   'mail.examine-cpanel',
+  'backup.test',
   'backup.list',
   'backup.browse',
 ];

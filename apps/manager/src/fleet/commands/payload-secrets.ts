@@ -1,11 +1,13 @@
 import {
   type CommandPayload,
   type CommandType,
+  type DestinationTest,
   type MachineState,
   mapSharedLists,
   SERVED_SITES_PATH,
   type ServedSite,
 } from '#libs/contracts';
+import { inBackupDestination } from '../../platform/secrets/backup-secrets.js';
 import { mapSecrets, secretsIn } from '../../platform/secrets/check-secrets.js';
 import {
   sealedSecretsOf,
@@ -31,11 +33,19 @@ const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
   'database.guard-import': ['password'],
 };
 
-const listPasswords = (type: CommandType, payload: unknown): [field: string, encrypted: string][] =>
-  (PASSWORD_FIELDS[type] ?? []).map((field) => [field, String(Reflect.get(payload as object, field))]);
+function mapPasswords(type: CommandType, payload: object, replace: (encrypted: string) => string | null): object {
+  if (type === 'backup.test') return inBackupDestination(payload as DestinationTest, (text) => replace(text) ?? '');
+  const fields = (PASSWORD_FIELDS[type] ?? []).map(
+    (field) => [field, replace(String(Reflect.get(payload, field)))] as const,
+  );
+  return { ...payload, ...Object.fromEntries(fields) };
+}
 
-const mapPasswords = <T>(type: CommandType, payload: T, replace: (encrypted: string) => string | null): T =>
-  listPasswords(type, payload).reduce((mapped, [field, text]) => ({ ...mapped, [field]: replace(text) }), payload);
+function listPasswords(type: CommandType, payload: object): Set<string> {
+  const found = new Set<string>();
+  mapPasswords(type, payload, (encrypted) => (found.add(encrypted), encrypted));
+  return found;
+}
 
 /** Replaces the encrypted secrets with placeholders, so that the payload passes schema validation. */
 export function withPayloadStandIns(type: CommandType, payload: object): object {
@@ -45,14 +55,14 @@ export function withPayloadStandIns(type: CommandType, payload: object): object 
 }
 
 /** Lists the encrypted secrets in a payload. */
-export function listEncryptedSecrets(type: CommandType, payload: unknown): ReadonlySet<string> {
-  if (!isSecretive(type, payload)) return new Set(listPasswords(type, payload).map(([, encrypted]) => encrypted));
+export function listEncryptedSecrets(type: CommandType, payload: object): ReadonlySet<string> {
+  if (!isSecretive(type, payload)) return listPasswords(type, payload);
   if ('state' in payload) return sealedSecretsOf(payload.state);
   return new Set([...secretsIn([payload])].filter((secret) => secret.startsWith(SEALED)));
 }
 
 /** Replaces each encrypted secret with its plain text from `opened`. */
-export function openedPayload(type: CommandType, payload: unknown, opened: ReadonlyMap<string, string>): unknown {
+export function openedPayload(type: CommandType, payload: object, opened: ReadonlyMap<string, string>): unknown {
   if (!isSecretive(type, payload)) return mapPasswords(type, payload, (encrypted) => opened.get(encrypted) ?? null);
   if ('state' in payload) return { ...payload, state: withOpened(payload.state, opened) };
   return mapSecrets(payload, (sealed, field) => opened.get(sealed) ?? STAND_IN[field]);

@@ -6,6 +6,8 @@ import type { CommandType } from '#libs/contracts';
  */
 export const OUTWARD_COMMANDS: Partial<Record<CommandType, string>> = {
   'backup.create': 'make backups',
+  'backup.run': 'make backups',
+  'backup.test': 'write to a backup destination',
   'filer.examine': 'contact external NFS servers',
   'health.trial': 'check virtual IPs or real servers',
 };

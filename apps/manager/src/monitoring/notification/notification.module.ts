@@ -6,6 +6,8 @@ import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.re
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { SecretsModule } from '../../platform/secrets/secrets.module.js';
+import { Announcements } from '../../records/events/announcements.js';
+import { EventsModule } from '../../records/events/events.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
 import { ProbesModule } from '../probes/probes.module.js';
 import { Courier } from './courier.js';
@@ -26,6 +28,7 @@ import { managerWatchdogSteps } from './manager-watchdog-steps.js';
     DatabaseModule,
     ChangesModule,
     ClusterModule,
+    EventsModule,
     MachineStatesModule,
     ProbesModule,
     SecretsModule,
@@ -45,7 +48,13 @@ import { managerWatchdogSteps } from './manager-watchdog-steps.js';
   ],
 })
 export class NotificationModule {
-  constructor(view: ClusterViewReader, watchdogs: ManagerWatchdogSections) {
+  constructor(
+    view: ClusterViewReader,
+    watchdogs: ManagerWatchdogSections,
+    announcements: Announcements,
+    notifier: AlarmNotifier,
+  ) {
+    announcements.addSender((tx, message) => notifier.announce(tx, message));
     view.contributeSteps({ lookout: managerWatchdogSteps });
     view.contributeSections((tx, context) => watchdogs.read(tx, context));
   }

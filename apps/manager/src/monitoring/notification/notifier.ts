@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { collectNews, noticesOf } from '#libs/notify';
+import type { EntityManager } from 'typeorm';
+import { buildAnnouncement, collectNews, type Notice, noticesOf } from '#libs/notify';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -39,29 +40,45 @@ export class AlarmNotifier extends BackgroundLoop {
     await this.spread(reach).finally(() => this.outbox.send(reach));
   }
 
+  /** Sends a message once, whatever the least severity, and also while alarms are muted. */
+  async announce(tx: EntityManager, message: string): Promise<void> {
+    const reach = await this.notification.reachIfEnabled();
+    if (reach !== null)
+      await this.queueNotices(tx, buildAnnouncement(message, { ...reach, now: this.clock.now() }), reach);
+  }
+
   /**
    * Stores the notices and the notification state in one transaction, so a crash neither loses nor duplicates a notice.
    */
-  private async spread({ settings, cluster, usesGateways }: Reach): Promise<void> {
+  private async spread(reach: Reach): Promise<void> {
+    const { settings, cluster } = reach;
     const now = this.clock.now();
     const news = collectNews(await watchedAlarms(this.transactor.reader), settings, now);
     if (news.length === 0) return;
     const link = await this.notification.linkToAlarms(settings);
     const notices = noticesOf(news, { settings, cluster, now, link, waiting: await this.outbox.waiting() });
     await this.transactor.run(async (tx) => {
-      for (const notice of notices.filter(({ way }) => way !== 'sms')) await this.outbox.add(tx, notice);
-      for (const { to, text } of notices.filter(({ way }) => way === 'sms' && usesGateways)) {
-        const message = { to, from: settings.sender, text, class: 'urgent', accountId: null } as const;
-        await tx
-          .transaction((inner) => this.outgoing.queue(inner, message))
-          .catch((error: unknown) => {
-            if (settings.provider === null) throw error;
-            this.logger.warn(
-              `An alarm SMS to +${to} could not be queued for the gateways. It is sent only through the provider.`,
-            );
-          });
-      }
+      await this.queueNotices(tx, notices, reach);
       for (const one of news) await markNotified(tx, one);
     });
+  }
+
+  private async queueNotices(
+    tx: EntityManager,
+    notices: readonly Notice[],
+    { settings, usesGateways }: Reach,
+  ): Promise<void> {
+    for (const notice of notices.filter(({ way }) => way !== 'sms')) await this.outbox.add(tx, notice);
+    for (const { to, text } of notices.filter(({ way }) => way === 'sms' && usesGateways)) {
+      const message = { to, from: settings.sender, text, class: 'urgent', accountId: null } as const;
+      await tx
+        .transaction((inner) => this.outgoing.queue(inner, message))
+        .catch((error: unknown) => {
+          if (settings.provider === null) throw error;
+          this.logger.warn(
+            `An alarm SMS to +${to} could not be queued for the gateways. It is sent only through the provider.`,
+          );
+        });
+    }
   }
 }

@@ -31,6 +31,7 @@ export const SCOPES = [
   'metrics:read',
   'webhooks:read',
   'webhooks:write',
+  'backups:write',
 ] as const;
 export type Scope = (typeof SCOPES)[number];
 
@@ -45,6 +46,7 @@ const PRIVILEGED: readonly Scope[] = [
   'cluster:write',
   'webhooks:read',
   'webhooks:write',
+  'backups:write',
 ];
 const viewer = SCOPES.filter((scope) => scope.endsWith(':read') && !PRIVILEGED.includes(scope));
 

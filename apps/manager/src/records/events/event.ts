@@ -6,6 +6,8 @@ export const EVENT_TYPES = [
   'alarm-cleared',
   'alarm-raised',
   'apply-failed',
+  'backup-destination-changed',
+  'recovery-kit-downloaded',
   'drift-repaired',
   'foreign-found',
   'pool-changed',

@@ -1,6 +1,7 @@
 import { Entity, type EntityManager } from 'typeorm';
 import type { DocumentSections } from '#libs/contracts';
 import type { KindOf, SpecOf } from '#libs/kinds';
+import type { BackupRetention } from '#libs/storage';
 import { SpecEntity } from '../../changes/kinds/spec.entity.js';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { readEntities } from '../../platform/database/prepared.js';
@@ -26,6 +27,17 @@ export async function readScheduleSections(
   const schedule = await readBackupSchedule(tx);
   if (schedule === undefined) return new Map();
   const [hours = 0, minutes = 0] = schedule.spec.time.split(':').map(Number);
-  const backupSchedule = { atMinute: hours * 60 + minutes, keptDays: schedule.spec.keptDays };
-  return new Map(machines.map(({ id }) => [id, { backupSchedule }]));
+  const atMinute = hours * 60 + minutes;
+  // A schedule of release 0.3 has no weeks and months.
+  const retention: BackupRetention = schedule.spec;
+  const { keptDays, keptWeeks = 0, keptMonths = 0 } = retention;
+  const full = { atMinute, keptDays, ...(keptWeeks + keptMonths > 0 && { keptWeeks, keptMonths }) };
+  // An agent of that release knows only days. It keeps all days of the period, or it would delete the monthly backups.
+  const inDays = { atMinute, keptDays: Math.max(keptDays, keptWeeks * 7, keptMonths * 31) };
+  return new Map(
+    machines.map(({ id, sections }) => [
+      id,
+      { backupSchedule: sections?.includes('backupDestination') ? full : inDays },
+    ]),
+  );
 }

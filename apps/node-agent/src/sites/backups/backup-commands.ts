@@ -105,7 +105,7 @@ async function restoreDatabases(
   });
 }
 
-function requireBackups<T>(backups: T | null): T {
+export function requireBackups<T>(backups: T | null): T {
   if (backups !== null) return backups;
   throw new DomainError('conflict', 'This node has no backup destination. Set one with "directorate backups enable".');
 }

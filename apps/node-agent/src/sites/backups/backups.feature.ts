@@ -1,13 +1,18 @@
+import { formatBackupLocation } from '#libs/contracts';
 import { keptAt } from '#libs/storage';
+import type { CommandHandlers } from '../../commands/command-handlers.js';
 import type { FeatureContext } from '../../context.js';
 import type { Databases } from '../../databases/compose-databases.js';
 import type { Feature } from '../../feature.js';
+import { neededIf } from '../../machine/missing-packages.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import type { Storage } from '../../storage/compose-storage.js';
 import { backupCommands } from './backup-commands.js';
 import { type BackupDestination, composeBackups, findDestination } from './compose-backups.js';
 import { DatabaseBackups, type ServedService, listServedServices } from './database-backups.js';
 import { DestinationSwitch } from './destination/destination-switch.js';
+import { testDestination } from './destination/test-destination.js';
+import { runBackups } from './run-backups.js';
 import { StoreBackups } from './store-backups.js';
 
 const DESTINATION_POLL_MS = 2000;
@@ -32,10 +37,24 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
     clock,
     log,
   };
+  const { to: ownPlace, passwordFile } = config.backup;
+  const clusterCommands: Pick<CommandHandlers, 'backup.test' | 'backup.run'> = {
+    'backup.test': (test) => testDestination(test, { stateDir: config.stateDir, passwordFile, clock }),
+    'backup.run': (payload, command) => runBackups(parts, payload, command),
+  };
   return {
     start: { duringApply: () => loop.start() },
     stop: { loops: () => loop.stop().then(() => backups.current?.stop()) },
-    commands: backups.wrapCommands(backupCommands(parts)),
+    commands: backups.wrapCommands({ ...backupCommands(parts), ...clusterCommands }),
+    packages: ({ backupDestination }) => {
+      const kind = (ownPlace ?? backupDestination?.location)?.kind;
+      return {
+        ...neededIf(kind !== undefined, { restic: 'restic' }),
+        ...neededIf(kind === 'sftp', { ssh: 'openssh-client' }),
+      };
+    },
+    report: ({ acceptsNewFields }): { ownBackupPlace?: string } =>
+      acceptsNewFields && ownPlace !== null ? { ownBackupPlace: formatBackupLocation(ownPlace) } : {},
     exports: parts,
   } satisfies Feature;
 }

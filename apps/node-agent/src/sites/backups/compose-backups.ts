@@ -6,6 +6,7 @@ import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
+import { adoptRepository } from './destination/former-password.js';
 import type { BackupOptions } from './nightly-backups.js';
 import { ensurePassword } from './password-file.js';
 import { Restic } from './restic.js';
@@ -33,8 +34,10 @@ export function findDestination(
 }
 
 /** Backups and restores on this node share one directory for SSH host keys and the repository cache. */
+const resticDirectoryIn = (stateDir: string): string => `${stateDir}/backups`;
+
 export const resticOf = ({ access }: BackupDestination, stateDir: string, clock: Clock): Restic =>
-  new Restic(access, `${stateDir}/backups`, clock);
+  new Restic(access, resticDirectoryIn(stateDir), clock);
 
 interface Context {
   readonly folder: StateDirectory;
@@ -63,8 +66,9 @@ export function composeBackups(
     records: isOwn ? folder : openRecords(folder, `${restic.place} ${markerId}`),
     schedule: () => document()?.sections?.backupSchedule ?? settings,
     preparing: new Mutex(),
-    prepare: async () => {
-      if (isOwn && (await ensurePassword(passwordFile)))
+    prepare: async (repository) => {
+      if (!isOwn) await adoptRepository(repository, access, passwordFile, resticDirectoryIn(folder.path));
+      else if (await ensurePassword(passwordFile))
         onPassword(`Backups are encrypted with the password in ${passwordFile}. Keep a copy of it on another host.`);
     },
   };

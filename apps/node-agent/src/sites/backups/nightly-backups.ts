@@ -84,7 +84,7 @@ export abstract class NightlyBackups<Subject extends BackupSubject> {
   constructor(
     protected readonly options: BackupOptions,
     kind: 'store' | 'database',
-    private readonly listSubjects: () => readonly Subject[],
+    readonly listSubjects: () => readonly Subject[],
   ) {
     this.file = `${kind}-backups.json`;
     const { clock, log } = options;

@@ -4,13 +4,40 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { BackupDestinationEntity } from '../../../fleet/backups/backup-destination.entity.js';
 import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../../../fleet/machine-documents/machine-states.module.js';
+import { ChangesModule } from '../../../changes/changes.module.js';
+import { SiteDatabasesModule } from '../../../databases/databases.module.js';
+import { OutboxModule } from '../../../fleet/commands/outbox.module.js';
+import { ReportsModule } from '../../../fleet/node-reports/reports.module.js';
+import { DatabaseModule } from '../../../platform/database/database.module.js';
+import { SecretsModule } from '../../../platform/secrets/secrets.module.js';
+import { AuditModule } from '../../../records/audit/audit.module.js';
+import { EventsModule } from '../../../records/events/events.module.js';
+import { BackupDestinationController } from './backup-destination.controller.js';
+import { BackupCoverage } from './backup-coverage.js';
+import { BackupDestinations } from './backup-destinations.service.js';
+import { BackupRuns } from './backup-runs.js';
+import { DestinationTests } from './destination-tests.js';
+import { RecoveryKits } from './recovery-kits.js';
 import { readDestinationSections } from './destination-sections.js';
 
 const STEP = { command: 'update the backup destination', reason: 'it has changed' };
 
 /** Where the whole cluster is backed up to, and its recovery kit. */
 @Module({
-  imports: [MachineStatesModule, TypeOrmModule.forFeature([BackupDestinationEntity])],
+  imports: [
+    ChangesModule,
+    SiteDatabasesModule,
+    OutboxModule,
+    ReportsModule,
+    DatabaseModule,
+    SecretsModule,
+    AuditModule,
+    EventsModule,
+    MachineStatesModule,
+    TypeOrmModule.forFeature([BackupDestinationEntity]),
+  ],
+  controllers: [BackupDestinationController],
+  providers: [BackupCoverage, BackupDestinations, BackupRuns, DestinationTests, RecoveryKits],
 })
 export class BackupDestinationModule {
   constructor(view: ClusterViewReader) {

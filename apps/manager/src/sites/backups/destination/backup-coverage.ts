@@ -1,0 +1,96 @@
+import { Injectable } from '@nestjs/common';
+import type { BackupStatus } from '#libs/contracts';
+import { readDatabaseServices } from '../../../databases/model/database-service.entity.js';
+import { ServiceConditions } from '../../../databases/status/service-conditions.js';
+import { type BackupDestinationEntity, readDestinationRow } from '../../../fleet/backups/backup-destination.entity.js';
+import { type ReportingNode, Reports } from '../../../fleet/node-reports/reports.js';
+import { readEntities } from '../../../platform/database/prepared.js';
+import { Transactor } from '../../../platform/database/transactor.js';
+import { hostNodeIdOf } from '../../../storage/model/replica.js';
+import { StoreEntity } from '../../../storage/model/store.entity.js';
+import type { BackupCoverageView, BackupDestinationView } from './backup-destination.dto.js';
+import { describeDestination } from './describe-destination.js';
+import { knowsDestination, mayHostData, readRepositories } from './repositories.js';
+
+/** A store or a database service. */
+export interface BackupSubject extends Pick<BackupCoverageView, 'kind' | 'name'> {
+  readonly id: string;
+  /** Undefined if no node reports that it serves the subject. */
+  readonly node: ReportingNode | undefined;
+  readonly backup: BackupStatus | undefined;
+  readonly isExternalStore: boolean;
+}
+
+/** Finds out what is backed up, where to and when. */
+@Injectable()
+export class BackupCoverage {
+  constructor(
+    private readonly transactor: Transactor,
+    private readonly reports: Reports,
+    private readonly services: ServiceConditions,
+  ) {}
+
+  /** `changed` is the result of a change, which a dry run has not stored. */
+  async view(changed?: BackupDestinationEntity): Promise<BackupDestinationView> {
+    const row = changed ?? (await readDestinationRow(this.transactor.reader));
+    const settings = describeDestination(row);
+    const place = settings.isEnabled ? settings.place : null;
+    const coverage = (await this.listSubjects()).map((subject) => describeSubject(subject, place));
+    const warnings = row?.isEnabled === true ? [...row.warnings, ...(await this.listUncoveredNodes())] : [];
+    return { ...settings, coverage, warnings };
+  }
+
+  async listSubjects(): Promise<BackupSubject[]> {
+    const { reader } = this.transactor;
+    const nodes = await this.reports.readAll();
+    const conditions = await this.services.read();
+    const stores = (await readEntities(reader, StoreEntity, 'ORDER BY name')).map((store): BackupSubject => {
+      const node = nodes.find(({ id }) => id === hostNodeIdOf(store));
+      const observed = node?.report?.stores?.find(({ id }) => id === store.id);
+      const isExternalStore = store.kind !== 'machine';
+      return {
+        kind: 'store',
+        id: store.id,
+        name: store.name,
+        node: observed && node,
+        backup: observed?.backup,
+        isExternalStore,
+      };
+    });
+    const services = (await readDatabaseServices(reader)).map(({ id, name }): BackupSubject => {
+      const writer = conditions.get(id)?.writer;
+      return {
+        kind: 'database-service',
+        id,
+        name,
+        node: writer?.node,
+        backup: writer?.server.backup,
+        isExternalStore: false,
+      };
+    });
+    return [...stores, ...services];
+  }
+
+  private async listUncoveredNodes(): Promise<string[]> {
+    const repositories = await readRepositories(this.transactor.reader);
+    return (await this.reports.readAll()).flatMap((node) => {
+      if (node.report === null || !mayHostData(node, repositories)) return [];
+      const uncovered = `The recovery kit does not cover ${node.name}`;
+      if (!knowsDestination(node)) return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
+      const { ownBackupPlace } = node.report;
+      if (ownBackupPlace === undefined) return [];
+      return `${uncovered}, which backs up to ${ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
+    });
+  }
+}
+
+function describeSubject(subject: BackupSubject, clusterPlace: string | null): BackupCoverageView {
+  const { kind, name, node, backup, isExternalStore } = subject;
+  const row = { kind, name, nodeName: node?.name ?? null, place: null, backedUpAt: null };
+  if (isExternalStore) return { ...row, state: 'off', detail: 'Directorate does not back up external NFS servers.' };
+  if (node === undefined) return { ...row, state: 'unknown', detail: 'No node reports that it serves this data.' };
+  const place = knowsDestination(node) ? (node.report?.ownBackupPlace ?? clusterPlace) : null;
+  if (backup !== undefined) return { ...row, place, state: backup.state, detail: backup.detail, backedUpAt: backup.at };
+  if (place === null) return { ...row, state: 'off', detail: `${node.name} has no backup destination.` };
+  return { ...row, place, state: 'waiting', detail: `${node.name} has not applied the destination yet.` };
+}

@@ -1,0 +1,175 @@
+import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
+import {
+  type DestinationTest,
+  destinationTest,
+  type DocumentSections,
+  KNOWN_SECTIONS,
+  type MachineReport,
+  type MachineState,
+  recoveryKit,
+} from '#libs/contracts';
+import type { MachineRole } from '#libs/domain';
+import { problemOf } from '../../harness/api-client.js';
+import { TestCluster } from '../../harness/cluster.js';
+import { HandMachine } from '../../harness/hand-machine.js';
+import { queueTls } from '../../harness/queue-tls.js';
+import { runCli } from '../../redundancy/command-line.js';
+
+const SECRET = 'very/secret+key';
+const MARKER_ID = 'ab'.repeat(32);
+const HOST_KEY = 'nas.example ssh-ed25519 AAAA\n';
+
+/** What a real node does with these commands is checked in `test/contract/backup-destinations.system.spec.ts`. */
+interface PlayedNode {
+  sections: DocumentSections;
+  readonly tests: DestinationTest[];
+  readonly report: Partial<MachineReport>;
+  fault: string | null;
+}
+
+let cluster: TestCluster;
+let directory: string;
+let first: PlayedNode;
+let second: PlayedNode;
+let web: PlayedNode;
+let kitCount = 0;
+const endings: (() => unknown)[] = [];
+
+const cli = (line: string, expected = 0): Promise<string> => runCli(cluster.manager, cluster.stores, line, expected);
+const view = async () => (await cluster.admin.get('/backup-destination')).body as Schemas['BackupDestinationView'];
+
+async function saveKit() {
+  const file = join(directory, `kit-${++kitCount}`);
+  await cli(`backups kit ${file}`);
+  expect((await stat(file)).mode & 0o777).toBe(0o600);
+  return recoveryKit.parse(JSON.parse(await readFile(file, 'utf8')));
+}
+
+async function playNode(name: string, role: MachineRole, sections = [...KNOWN_SECTIONS]): Promise<PlayedNode> {
+  const machine = await HandMachine.join(cluster.manager, cluster.stores, name, [role]);
+  const facts = { agentVersion: '0.4.0', sections };
+  await cluster.manager.query(`UPDATE machine SET facts = '${JSON.stringify(facts)}' WHERE id = '${machine.id}'`);
+  const redis = await machine.connect();
+  const node: PlayedNode = { sections: {}, tests: [], report: { ...facts }, fault: null };
+  await machine.work(async ({ commandId, type, payload }) => {
+    if (type === 'machine-state.apply') node.sections = (payload as { state: MachineState }).state.sections ?? {};
+    if (type === 'backup.test') node.tests.push(destinationTest.parse(payload));
+    if (type === 'backup.test' && node.fault !== null)
+      await machine.answer(redis, commandId, { outcome: 'failed', error: { code: 'conflict', message: node.fault } });
+    else
+      await machine.answer(redis, commandId, { result: { markerId: MARKER_ID, knownHosts: HOST_KEY, warnings: [] } });
+  });
+  const timer = setInterval(() => void machine.report(redis, machine.machineReport(node.report)).catch(() => 0), 500);
+  endings.push(
+    () => clearInterval(timer),
+    () => machine.leave(),
+  );
+  await expect
+    .poll(async () => (await cluster.admin.get(`/nodes/${machine.id}`)).body as object)
+    .toMatchObject({ status: { fresh: true } });
+  return node;
+}
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'directorate-destination-'));
+  await writeFile(join(directory, 'secret'), `\uFEFF${SECRET}\r\n`);
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  await cluster.setUp();
+  await cli('login');
+});
+afterAll(async () => {
+  for (const end of endings) await end();
+  await cluster.stop();
+  await rm(directory, { recursive: true });
+});
+
+describe('the backup destination', () => {
+  it('has no kit and no runs before it is set', async () => {
+    expect(await cli(`backups kit ${directory}/none`, 5)).toContain('no backup destination is set');
+    await expect(stat(`${directory}/none`)).rejects.toThrow('ENOENT');
+    expect(await cli('backups run', 5)).toContain('Backups are disabled');
+  });
+
+  it('says that it is untested in a cluster without nodes', async () => {
+    expect(await cli('backups test /mnt/backup', 1)).toContain('untested');
+    expect(await cli('backups enable /mnt/backup --wait')).toContain('untested');
+  });
+
+  it('is not saved if one node fails the test', async () => {
+    first = await playNode('storage-1', 'storage');
+    second = await playNode('storage-2', 'storage');
+    web = await playNode('web-1', 'app-server');
+    second.fault = 'It is full.';
+    expect(await cli('backups enable /mnt/other', 5)).toContain('storage-2: It is full.');
+    second.fault = null;
+    expect((await view()).place).toBe('/mnt/backup');
+  });
+
+  it('pins the host key and the marker that the first node saw, and reaches only nodes with data', async () => {
+    expect(await cli('backups ssh-key')).toMatch(/^ssh-ed25519 \S+ directorate-backups/);
+    await cli('backups enable backup@nas.example:/srv/backups --wait');
+    const pinned = { markerId: MARKER_ID, location: { knownHosts: HOST_KEY } };
+    expect(second.tests.at(-1)).toMatchObject(pinned);
+    expect(first.sections.backupDestination).toMatchObject(pinned);
+    expect([web.tests, web.sections.backupDestination]).toEqual([[], undefined]);
+    await cli('backups test');
+    expect(first.tests.at(-1)).toMatchObject(pinned);
+    await cli('backups test --accept-new-host-key');
+    expect(first.tests.at(-1)?.location).not.toHaveProperty('knownHosts');
+  });
+
+  it('keeps its passwords, and asks for a new kit only if the location changes', async () => {
+    const { password, managerPassword, location } = await saveKit();
+    expect(first.sections.backupDestination).toMatchObject({ password, location });
+    await cli('backups disable --wait');
+    expect(first.sections.backupDestination).toBeUndefined();
+    expect(await cli('backups enable --wait')).not.toContain('Save the recovery kit');
+    const toS3 = `backups enable s3:s3.example/bucket --access-key-id ID --secret-access-key-file ${directory}/secret --wait`;
+    expect(await cli(toS3)).toContain('Save the recovery kit');
+    await cli(`backups kit ${directory}/secret`, 2);
+    expect((await view()).kitDownloadedAt).toBeNull();
+    expect(await saveKit()).toMatchObject({ password, managerPassword, location: { secretAccessKey: SECRET } });
+    expect(await cli(toS3)).toContain('No change was needed');
+    expect((await view()).kitDownloadedAt).not.toBeNull();
+  });
+
+  it('sends saved credentials to no other host', async () => {
+    const answer = await cluster.admin.post('/backup-destination/test', { place: 's3:other.example/bucket' });
+    expect(problemOf(answer).detail).toContain('/accessKeyId is required');
+  });
+
+  it('stores and shows no secret in clear text', async () => {
+    const { password, managerPassword } = await saveKit();
+    await cluster.admin.post('/backup-destination/kit', {}, { 'idempotency-key': 'kit' });
+    const tables = await cluster.manager.query(
+      `SELECT query_to_xml(format('SELECT * FROM %I', tablename), false, false, '') FROM pg_tables WHERE schemaname = 'public'`,
+    );
+    const text = JSON.stringify([tables, await view()]);
+    expect(text).toContain('backup-destination.download-kit');
+    for (const secret of [SECRET, password, managerPassword, 'OPENSSH PRIVATE'])
+      expect(text.includes(secret)).toBe(false);
+    expect(JSON.stringify(first)).not.toContain(managerPassword);
+  });
+
+  it('warns of nodes that the kit does not cover', async () => {
+    second.report.ownBackupPlace = '/mnt/own';
+    await expect.poll(() => cli('backups status')).toContain('does not cover storage-2, which backs up to /mnt/own');
+    expect(await cli('backups test')).toContain('works from storage-1.');
+  });
+
+  it('has an agent that knows no months keep all their days', async () => {
+    const old = await playNode(
+      'old-1',
+      'storage',
+      KNOWN_SECTIONS.filter((name) => name !== 'backupDestination'),
+    );
+    await cli('sites backup-schedules add nightly --kept-days 7 --kept-weeks 4 --kept-months 6 --wait');
+    expect(first.sections.backupSchedule).toMatchObject({ keptDays: 7, keptWeeks: 4, keptMonths: 6 });
+    expect(old.sections.backupSchedule?.keptDays).toBe(186);
+    expect(await cli('backups status')).toContain('does not cover old-1');
+  });
+});
