@@ -1,5 +1,5 @@
 export { DEFAULT_BACKUP_DAYS, readAgentConfig, type AgentConfig, type StoreBackupConfig } from './agent.js';
-export type { BackupPlace } from './backup-place.js';
+export { type BackupPlace, parseBackupPlace } from './backup-place.js';
 export { readCliConfig, writeCliConfig, type CliConfig } from './cli.js';
 export type { DatabaseEndpoint, DatabaseTls, Target } from './database-url.js';
 export { InvalidEnvironment, processEnvironment, type Environment } from './environment.js';

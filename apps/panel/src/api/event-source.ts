@@ -5,6 +5,7 @@ import { abandonReads } from './client.js';
 const TYPES: Readonly<Record<Schemas['EventType'], true>> = {
   'agent-started': true, 'alarm-cleared': true, 'alarm-raised': true, 'apply-failed': true,
   'configuration-changed': true, 'configuration-created': true, 'configuration-deleted': true, 'drain-finished': true,
+  'backup-destination-changed': true, 'recovery-kit-downloaded': true,
   'drift-repaired': true, 'foreign-found': true, 'health-changed': true, 'maintenance-ended': true,
   'maintenance-started': true, 'node-changed': true, 'node-joined': true, 'node-quarantined': true,
   'node-readmitted': true, 'node-removed': true, 'node-state-changed': true, 'pool-changed': true,

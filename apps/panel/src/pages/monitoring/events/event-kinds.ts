@@ -16,6 +16,8 @@ const TYPES: Readonly<Record<EventType, true>> = {
   'configuration-created': true,
   'configuration-deleted': true,
   'drain-finished': true,
+  'backup-destination-changed': true,
+  'recovery-kit-downloaded': true,
   'drift-repaired': true,
   'foreign-found': true,
   'health-changed': true,
