@@ -8,6 +8,7 @@ import { readEntities } from '../../../platform/database/prepared.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { hostNodeIdOf } from '../../../storage/model/replica.js';
 import { StoreEntity } from '../../../storage/model/store.entity.js';
+import { ManagerBackups } from '../manager/manager-backups.js';
 import type { BackupCoverageView, BackupDestinationView } from './backup-destination.dto.js';
 import { describeDestination } from './describe-destination.js';
 import { knowsDestination, mayHostData, readRepositories } from './repositories.js';
@@ -28,6 +29,7 @@ export class BackupCoverage {
     private readonly transactor: Transactor,
     private readonly reports: Reports,
     private readonly services: ServiceConditions,
+    private readonly managerBackups: ManagerBackups,
   ) {}
 
   /** `changed` is the result of a change, which a dry run has not stored. */
@@ -35,7 +37,8 @@ export class BackupCoverage {
     const row = changed ?? (await readDestinationRow(this.transactor.reader));
     const settings = describeDestination(row);
     const place = settings.isEnabled ? settings.place : null;
-    const coverage = (await this.listSubjects()).map((subject) => describeSubject(subject, place));
+    const subjects = (await this.listSubjects()).map((subject) => describeSubject(subject, place));
+    const coverage = [describeManager(await this.managerBackups.status(), place), ...subjects];
     const warnings = row?.isEnabled === true ? [...row.warnings, ...(await this.listUncoveredNodes())] : [];
     return { ...settings, coverage, warnings };
   }
@@ -82,6 +85,18 @@ export class BackupCoverage {
       return `${uncovered}, which backs up to ${ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
     });
   }
+}
+
+function describeManager(backup: BackupStatus | null, place: string | null): BackupCoverageView {
+  const row = { kind: 'manager', name: 'manager', nodeName: null } as const;
+  if (backup !== null) return { ...row, place, state: backup.state, detail: backup.detail, backedUpAt: backup.at };
+  return {
+    ...row,
+    place: null,
+    state: 'off',
+    detail: 'It is not backed up to a destination of the cluster.',
+    backedUpAt: null,
+  };
 }
 
 function describeSubject(subject: BackupSubject, clusterPlace: string | null): BackupCoverageView {

@@ -12,6 +12,7 @@ import { DatabaseModule } from '../../../platform/database/database.module.js';
 import { SecretsModule } from '../../../platform/secrets/secrets.module.js';
 import { AuditModule } from '../../../records/audit/audit.module.js';
 import { EventsModule } from '../../../records/events/events.module.js';
+import { ManagerBackupsModule } from '../manager/manager-backups.module.js';
 import { BackupDestinationController } from './backup-destination.controller.js';
 import { BackupCoverage } from './backup-coverage.js';
 import { BackupDestinations } from './backup-destinations.service.js';
@@ -25,6 +26,7 @@ const STEP = { command: 'update the backup destination', reason: 'it has changed
 /** Where the whole cluster is backed up to, and its recovery kit. */
 @Module({
   imports: [
+    ManagerBackupsModule,
     ChangesModule,
     SiteDatabasesModule,
     OutboxModule,

@@ -7,6 +7,7 @@ import type { ReportingNode } from '../../../fleet/node-reports/reports.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
+import { ManagerBackups } from '../manager/manager-backups.js';
 import { BackupCoverage, type BackupSubject } from './backup-coverage.js';
 import type { BackupDestinationView, RunBackups } from './backup-destination.dto.js';
 import { subjectOf } from './describe-destination.js';
@@ -22,6 +23,7 @@ export class BackupRuns {
     private readonly changes: ChangesService,
     private readonly outbox: CommandOutbox,
     private readonly clock: Clock,
+    private readonly managerBackups: ManagerBackups,
   ) {}
 
   async start(actor: Actor, input: RunBackups): Promise<ChangeResult<BackupDestinationView>> {
@@ -55,6 +57,7 @@ export class BackupRuns {
         return nodes.size;
       },
     });
+    if (view.isEnabled && input.manager !== false) await this.managerBackups.request();
     return result;
   }
 }
