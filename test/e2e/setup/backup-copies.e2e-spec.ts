@@ -1,25 +1,24 @@
 import { execFile } from 'node:child_process';
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
-import { freePort } from '#libs/testing';
-import { SpawnRunner, SupervisedProcess } from '#libs/host';
+import { SpawnRunner } from '#libs/host';
 import { copyBackup } from '../../../apps/manager/src/backup/copies/copy-backup.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Restic } from '../../../apps/node-agent/src/sites/backups/restic.js';
 import { readBackupRecord } from '../../../apps/manager/src/fleet/backups/backup-directory.js';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
+import { type SftpServer, startSftpServer } from '../../shared/servers/sftp-server.js';
 
 const run = promisify(execFile);
 const NIGHTS = ['2026-12-01', '2026-12-02', '2026-12-03'].map((day) => `directorate-${day}T03-00-00.backup`);
 
 let dir: string;
 let port: number;
-let server: SupervisedProcess;
+let server: SftpServer;
 
 /** The settings of a manager that copies its backups to this place and keeps two. */
 const configOf = (place: string) =>
@@ -45,45 +44,14 @@ async function copy(place: string, name: string, isNewPlace = false): Promise<st
   return copyBackup(site, configOf(place), file, isNewPlace);
 }
 
-const canConnect = (at: number): Promise<boolean> =>
-  new Promise((resolve) => {
-    const socket = connect(at, '127.0.0.1');
-    socket.once('connect', () => resolve(true)).once('error', () => resolve(false));
-    socket.unref().setTimeout(1000, () => socket.destroy());
-  });
-
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'dtest-copies-'));
   await chmod(dir, 0o755);
   await mkdir(join(dir, 'state', 'backups'), { recursive: true });
   await mkdir(join(dir, 'disk'));
-  await mkdir('/run/sshd', { recursive: true });
-  for (const name of ['host', 'key']) await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, name)]);
-  port = await freePort();
-  const lines = [
-    `Port ${port}`,
-    'ListenAddress 127.0.0.1',
-    `HostKey ${join(dir, 'host')}`,
-    'PidFile none',
-    'UsePAM no',
-    `AuthorizedKeysFile ${join(dir, 'key.pub')}`,
-    'StrictModes no',
-    'Subsystem sftp internal-sftp',
-    'PasswordAuthentication no',
-    'PermitRootLogin prohibit-password',
-  ];
-  await writeFile(join(dir, 'sshd.conf'), `${lines.join('\n')}\n`);
-  server = new SupervisedProcess({
-    name: 'sshd',
-    command: { program: '/usr/sbin/sshd', args: ['-D', '-e', '-f', join(dir, 'sshd.conf')] },
-    logFile: join(dir, 'sshd.log'),
-    deathSignal: 'KILL',
-    stopSignal: 'SIGTERM',
-    stopTimeoutMs: 5000,
-    startTimeoutMs: 10_000,
-    isReady: () => canConnect(port),
-  });
-  await server.start();
+  await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, 'key')]);
+  server = await startSftpServer(dir, await readFile(join(dir, 'key.pub'), 'utf8'));
+  ({ port } = server);
 });
 afterAll(async () => {
   await server.stop();

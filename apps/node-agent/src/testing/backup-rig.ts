@@ -2,7 +2,7 @@ import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readAgentConfig, type AgentConfig } from '#libs/config';
-import type { KeptStore, StoreDirectory } from '#libs/contracts';
+import type { BackupDestinationSection, KeptStore, StoreDirectory } from '#libs/contracts';
 import { SpawnRunner, type CommandResult } from '#libs/host';
 import { backUpNode, restoreFiles, type AskedRestore, type BackupContext } from '../cli/store-backups.js';
 import { DocumentStore } from '../machine-state/document.store.js';
@@ -25,7 +25,7 @@ export class BackupRig {
   readonly disk: string;
   readonly repository: string;
   readonly passwordFile: string;
-  readonly config: AgentConfig;
+  config: AgentConfig;
   readonly state: StateDirectory;
   private readonly folders: StoreDirectory[] = [];
 
@@ -70,6 +70,13 @@ export class BackupRig {
 
   async saveDocument(stores = [this.store]): Promise<void> {
     await new DocumentStore(this.state, quiet).accept(documentOf(1, { sections: { stores } }));
+  }
+
+  /** Replaces the node's own destination with the cluster's. */
+  async useClusterDestination(backupDestination: BackupDestinationSection): Promise<void> {
+    this.config = { ...this.config, backup: { ...this.config.backup, to: null } };
+    const sections = { stores: [this.store], backupDestination };
+    await new DocumentStore(this.state, quiet).accept(documentOf(1, { sections }));
   }
 
   async write(site: string, path: string, content: string | Buffer): Promise<void> {

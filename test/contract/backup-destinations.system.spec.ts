@@ -1,0 +1,195 @@
+import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import type { BackupLocation, DestinationTest } from '#libs/contracts';
+import { freePort } from '#libs/testing';
+import { createEd25519Key } from '#libs/uploads';
+import { systemClock } from '../../apps/node-agent/src/shared/clock.js';
+import { testDestination } from '../../apps/node-agent/src/sites/backups/destination/test-destination.js';
+import { BackupRig, run } from '../../apps/node-agent/src/testing/backup-rig.js';
+import { S3_LOGIN, S3_READER_LOGIN, type S3Server, startS3Server } from '../shared/s3-server.js';
+import { startSftpServer } from '../shared/servers/sftp-server.js';
+
+const password = 'the password of the cluster';
+const SLOW = { timeout: 600_000 };
+let rig: BackupRig;
+
+const folder = (path = rig.disk): BackupLocation => ({ kind: 'folder', path });
+const test = (location: BackupLocation, change: Partial<DestinationTest> = {}) =>
+  testDestination(
+    { location, password, markerId: null, repositories: [], ...change },
+    { stateDir: rig.state.path, passwordFile: rig.passwordFile, clock: systemClock },
+  );
+
+async function enable(location: BackupLocation) {
+  const { markerId, knownHosts } = await test(location, { repositories: ['main'] });
+  const section = {
+    location: { ...location, ...(knownHosts && { knownHosts }) },
+    password,
+    markerId,
+    isReadOnly: false,
+  };
+  await rig.useClusterDestination(section);
+  return section;
+}
+
+async function expectRestore(): Promise<void> {
+  await rig.write('shop', 'html/index.html', 'defaced');
+  await rig.restore({ site: 'shop' });
+  expect(await rig.read('shop', 'html/index.html')).toBe('shop');
+}
+
+async function withSmallDisk(options: string, use: () => Promise<void>): Promise<void> {
+  await run('mount', ['-t', 'tmpfs', '-o', options, 'tmpfs', rig.disk]);
+  await use().finally(() => run('umount', ['--lazy', rig.disk]));
+}
+
+beforeEach(async () => {
+  rig = await BackupRig.create();
+  await rig.addSite('shop');
+});
+afterEach(() => rig.remove());
+
+describe('a directory', SLOW, () => {
+  it('must exist, be the same on all nodes, and belong to this cluster', async () => {
+    await expect(test(folder(`${rig.disk}/none`))).rejects.toThrow('There is no directory');
+    const { markerId, warnings } = await test(folder());
+    expect(warnings.join()).toMatch(/on the system disk|in memory/);
+    expect(await readdir(`${rig.disk}/_cluster/snapshots`)).toEqual([]);
+    await expect(test(folder(rig.base), { markerId })).rejects.toThrow('All nodes must reach the same place');
+    await expect(test(folder(), { password: 'another' })).rejects.toThrow('backups of another cluster');
+    await rm(`${rig.disk}/_cluster/config`);
+    await expect(test(folder())).rejects.toThrow('remains of an interrupted test');
+  });
+
+  it.each([
+    ['ro', 'is read-only'],
+    ['size=64k', 'is full'],
+  ])('is refused if it is mounted with %s', (options, reason) =>
+    withSmallDisk(options, () => expect(test(folder())).rejects.toThrow(reason)),
+  );
+
+  it("keeps the backups that were made with a node's own password", async () => {
+    await rig.backUp();
+    await rename(rig.passwordFile, `${rig.base}/copy`);
+    await expect(enable(folder())).rejects.toThrow(`put its password in ${rig.passwordFile}`);
+    expect(await readdir(rig.disk)).toEqual(['main']);
+    await rename(`${rig.base}/copy`, rig.passwordFile);
+    await enable(folder());
+    await rig.backUp();
+    expect(JSON.parse(await rig.restic('snapshots', '--json'))).toHaveLength(2);
+    await rm(rig.passwordFile);
+    await expectRestore();
+  });
+
+  it('can be changed without a confirmation, but is missed if its disk is not mounted', async () => {
+    await enable(folder());
+    await rig.backUp();
+    const path = join(rig.base, 'second disk');
+    await mkdir(path);
+    await enable(folder(path));
+    await rename(path, `${rig.base}/unmounted`);
+    await mkdir(path);
+    await expect(rig.backUp()).rejects.toThrow('Mount its disk');
+    expect(await readdir(path)).toEqual([]);
+    await rename(`${rig.base}/unmounted`, path);
+    expect(await rig.backUp()).toContain(path);
+  });
+
+  it('is only read in a rehearsal', async () => {
+    const section = await enable(folder());
+    await rig.backUp();
+    // A lock that was removed again shows in the time of its directory.
+    const listFiles = async () => (await run('find', [rig.disk, '-printf', '%p %C@\n'])).stdout;
+    const before = await listFiles();
+    await rig.useClusterDestination({ ...section, isReadOnly: true });
+    await expect(rig.backUp()).rejects.toThrow('only reads the backups');
+    await expectRestore();
+    expect(await listFiles()).toBe(before);
+  });
+});
+
+describe('an SFTP host', SLOW, () => {
+  async function startHost(...settings: string[]) {
+    const { publicKey, privateKey } = await createEd25519Key();
+    const server = await startSftpServer(rig.base, publicKey, settings);
+    onTestFinished(() => server.stop());
+    return { kind: 'sftp', user: 'root', host: '127.0.0.1', port: server.port, path: rig.disk, privateKey } as const;
+  }
+
+  it('stores backups, and must keep its key', async () => {
+    const location = await startHost();
+    expect((await enable(location)).location).toHaveProperty('knownHosts', expect.stringContaining('ssh-ed25519'));
+    await rig.backUp();
+    await expectRestore();
+    const other = await createEd25519Key();
+    const knownHosts = `[127.0.0.1]:${location.port} ${other.publicKey}\n`;
+    await expect(test({ ...location, knownHosts })).rejects.toThrow('another host key');
+    await expect(test({ ...location, privateKey: other.privateKey })).rejects.toThrow('authorized_keys');
+    await expect(test({ ...location, port: await freePort() })).rejects.toThrow('is unreachable');
+  });
+
+  it.each([
+    ['internal-sftp -R', 'is not writable'],
+    ['internal-sftp -P remove', 'does not allow deleting'],
+    ['echo Welcome; /usr/lib/openssh/sftp-server', 'prints text at the login'],
+  ])('is refused if it runs %s', async (command, reason) => {
+    await expect(test(await startHost(`ForceCommand ${command}`))).rejects.toThrow(reason);
+  });
+
+  it('is refused if it is full', async () => {
+    const location = await startHost();
+    await withSmallDisk('size=64k', () => expect(test(location)).rejects.toThrow(/is (probably )?full/));
+  });
+});
+
+describe('an S3 server', SLOW, () => {
+  let directory: string;
+  let server: S3Server;
+  const bucket = (change: object = {}): BackupLocation => ({
+    kind: 's3',
+    url: `${server.url}/bucket/prefix`,
+    ...S3_LOGIN,
+    ...change,
+  });
+
+  beforeAll(async () => {
+    directory = await mkdtemp(join(tmpdir(), 'directorate-s3-'));
+    server = await startS3Server({ directory });
+  }, SLOW.timeout);
+  afterAll(async () => {
+    await server.stop();
+    await rm(directory, { recursive: true });
+  }, SLOW.timeout);
+
+  it('stores backups', async () => {
+    await enable(bucket());
+    await rig.backUp();
+    await expectRestore();
+  });
+
+  it.each([
+    [{ secretAccessKey: 'wrong' }, /refused the (access|login)/],
+    [{ accessKeyId: 'wrong' }, /refused the (access|login)/],
+    [S3_READER_LOGIN, /is read-only/],
+  ])('is refused with the login %j', async (login, reason) => {
+    await expect(test(bucket(login))).rejects.toThrow(reason);
+  });
+
+  it('is refused if it has no TLS', async () => {
+    await expect(test(bucket({ url: `${server.url.replace('http', 'https')}/bucket` }))).rejects.toThrow(
+      'does not use TLS',
+    );
+  });
+
+  it('is refused if it is down or never answers', async () => {
+    const port = await freePort();
+    const location = bucket({ url: `http://127.0.0.1:${port}/bucket` });
+    await expect(test(location)).rejects.toThrow('is unreachable');
+    const silent = createServer((socket) => socket.on('error', () => undefined).resume()).listen(port, '127.0.0.1');
+    onTestFinished(() => void silent.close());
+    await expect(test(location)).rejects.toThrow('did not answer');
+  });
+});
