@@ -23,6 +23,7 @@ const layers = [
   'site-imports',
   'high-availability',
   'sites/backups',
+  'recovery',
   'monitoring',
   'administration',
 ];

@@ -85,6 +85,7 @@ import { TableChanges1799000500000 } from './1799000500000-table-changes.js';
 import { EventState1799000600000 } from './1799000600000-event-state.js';
 import { BackupDestination1799100100000 } from './1799100100000-backup-destination.js';
 import { Rehearsal1799100200000 } from './1799100200000-rehearsal.js';
+import { Recovery1799100400000 } from './1799100400000-recovery.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -175,4 +176,5 @@ export const MIGRATIONS = [
   EventState1799000600000,
   BackupDestination1799100100000,
   Rehearsal1799100200000,
+  Recovery1799100400000,
 ];

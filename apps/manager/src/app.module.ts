@@ -45,6 +45,7 @@ import { WordpressModule } from './sites/wordpress/wordpress.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
 import { SmsModule } from './sms/sms.module.js';
 import { StorageModule } from './storage/storage.module.js';
+import { RecoveryModule } from './recovery/recovery.module.js';
 
 @Module({})
 export class AppModule {
@@ -95,6 +96,7 @@ export class AppModule {
         WriterRolesModule,
         RollingRunsModule,
         HighAvailabilityModule,
+        RecoveryModule,
         PoliciesModule,
         SmsJournalModule,
         AdministrationModule,

@@ -45,6 +45,7 @@ import { wordpressFeature } from './sites/wordpress/wordpress.feature.js';
 import { hostMonitorsFeature } from './sms/host-monitors.feature.js';
 import { smsFeature } from './sms/sms.feature.js';
 import { storageFeature } from './storage/storage.feature.js';
+import { recoveryFeature } from './recovery/recovery.feature.js';
 
 /** The gateway's bundle is next to the agent's, both in the package and in a build. */
 const SMS_GATEWAY = join(import.meta.dirname, 'sms-gateway.mjs');
@@ -91,6 +92,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     siteLogs,
     cronFeature(context, storage.exports.states, sites.exports),
     backups,
+    recoveryFeature(context, storage.exports, databases.exports),
     wordpressFeature(context, sites.exports),
     siteImportsFeature(context, databases.exports.transfers, mail.exports),
     smsFeature(context, SMS_GATEWAY),

@@ -3562,6 +3562,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/nodes/{id}/recovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Gives the node the stores and services of removed nodes, and restores their data. Repeat it to continue. */
+        post: operations["recovery.recover"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/policies/default": {
         parameters: {
             query?: never;
@@ -11212,6 +11229,57 @@ export interface components {
             /** @description If true, the run does not end with a drill, in which every role moves to the other server and back. */
             skipDrill?: boolean;
         };
+        RecoveryPartView: {
+            /** @enum {string} */
+            kind: "store" | "database-service" | "mail-service";
+            name: string;
+            /** @description What happens to it. */
+            detail: string;
+        };
+        RecoveryPlanView: {
+            /** @description Empty if there is nothing to recover. */
+            parts: components["schemas"]["RecoveryPartView"][];
+            /**
+             * @description The roles that the node gets.
+             * @example [
+             *       "storage"
+             *     ]
+             */
+            addedRoles: string[];
+            warnings: string[];
+            /** @description The number of sites that are unavailable until their data is restored. */
+            heldSiteCount: number;
+        };
+        RecoverNode: {
+            /**
+             * @description The last day whose backups are used. The default is the day of an unfinished recovery, or else today.
+             * @example 2026-12-20
+             */
+            day?: string;
+            /**
+             * @description The names of the stores to recover. Name a store of this node if only its disk was lost.
+             * @example [
+             *       "main"
+             *     ]
+             */
+            stores?: string[];
+            /**
+             * @description The names of the database services to recover. Name a service of this node if only its disk was lost.
+             * @example [
+             *       "main"
+             *     ]
+             */
+            databaseServices?: string[];
+            /** @description Whether the node gets the mail service. The mailboxes are recovered with their stores. */
+            mail?: boolean;
+            /**
+             * @description An empty disk for the store, if exactly one store is recovered. By default, stores are put into image files.
+             * @example /dev/sdb
+             */
+            device?: string;
+            /** @description Whether the directories and databases that cannot be restored go into service empty. */
+            acceptDataLoss?: boolean;
+        };
         PolicyPersistenceView: {
             /** @example 300 */
             timeoutSeconds: number;
@@ -12704,7 +12772,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -13593,13 +13661,13 @@ export interface components {
             nodeId: string;
             /** @description A second node, which keeps a copy and takes over on failure. Needs `address`. */
             standbyNodeId: string | null;
-            /** @description A free address in a network of both nodes, which moves with the writer. It cannot be removed again. */
+            /** @description A free address in a network of both nodes, which moves with the writer. It cannot be removed once the voters have started. */
             address: string | null;
             /** @description By default 7406, or 3306 for an external server. A service on a node also uses the next port. */
             port: number;
             /** @description The size of InnoDB's buffer pool in MiB. The default is 256. */
             memoryMegabytes: number;
-            /** @description Lets the only node of the service continue although a node that was removed had newer data. The next change of the spec resets it. */
+            /** @description Lets the only node of the service continue although a node that was removed had newer data, or a service whose nodes were all removed start empty on `nodeId`. The next change of the spec resets it. */
             acceptsDataLoss: boolean;
             /** @description A MariaDB server outside the cluster, and an account on it that may create databases and users. */
             external: {
@@ -13614,13 +13682,13 @@ export interface components {
             nodeId?: string;
             /** @description A second node, which keeps a copy and takes over on failure. Needs `address`. */
             standbyNodeId?: string | null;
-            /** @description A free address in a network of both nodes, which moves with the writer. It cannot be removed again. */
+            /** @description A free address in a network of both nodes, which moves with the writer. It cannot be removed once the voters have started. */
             address?: string | null;
             /** @description By default 7406, or 3306 for an external server. A service on a node also uses the next port. */
             port?: number;
             /** @description The size of InnoDB's buffer pool in MiB. The default is 256. */
             memoryMegabytes?: number;
-            /** @description Lets the only node of the service continue although a node that was removed had newer data. The next change of the spec resets it. */
+            /** @description Lets the only node of the service continue although a node that was removed had newer data, or a service whose nodes were all removed start empty on `nodeId`. The next change of the spec resets it. */
             acceptsDataLoss?: boolean;
             /** @description A MariaDB server outside the cluster, and an account on it that may create databases and users. */
             external?: {
@@ -16244,6 +16312,15 @@ export interface components {
         };
         /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `node-busy`: Another operation on this node is still running. */
         ConflictOrIdempotencyInProgressOrNodeBusy: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description `conflict`: The request conflicts with the current state. `idempotency-in-progress`: A request with this Idempotency-Key is still running. `node-busy`: Another operation on this node is still running. `capacity`: The remaining servers could not handle the drained load. */
+        ConflictOrIdempotencyInProgressOrNodeBusyOrCapacity: {
             headers: {
                 [name: string]: unknown;
             };
@@ -35949,6 +36026,103 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "recovery.recover": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecoverNode"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RecoveryPlanView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RecoveryPlanView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNodeBusyOrCapacity"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatchOrNodeUnreachable"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

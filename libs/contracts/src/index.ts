@@ -3,6 +3,7 @@ export * from './peers.js';
 export * from './health-check.js';
 export * from './backup-destination.js';
 export * from './backups.js';
+export * from './recovery.js';
 export * from './check-transport.js';
 export * from './pool.js';
 export * from './databases.js';

@@ -93,6 +93,8 @@ export const mailSection = z.object({
   store: z.object({ name: directoryName, isOutside: z.boolean() }),
   /** The id of `MAIL_QUEUE_OWNER`, which no site has. */
   queueUid: siteUid,
+  /** True while the queue has not been recovered, so that the service must not start. Known to agents since 0.4. */
+  isOnHold: z.boolean().optional(),
   certificate: z.object({ certificatePem: pem, keyPem: pem }),
   sitesPassword: secretWord,
   /** Wrong passwords never block these addresses, because all sites share them. */

@@ -33,6 +33,7 @@ import {
   virtualServiceKey,
 } from './values.js';
 import { observedNetworkSettings } from './network-settings.js';
+import { observedRecovery } from './recovery.js';
 
 /** Seconds after which an observation is stale and shown as unknown. */
 export const OBSERVATION_TTL_SECONDS = 10;
@@ -253,6 +254,8 @@ export const machineReport = z.object({
   copies: z.array(observedCopy).max(64).optional(),
   /** Sent only while the document has the section of the same name. */
   databaseServers: z.array(observedDatabaseServer).max(64).optional(),
+  /** Sent only while the document has the section of the same name. */
+  recoveries: z.array(observedRecovery).max(128).optional(),
   sites: z.array(observedSite).max(10_000).optional(),
   /** The number of further sites that are served as configured. They are omitted to keep this frequent report small. */
   sitesOmitted: z.int().min(0).optional(),

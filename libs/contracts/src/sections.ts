@@ -25,6 +25,7 @@ import {
   storeReplicaSection,
 } from './storage.js';
 import { uploadsSection } from './uploads.js';
+import { recoveryOrder } from './recovery.js';
 
 /**
  * The parts of the machine document that were added after message version 2. An agent reports the names that it knows
@@ -47,6 +48,8 @@ export const documentSections = z.object({
   backupSchedule: backupSchedule.optional(),
   /** Where this node's backups go, unless it has a destination of its own. */
   backupDestination: backupDestinationSection.optional(),
+  /** The stores and database services whose data this node has to restore. */
+  recoveries: z.array(recoveryOrder).max(128).optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
   /**
@@ -102,6 +105,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   databaseSockets: 'access to databases',
   backupSchedule: 'backup schedule',
   backupDestination: 'backup destination',
+  recoveries: 'recovery of lost data',
   sites: 'sites',
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',

@@ -33,6 +33,8 @@ export const servedSite = z.object({
   state: z.enum(['active', 'suspended', 'paused']),
   /** Set while a suspended site is paused for a move. It still gets mail at other times. */
   isMoving: z.boolean().optional(),
+  /** True if the site is held as for a move, but because its lost data is not restored yet. Known since 0.4. */
+  awaitsRecovery: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
   /** Runs PHP files. */

@@ -45,6 +45,8 @@ export const storeDirectory = z.object({
   isCopy: z.boolean().optional(),
   /** True if the site has moved away from this directory, and must be locked out of it. Needs message version 4. */
   isOldCopy: z.boolean().optional(),
+  /** True while the directory lacks its lost files, so that backups must leave it out. Known to agents since 0.4. */
+  awaitsRecovery: z.boolean().optional(),
 });
 
 /**

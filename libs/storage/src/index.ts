@@ -29,7 +29,17 @@ export {
 } from './store-server.js';
 export { asWeName, isReadOnly, mountAt, parseMounts, type Mount } from './mount-table.js';
 export { COPYING_PROGRAMS, KEEPING_PROGRAMS, missingPackagesText, USING_PROGRAMS } from './packages.js';
-export { ARCHIVE, EXPORT_ROOT, fileSystemUuid, IMAGES, keptAt, sourceOf, USE_ROOT, usedAt } from './places.js';
+export {
+  ARCHIVE,
+  EXPORT_ROOT,
+  fileSystemUuid,
+  IMAGES,
+  keptAt,
+  RECOVERED,
+  sourceOf,
+  USE_ROOT,
+  usedAt,
+} from './places.js';
 export { planStoreServer, type StoreServerAim, type StoreServerPlan } from './plan-store-server.js';
 export {
   describeMountStep,

@@ -7,6 +7,8 @@ export const USE_ROOT = '/srv/stores';
 export const IMAGES = '/var/lib/directorate/stores';
 /** The directory inside a store that holds archived sites. */
 export const ARCHIVE = '.archived';
+/** Exists in a store that was recovered from its backups, and has an empty directory for each restored site. */
+export const RECOVERED = '.recovered';
 
 export const keptAt = (store: string): string => `${EXPORT_ROOT}/${store}`;
 export const usedAt = (store: string): string => `${USE_ROOT}/${store}`;

@@ -28,6 +28,7 @@ export const FEATURES = {
   sms: ['apps/sms-gateway', 'libs/smpp', 'libs/sms', 'libs/sms-peer'],
   redundancy: ['libs/etcd', 'libs/redundancy'],
   'high-availability': [],
+  recovery: [],
   monitoring: ['libs/notify'],
   administration: [],
 };

@@ -133,6 +133,7 @@ export class MailPart implements MachinePart {
   /** Says why this node could not serve mail, whether or not it holds the role. */
   private findTrouble(): MailTrouble | null {
     if (this.section === undefined) return { isStarting: false, reason: NOT_CONFIGURED };
+    if (this.section.isOnHold === true) return { isStarting: true, reason: 'The mail queue is being recovered.' };
     const reason = this.fault ?? this.describeFailedStore(this.section.store.name);
     return reason === null ? this.servers.findTrouble('rspamd') : { isStarting: false, reason };
   }

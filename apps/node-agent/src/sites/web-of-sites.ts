@@ -110,7 +110,7 @@ function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApac
 function modeOf(site: ServedSite, { faults, troubleWith, phpProgramOf }: SiteCircumstances): SiteMode {
   const { id, state, php, store } = site;
   if (state === 'suspended') return 'suspended';
-  if (faults.has(id) || troubleWith(store) !== null) return 'unavailable';
+  if (site.awaitsRecovery === true || faults.has(id) || troubleWith(store) !== null) return 'unavailable';
   if (!php) return 'static';
   return phpProgramOf(site) === null ? 'paused' : 'php';
 }

@@ -20,6 +20,7 @@ import { sizeText } from '../../output/sizes.js';
 import { addJoinRequests } from './join-requests.js';
 import { addNodeNetwork } from './network.js';
 import { readText } from '../../text-file.js';
+import { addRecoverNode } from '../recovery/recover-node.js';
 
 const COLUMNS: readonly Column<Schemas['NodeView']>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
@@ -183,6 +184,7 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
 
   addJoinRequests(noun, sessionOf);
   addReadmit(noun, sessionOf);
+  addRecoverNode(noun, sessionOf, nodeIdOf);
   addNodeNetwork(noun, sessionOf, nodeIdOf);
 }
 

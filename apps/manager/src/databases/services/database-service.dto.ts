@@ -16,7 +16,9 @@ const fields = {
     .string()
     .refine((text) => ip.safeParse(text).success, 'must be an IP address, without a prefix')
     .nullable()
-    .describe('A free address in a network of both nodes, which moves with the writer. It cannot be removed again.'),
+    .describe(
+      'A free address in a network of both nodes, which moves with the writer. It cannot be removed once the voters have started.',
+    ),
   port: z
     .int()
     .min(1)
@@ -32,7 +34,7 @@ const fields = {
   acceptsDataLoss: z
     .boolean()
     .describe(
-      'Lets the only node of the service continue although a node that was removed had newer data. The next change of the spec resets it.',
+      'Lets the only node of the service continue although a node that was removed had newer data, or a service whose nodes were all removed start empty on `nodeId`. The next change of the spec resets it.',
     ),
 };
 const external = { host: databaseHost, user: line(80).min(1) };

@@ -16,6 +16,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   databaseServers: (servers) => servers.filter(({ external, pair }) => external === null && pair === null),
   databaseSockets: (sockets, ownAddresses) => sockets.filter(({ host }) => ownAddresses.includes(host)),
   backupSchedule: keep,
+  recoveries: keep,
   backupDestination: (destination) => ({ ...destination, isReadOnly: true }),
   sites: ({ served }) => ({
     served: served.filter(({ isOutside }) => isOutside !== true).map(({ cronJobs: _cronJobs, ...site }) => site),

@@ -13,6 +13,7 @@ import { readMailRelay, toServedRelay } from '../model/mail-relay.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
 import { listMailNodes } from '../service/mail-nodes.js';
+import { isQueueHeld, readRecoveries } from '../../recovery/model/recovery.js';
 
 /** Builds the section `mail` for the nodes that may run the service. Secrets stay encrypted until it is sent. */
 @Injectable()
@@ -36,6 +37,7 @@ export class MailSections {
       address,
       store: { name: store.name, isOutside: store.kind === 'external' },
       queueUid,
+      ...(isQueueHeld(await readRecoveries(tx)) && { isOnHold: true }),
       certificate: issued === null ? certificate : { certificatePem: issued.chain, keyPem: issued.key },
       sitesPassword,
       // On the holder, sites connect from the service's own address.

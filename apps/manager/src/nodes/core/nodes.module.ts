@@ -122,6 +122,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
+  exports: [NodeAnswers, NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
 })
 export class NodesModule {}

@@ -16,6 +16,7 @@ export const WATCHED_TABLES = [
   'machine_state',
   'mail_service',
   'node_maintenance',
+  'recovery',
   'redundancy_group',
   'redundancy_settings',
   'rolling_run',

@@ -26,6 +26,7 @@ export const ALARM_CODES = [
   'role-unserved',
   'rolling-stopped',
   'ha-stopped',
+  'recovery-incomplete',
   'service-https',
   'service-state',
   'site-certificate',

@@ -104,6 +104,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Continue with "directorate ha resume", or give the run up with "directorate ha cancel".',
     ],
   },
+  'recovery-incomplete': {
+    meaning: 'Some data of a lost store or database service could not be restored from the backups.',
+    effect: 'The affected sites stay unavailable, and their mail waits. Their last backups are kept.',
+    steps: [
+      'Fix the cause that the alarm names, and run "directorate nodes recover" again.',
+      'If a backup is damaged, add --day to use an earlier one.',
+      'If no backup is usable, add --accept-data-loss. The affected directories and databases then start empty.',
+    ],
+  },
   'rolling-stopped': {
     meaning: 'A rolling reboot or upgrade has stopped at a node, because a step failed or took too long.',
     effect: 'The remaining nodes have not been touched. The node at which the run stopped may still be in maintenance.',

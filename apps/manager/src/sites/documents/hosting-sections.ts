@@ -24,6 +24,7 @@ import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.j
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
 import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
+import { listHeldSiteIds, type Recovery } from '../../recovery/model/recovery.js';
 
 /** The directory of a purged site, which may still exist on its store. */
 export interface PurgedDirectory {
@@ -55,6 +56,7 @@ export interface HostingView {
   readonly privateIp?: string | undefined;
   /** Absent if there are no moves or copies. */
   readonly moving?: MovesView;
+  readonly recoveries?: readonly Recovery[];
   readonly mailRelay?: ServedMailRelay | undefined;
   readonly mailQueue?: { readonly storeId: string; readonly uid: number } | undefined;
   /** Null or absent if no certificate authority is enabled. */
@@ -65,7 +67,8 @@ export interface HostingView {
 export function hostingSections(view: HostingView): Map<string, DocumentSections> {
   const { stores, machines } = view;
   if (stores.length === 0) return new Map();
-  const served = servedSites(view);
+  const heldIds = listHeldSiteIds(view.recoveries ?? []);
+  const served = servedSites(view).map((site) => (heldIds.has(site.id) ? holdForRecovery(site) : site));
   const [quotaNodeId, externalQuotas] = [chooseQuotaNode(machines)?.id, listExternalQuotas(view)];
   return new Map(
     machines.map((machine): [string, DocumentSections] => {
@@ -90,6 +93,13 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
     }),
   );
 }
+
+/** As during a move, the site runs no PHP and no cron job, accepts no upload, and its mail waits. */
+const holdForRecovery = (site: ServedSite): ServedSite => ({
+  ...site,
+  ...(site.state === 'suspended' ? { isMoving: true } : { state: 'paused' }),
+  awaitsRecovery: true,
+});
 
 /** Only one node sets the quotas, because two nodes with different revisions would undo each other's work. */
 function chooseQuotaNode(machines: readonly ViewedMachine[]): ViewedMachine | undefined {
@@ -129,6 +139,7 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
     )
     .filter((machine) => usesStore(machine, store, view) || machine.roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
+  const lostNames = new Set(view.recoveries?.find((one) => one.id === id)?.items.map((item) => item.name));
   const gone = [
     ...purged.filter(({ storeId }) => storeId === id).map(({ name: folder, uid }) => ({ name: folder, uid })),
     ...moving.copies
@@ -145,7 +156,7 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
       ...sites.filter(({ storeId }) => storeId === id).map(siteDirectory),
       ...copiedDirectories(store, host, view),
       ...(view.mailQueue?.storeId === id ? [queueDirectory(view.mailQueue.uid)] : []),
-    ],
+    ].map((folder) => (lostNames.has(folder.name) ? { ...folder, awaitsRecovery: true } : folder)),
     ...(gone.length === 0 ? {} : { purged: gone }),
   };
 }

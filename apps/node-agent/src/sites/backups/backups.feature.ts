@@ -74,8 +74,15 @@ function buildBackups(
     onPassword: (message) =>
       outbox.event({ event: 'service-changed', severity: 'warning', subject: 'backups', message, steps: [] }),
   });
-  const storeBackups = new StoreBackups({ ...options, stores: () => storage.listReady(), rootOf: keptAt });
-  const services = (): ServedService[] => listServedServices(databases.part);
+  // A backup of what has not been recovered yet would hide the backups that have the data.
+  const isInUse = ({ id }: { readonly id: string }): boolean =>
+    document()?.sections?.recoveries?.some((one) => one.id === id && one.pausesBackups) !== true;
+  const storeBackups = new StoreBackups({
+    ...options,
+    stores: () => storage.listReady().filter(isInUse),
+    rootOf: keptAt,
+  });
+  const services = (): ServedService[] => listServedServices(databases.part).filter(isInUse);
   const databaseBackups = new DatabaseBackups({ ...options, services, databasesDir: config.databasesDir });
   const loops = [storeBackups, databaseBackups];
   return {

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import type { KeptStore } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { errorOutputOf } from '#libs/host';
+import { RECOVERED } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import { SCRATCH } from './extraction/scratch.js';
 import type { Restic, SavedFiles } from './restic.js';
@@ -45,6 +47,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   const earlier = await restic.snapshots(store.name);
   if (!resume) await refuseRecreatedStore(root, earlier[0]);
   const scanned = await scan(wanted);
+  const lostNames = listLostNames(store);
   const saved: SavedFiles[] = [];
   let separate = scanned.filter(needsOwnSnapshot);
   try {
@@ -53,7 +56,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
       storeRoot: root,
       backupName,
       occasion,
-      without: separate.map(({ name }) => name),
+      without: [...separate.map(({ name }) => name), ...lostNames],
       skipped: [Buffer.from(`${root}/${SCRATCH}`)],
       parentId: earlier.find(({ path }) => path === root)?.id,
       limitMs: timeLimitFor(scanned.filter((directory) => !needsOwnSnapshot(directory))),
@@ -69,7 +72,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   let failuresInARow = 0;
   for (const directory of separate.toSorted((one, other) => one.readBytes - other.readBytes)) {
     const { name } = directory;
-    if (name === SCRATCH) continue;
+    if (name === SCRATCH || lostNames.includes(name)) continue;
     if (directory.hasTooManyHoles) {
       failures.push({ name, reason: TOO_MANY_HOLES });
       continue;
@@ -98,6 +101,7 @@ type Saving = Omit<StoreToSave, 'resume'>;
 /** Backs up one site of a store in a snapshot of its own. */
 export async function saveSite(wanted: Saving & { readonly site: string }): Promise<SavedStore> {
   const { restic, store, root, site } = wanted;
+  if (listLostNames(store).includes(site)) throw new DomainError('conflict', `${site} has not been recovered yet.`);
   const earlier = await restic.snapshots(store.name);
   await refuseRecreatedStore(root, earlier[0]);
   const [directory = emptyDirectory(site)] = await scan(wanted, site);
@@ -127,6 +131,10 @@ const saveDirectory = (
     limitMs: timeLimitFor([directory]),
   });
 
+/** A backup of these empty directories would hide the backups that have their files, and let them expire. */
+const listLostNames = ({ folders }: Saving['store']): string[] =>
+  folders.filter(({ awaitsRecovery }) => awaitsRecovery).map(({ name }) => name);
+
 const emptyDirectory = (name: string): ScannedDirectory => ({
   name,
   readBytes: 0,
@@ -153,6 +161,7 @@ async function addEmptyDirectories(root: string, scanned: readonly ScannedDirect
  * of the empty store would become the newest one, and in time make those expire that have the sites' files.
  */
 export async function refuseRecreatedStore(root: string, newest: Snapshot | undefined): Promise<void> {
+  if (existsSync(`${root}/${RECOVERED}`)) return;
   const { birthtime } = await stat(root);
   // A creation time in the future comes from a wrong clock, and does not show that the store was recreated.
   if (newest === undefined || birthtime <= newest.at || birthtime > new Date()) return;

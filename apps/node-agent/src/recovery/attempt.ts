@@ -1,0 +1,76 @@
+import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
+import { oneLine } from '../shared/one-line.js';
+import { formatLocalTime, parseEndOfLocalDay } from '../sites/backups/local-time.js';
+import type { Snapshot } from '../sites/backups/snapshots.js';
+
+export type Progress = Omit<ObservedRecovery, 'id' | 'attemptId'>;
+
+const NAMED_AT_MOST = 20;
+
+function listNames(names: readonly string[]): string {
+  const more = names.length - NAMED_AT_MOST;
+  return names.slice(0, NAMED_AT_MOST).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
+/** One attempt at restoring a store or a database service. It collects what became of each item. */
+export class Attempt {
+  /** The time of the backup from which each item was restored. */
+  readonly restored = new Map<string, Date>();
+  /** The items that had data already. */
+  readonly kept: string[] = [];
+  /** The items that were never backed up. */
+  readonly empty: string[] = [];
+  /** Why each of the other items was not restored. */
+  readonly failed = new Map<string, string>();
+
+  constructor(
+    readonly order: RecoveryOrder,
+    readonly signal: AbortSignal,
+  ) {}
+
+  /** Whether the snapshot was made by the end of the requested day. */
+  allows({ at }: Snapshot): boolean {
+    return this.order.day === null || at <= parseEndOfLocalDay(this.order.day);
+  }
+
+  failAsMissing(name: string): void {
+    const { day } = this.order;
+    this.failed.set(name, `No backup${day === null ? '' : ` up to ${day}`} has it.`);
+  }
+
+  describeProgress(): Progress {
+    return { state: 'restoring', detail: `${this.countRestored()}.` };
+  }
+
+  describeOutcome(): Progress {
+    const { kept, empty, failed, order } = this;
+    const failedNames = [...failed.keys()];
+    const failures = [...new Set(failed.values())].slice(0, NAMED_AT_MOST).map((reason) => {
+      const names = listNames(failedNames.filter((name) => failed.get(name) === reason));
+      return `Not restored: ${names}. ${oneLine(reason, 400)}`;
+    });
+    const warnings = [
+      ...(empty.length === 0 ? [] : [`Empty, because no backup has them: ${listNames(empty)}.`]),
+      ...(kept.length === 0 ? [] : [`Left unchanged, because they have data already: ${listNames(kept)}.`]),
+      ...(order.acceptsDataLoss ? failures : []),
+    ];
+    return {
+      state: 'done',
+      detail: oneLine([`${this.countRestored()}${this.describeBackups()}.`, ...failures].join(' '), 2000),
+      ...(warnings.length === 0 ? {} : { warning: oneLine(warnings.join(' '), 2000) }),
+      failedNames: order.acceptsDataLoss ? [] : failedNames,
+    };
+  }
+
+  private countRestored(): string {
+    const { kind, items } = this.order;
+    return `${kind === 'store' ? 'Directories' : 'Databases'} restored: ${this.restored.size} of ${items.length}`;
+  }
+
+  private describeBackups(): string {
+    const times = [...new Set(this.restored.values())].map(formatLocalTime).sort();
+    const [oldest, newest] = [times[0], times.at(-1)];
+    if (oldest === undefined) return '';
+    return oldest === newest ? `, from the backup of ${oldest}` : `, from backups between ${oldest} and ${newest}`;
+  }
+}
