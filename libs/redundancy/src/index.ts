@@ -24,7 +24,7 @@ export { electionSecondsFor, failoverSeconds, RESTART_SECONDS, tieBreakerSeconds
 export { whatIf, type Fate, type Situation } from './decisions/what-if.js';
 export type { ElectorEvent, ElectorOptions } from './elector/options.js';
 export { RoleElector } from './elector/role-elector.js';
-export { beginEra, readOffset } from './partnership/begin-era.js';
+export { beginEra, offsetAfterLoss, readOffset, readWithFirstEra } from './partnership/begin-era.js';
 export { Partnership } from './partnership/partnership.js';
 export { restartNote, shiftNote, type RestartNote } from './state/restart-note.js';
 export type * from './ports.js';

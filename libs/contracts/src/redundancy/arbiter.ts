@@ -46,6 +46,8 @@ export const arbiterSection = z.object({
   voters: z.array(voter).min(1).max(MOST_VOTERS),
   /** The voters that may bootstrap the arbiter. The list is empty once the arbiter has answered for the first time. */
   founders: z.array(voter).max(MOST_VOTERS),
+  /** Set if this arbiter replaces one whose data was lost. Its epochs begin above this number. Known since 0.4. */
+  epochOffset: z.int().min(0).optional(),
   /** etcd's election timeout, if it is longer than etcd's default of one second. Agents of release 0.2 ignore it. */
   electionSeconds: z.int().min(1).max(50).optional(),
   /** This node's credentials, issued by a CA that is used only for the arbiter. */
@@ -60,6 +62,8 @@ export const observedArbiter = z.object({
   /** Null if this node is not a voter. */
   voter: z.enum(['starting', 'follower', 'leader', 'failed']).nullable(),
   trouble: line(500).nullable(),
+  /** True if this node is a voter that has none of the arbiter's data. Agents before release 0.4 omit it. */
+  isEmpty: z.boolean().optional(),
   /** Set, with the reason, while this node is the only one that votes. */
   aloneBy: z.enum(LONE_GROUNDS).optional(),
   /** The oldest etcd that may join. etcd raises it as soon as all current members are newer, and never lowers it. */

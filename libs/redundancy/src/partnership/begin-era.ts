@@ -2,7 +2,7 @@ import type { LoneGround } from '#libs/contracts';
 import { ClusterState } from '../state/cluster-state.js';
 import { PREFIX } from '../state/versioned-value.js';
 import { type Era, ERA_KEY, eraIn } from '../state/era.js';
-import type { LeaseStore } from '../ports.js';
+import type { Entry, LeaseStore } from '../ports.js';
 
 interface EraStart {
   readonly ground: LoneGround;
@@ -41,6 +41,22 @@ export async function beginEra(
   const offIds = ground === 'casting-vote' ? [] : otherIds;
   for (const leaseId of offIds.flatMap((machineId) => clusterState.leasesOf(machineId))) await store.revoke(leaseId);
   return era.offset;
+}
+
+/** The offset for an arbiter that replaces a lost one, whose last epochs nobody may have seen. */
+export const offsetAfterLoss = (highestKnownEpoch: number, lostArbiterAgeMs: number): number =>
+  highestKnownEpoch + LEAPS.confirmation + Math.ceil(Math.max(0, lostArbiterAgeMs) / 1000);
+
+/** Reads from an arbiter that replaces a lost one. Its first era is written before any role can be won without it. */
+export async function readWithFirstEra(
+  store: Pick<LeaseStore, 'read' | 'commit'>,
+  prefix: string,
+  first: Era,
+): Promise<readonly Entry[]> {
+  const entries = await store.read(prefix);
+  if (!ERA_KEY.startsWith(prefix) || eraIn(entries) !== undefined) return entries;
+  await store.commit([{ key: ERA_KEY, createRevision: 0 }], [{ key: ERA_KEY, value: JSON.stringify(first) }]);
+  return store.read(prefix);
 }
 
 /**

@@ -14,6 +14,7 @@ import { ArbiterAuthority } from './arbiter-authority.js';
 import { type ArbiterRecord, type ArbiterCredentials, readArbiter, writeArbiter } from './arbiter-record.js';
 import { chooseVoters } from './choose-voters.js';
 import { clusterVersionIn } from './cluster-version.js';
+import { chooseEpochOffset, mayReplaceArbiter } from './lost-arbiter.js';
 import { areEnough, partnershipsOf } from './partnerships.js';
 
 /** The maximum number of addresses per voter that a node's configuration document may contain. */
@@ -34,7 +35,7 @@ export class ArbiterSections {
 
   async read(tx: EntityManager, context: SectionContext, isPublished: boolean): Promise<Map<string, MachineSections>> {
     const present = await readArbiter(tx);
-    const next = await this.next(present, await this.sources.read(tx, context), context);
+    const next = await this.next(tx, present, await this.sources.read(tx, context), context);
     if (isPublished && !isDeepStrictEqual(present, next)) await writeArbiter(tx, next);
     if (next === null) return new Map();
     const { authority, papers, ...record } = next;
@@ -51,6 +52,7 @@ export class ArbiterSections {
   }
 
   private async next(
+    tx: EntityManager,
     present: ArbiterRecord | null,
     roles: readonly RoleDefinition[],
     context: SectionContext,
@@ -58,7 +60,8 @@ export class ArbiterSections {
     if (roles.length === 0) return null;
     const voters = this.choose(present, roles, context);
     if (present === null ? !areEnough(machinesOf(voters, context)) : voters.length === 0) return present;
-    const record = present ?? (await this.found(voters));
+    const record =
+      present === null ? await this.found(voters) : await this.replaceIfLost(tx, present, voters, roles, context);
     const isFounded = this.observations
       .everyReport()
       .some(({ arbiter }) => arbiter?.id === record.id && arbiter.hasQuorum);
@@ -81,6 +84,25 @@ export class ArbiterSections {
   private async found(voters: Voter[]): Promise<ArbiterRecord> {
     const id = newId(this.clock.now());
     return { id, generation: 1, voters, founders: voters, authority: await this.authority.create(id), papers: {} };
+  }
+
+  /** The new arbiter has its own CA, so a lost node that returns can neither vote in it nor win a role from it. */
+  private async replaceIfLost(
+    tx: EntityManager,
+    present: ArbiterRecord,
+    voters: Voter[],
+    roles: readonly RoleDefinition[],
+    { machines }: SectionContext,
+  ): Promise<ArbiterRecord> {
+    const now = this.clock.now();
+    const reports = new Map(
+      machines.map(({ id }) => {
+        const seen = this.observations.getLatest(id);
+        return [id, isFresh(seen, now) ? seen.report : null];
+      }),
+    );
+    if (!mayReplaceArbiter(present, roles, reports)) return present;
+    return { ...(await this.found(voters)), epochOffset: await chooseEpochOffset(tx, present, reports, now) };
   }
 
   private choose(present: ArbiterRecord | null, roles: readonly RoleDefinition[], context: SectionContext): Voter[] {

@@ -13,7 +13,8 @@ const EVERY_MS = 60_000;
 
 /**
  * Sends the nodes a new arbiter configuration when it changes without any action by an admin. That happens after the
- * arbiter has first started, when a witness can become a voter, and when a certificate is due for renewal.
+ * arbiter has first started or has lost its data, when a witness can become a voter, and when a certificate is due for
+ * renewal.
  */
 @Injectable()
 export class ArbiterWatch extends BackgroundLoop {
@@ -33,7 +34,7 @@ export class ArbiterWatch extends BackgroundLoop {
     this.news.listen((machineId, { arbiter, etcdVersion }) => {
       const voting = arbiter?.hasQuorum === true ? JSON.stringify([arbiter.id, arbiter.voter]) : '';
       // An upgrade of etcd can enable a witness to become a voter.
-      const text = voting + (etcdVersion ?? '');
+      const text = voting + (etcdVersion ?? '') + (arbiter?.isEmpty === true ? ' empty' : '');
       if (text !== '' && text !== this.reported.get(machineId)) this.runSoon();
       this.reported.set(machineId, text);
     });

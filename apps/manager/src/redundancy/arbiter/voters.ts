@@ -3,7 +3,9 @@ import type { Voter } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
+import { Clock } from '../../platform/config/clock.js';
 import { readArbiter } from './arbiter-record.js';
 import { areEnough } from './partnerships.js';
 
@@ -19,6 +21,7 @@ export class Voters {
   constructor(
     private readonly machines: MachineRepository,
     private readonly observations: ObservationStore,
+    private readonly clock: Clock,
   ) {}
 
   /** Returns an empty list while there is no writer role. */
@@ -39,6 +42,32 @@ export class Voters {
     if (bare.length > 0) return `${needed}, and etcd is missing on ${namesOf(bare)}: apt install etcd-server`;
     const old = members.filter(({ facts }) => facts?.sections?.includes('partnership') !== true);
     return `${needed}, and ${old.length > 0 ? `the agent is too old on ${namesOf(old)}` : `the cluster has ${able.length}`}.`;
+  }
+
+  /** Whether the voters have ever had a majority. Until then, no role can have been held. */
+  async haveStarted(tx: EntityManager): Promise<boolean> {
+    return (await readArbiter(tx))?.founders.length === 0;
+  }
+
+  /** A running service that gets a writer role stops until it holds that role, so the voters must be able to grant it. */
+  async assertWorking(tx: EntityManager): Promise<void> {
+    const [arbiter, now] = [await readArbiter(tx), this.clock.now()];
+    const reports = (await this.machines.list(tx)).flatMap(({ id }) => {
+      const seen = this.observations.getLatest(id);
+      return isFresh(seen, now) ? [seen.report] : [];
+    });
+    const hasMajority =
+      arbiter === null
+        ? reports.filter(({ hasEtcd }) => hasEtcd !== false).length >= 2
+        : reports.some((report) => report.arbiter?.id === arbiter.id && report.arbiter.hasQuorum);
+    if (hasMajority) return;
+    throw new DomainError(
+      'conflict',
+      'The voters have no majority at the moment, so this change would stop the service.',
+      {
+        hint: 'Check the nodes and "directorate redundancy status", and try again when a majority votes.',
+      },
+    );
   }
 
   async assertPossible(tx: EntityManager): Promise<void> {

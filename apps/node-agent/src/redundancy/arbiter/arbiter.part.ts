@@ -188,9 +188,11 @@ export class ArbiterPart implements MachinePart {
     const isApart = voter === 'follower' && own === undefined;
     const why = trouble ?? (isApart ? 'its etcd has not found the other voters' : null);
     const aloneBy = hasQuorum ? this.options.lone.ground() : undefined;
+    const isEmpty = voter !== null && !hasQuorum && !(await this.options.server.hasData());
     const observed: ObservedArbiter = {
       ...(aloneBy === undefined ? {} : { aloneBy }),
       ...(clusterVersion === undefined ? {} : { clusterVersion }),
+      ...(isEmpty ? { isEmpty } : {}),
       id: config.section.id,
       hasQuorum,
       trouble: why === null ? null : oneLine(why, 500),

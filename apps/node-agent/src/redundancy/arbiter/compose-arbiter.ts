@@ -1,7 +1,15 @@
+import { decodeTime } from 'ulid';
 import { type LoneGround, type ObservedArbiter, VOTERS_NEEDED } from '#libs/contracts';
 import { EtcdLeaseStore } from '#libs/etcd';
 import { BackgroundProcesses } from '#libs/host';
-import type { Condition, LeaseStore, OwnVoter, Write } from '#libs/redundancy';
+import {
+  type Condition,
+  type Entry,
+  type LeaseStore,
+  type OwnVoter,
+  readWithFirstEra,
+  type Write,
+} from '#libs/redundancy';
 import type { ServiceStatus } from '../../daemons/supervised-program.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
@@ -43,6 +51,13 @@ export interface Arbiter {
 class LastingStore extends EtcdLeaseStore {
   constructor(private readonly part: ArbiterPart) {
     super(() => part.paths());
+  }
+
+  override async read(prefix: string): Promise<readonly Entry[]> {
+    const { id, epochOffset } = this.part.known().section;
+    if (epochOffset === undefined) return super.read(prefix);
+    const store = { read: super.read.bind(this), commit: this.commit.bind(this) };
+    return readWithFirstEra(store, prefix, { offset: epochOffset, atMs: decodeTime(id) });
   }
 
   override async commit(conditions: readonly Condition[], writes: readonly Write[]): Promise<number | null> {
