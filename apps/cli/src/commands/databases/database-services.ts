@@ -19,6 +19,7 @@ interface ServiceOptions extends ControlledOptions {
   readonly node?: string;
   readonly standby?: string;
   readonly withoutStandby?: boolean;
+  readonly withoutAddress?: boolean;
   readonly address?: string;
   readonly port?: number;
   readonly memory?: number;
@@ -49,7 +50,8 @@ function declareFlags(command: Command, verb: 'add' | 'update'): void {
   if (verb === 'add') return;
   command
     .addOption(new Option('--without-standby', 'continue with only one node').conflicts('standby'))
-    .option('--accept-data-loss', 'let the remaining node continue although the removed node had newer data');
+    .addOption(new Option('--without-address', 'give up a pair whose voters have never started').conflicts('address'))
+    .option('--accept-data-loss', 'continue with the outdated data of the remaining node, or empty if none remains');
 }
 
 async function toSpec(
@@ -63,6 +65,7 @@ async function toSpec(
     ...(node === undefined ? {} : { nodeId: await nodeIdOf(session, node) }),
     ...(standby === undefined ? {} : { standbyNodeId: await nodeIdOf(session, standby) }),
     ...(options.withoutStandby === true ? { standbyNodeId: null } : {}),
+    ...(options.withoutAddress === true ? { address: null } : {}),
     ...(options.acceptDataLoss === true ? { acceptsDataLoss: true } : {}),
     ...(address === undefined ? {} : { address }),
     ...(port === undefined ? {} : { port }),

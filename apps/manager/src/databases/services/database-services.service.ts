@@ -19,11 +19,13 @@ import { readClaims } from '../model/claims.js';
 import {
   DatabaseServiceEntity,
   type DatabaseServiceSpec,
+  nodeIdsOf,
   readDatabaseServices,
 } from '../model/database-service.entity.js';
 import { type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
 import { databaseServiceApi, type DatabaseServiceStatusView, type WrittenService } from './database-service.dto.js';
-import { findServiceFaults } from './service-faults.js';
+import { startAloneOn } from './lost-service.js';
+import { findServiceFaults, type Surroundings } from './service-faults.js';
 
 const DEFAULTS = { nodeId: '', standbyNodeId: null, address: null, memoryMegabytes: 256 };
 const EXTERNAL_PORT = 3306;
@@ -77,9 +79,29 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
         `The cluster already has ${SERVICES_MAX} database services, which is the limit.`,
       );
     const addressOwners = listAddressOwners(await this.roles.read(tx, context), context, this.manager.list());
-    const faults = findServiceFaults(spec, present?.spec ?? null, { machines, otherServices, addressOwners });
+    const mayHaveFailedOver = await this.voters.haveStarted(tx);
+    return this.checkSpec(tx, spec, present?.spec ?? null, {
+      machines,
+      otherServices,
+      addressOwners,
+      mayHaveFailedOver,
+    });
+  }
+
+  private async checkSpec(
+    tx: EntityManager,
+    wanted: DatabaseServiceSpec,
+    present: DatabaseServiceSpec | null,
+    around: Surroundings,
+  ): Promise<DatabaseServiceSpec> {
+    const isLost = present !== null && !around.machines.some(({ id }) => nodeIdsOf(present).includes(id));
+    const startsEmpty = isLost && wanted.acceptsDataLoss;
+    const spec = startsEmpty ? startAloneOn(wanted.nodeId, wanted, around.otherServices) : wanted;
+    const faults = findServiceFaults(spec, startsEmpty ? null : present, around);
     if (faults.length > 0) throw invalidInput(faults);
-    if (address !== null && address !== present?.spec.address) await this.voters.assertPossible(tx);
+    if (spec.address === null || spec.address === present?.address) return spec;
+    await this.voters.assertPossible(tx);
+    if (present !== null) await this.voters.assertWorking(tx);
     return spec;
   }
 
@@ -121,14 +143,18 @@ function toStatusView({ state, reason, nodes, writer, sizes }: ServiceCondition)
   };
 }
 
-/** Without its writer role, the first node would serve its own data, although the other node may have newer data. */
 function assertRestorable(_tx: EntityManager, pairs: readonly ObjectPair[]): Promise<void> {
-  const addressIn = (body: ObjectPair['before']): string | null | undefined =>
-    (body?.['spec'] as DatabaseServiceSpec | undefined)?.address;
-  const unpaired = pairs.find(
-    ({ type, before, after }) => type === 'database-service' && addressIn(before) === null && Boolean(addressIn(after)),
-  );
-  if (unpaired === undefined) return Promise.resolve();
-  const message = `The database service ${unpaired.name} cannot go back to the time before it had an address.`;
-  return Promise.reject(new DomainError('conflict', message, { hint: 'Remove its standby instead.' }));
+  for (const { type, name, before, after } of pairs) {
+    const [former, current] = [before, after].map((body) => body?.['spec'] as DatabaseServiceSpec | undefined);
+    if (type !== 'database-service' || former === undefined || current === undefined) continue;
+    const refusal = `The database service ${name} cannot go back to`;
+    if (former.founderId !== current.founderId)
+      return Promise.reject(new DomainError('conflict', `${refusal} its lost nodes.`));
+    // Without its writer role, the first node would serve its own data, although the other node may have newer data.
+    if (former.address === null && current.address !== null) {
+      const hint = 'Remove its standby instead.';
+      return Promise.reject(new DomainError('conflict', `${refusal} the time before it had an address.`, { hint }));
+    }
+  }
+  return Promise.resolve();
 }

@@ -8,6 +8,8 @@ export interface Surroundings {
   readonly otherServices: readonly DatabaseServiceEntity[];
   /** Everything else that has addresses. */
   readonly addressOwners: readonly AddressOwner[];
+  /** False if the voters have never had a majority. */
+  readonly mayHaveFailedOver: boolean;
 }
 
 type Spec = DatabaseServiceSpec;
@@ -35,7 +37,7 @@ export function findServiceFaults(spec: Spec, present: Spec | null, around: Surr
       'needs a service from which the lost node was removed',
     ),
     ...addressFaults(spec, present, around),
-    ...(present === null ? [] : changeFaults(spec, present)),
+    ...(present === null ? [] : changeFaults(spec, present, around)),
   ];
 }
 
@@ -76,7 +78,7 @@ function addressFaults(spec: Spec, present: Spec | null, { machines, addressOwne
 }
 
 /** Refuses the changes that would leave the data behind. */
-function changeFaults(spec: Spec, present: Spec): FieldFault[] {
+function changeFaults(spec: Spec, present: Spec, { machines, mayHaveFailedOver }: Surroundings): FieldFault[] {
   if ((spec.external === null) !== (present.external === null))
     return faultIf(
       true,
@@ -89,11 +91,17 @@ function changeFaults(spec: Spec, present: Spec): FieldFault[] {
     present.address === null
       ? spec.nodeId === present.nodeId
       : nodeIdsOf(spec).some((id) => nodeIdsOf(present).includes(id));
-  const howToMove =
-    'To move the service, add the new node as its standby, wait until it is up, and then remove the old node.';
+  const isUnpairedAgain = !mayHaveFailedOver && spec.address === null && spec.nodeId === present.founderId;
+  const howToMove = machines.some(({ id }) => nodeIdsOf(present).includes(id))
+    ? 'To move the service, add the new node as its standby, wait until it is up, and then remove the old node.'
+    : 'Its nodes were removed. Restore it from its backups with "directorate nodes recover".';
   return [
     ...faultIf(!keepsData, 'nodeId', 'must remain a node that has the data', howToMove),
     ...faultIf(spec.port !== present.port, 'port', 'cannot be changed'),
-    ...faultIf(present.address !== null && spec.address !== present.address, 'address', 'cannot be changed or removed'),
+    ...faultIf(
+      present.address !== null && spec.address !== present.address && !isUnpairedAgain,
+      'address',
+      'cannot be changed or removed',
+    ),
   ];
 }

@@ -42,7 +42,8 @@ export class PairMember {
     const record = parsePairRecord(view.record);
     const status = await server.readStatus();
     // A single server that is becoming a pair has no rival yet, so it keeps running.
-    const isSingle = record === null && (await server.directory.readState())?.duty === 'single';
+    const isSingle =
+      (record === null || wanted.pair.isFounder) && (await server.directory.readState())?.duty === 'single';
     if (status?.isWriter === true && !isSingle) await server.kill();
     if (!view.isKnown) return 'The arbiter is unreachable.';
     if (record !== null && status?.runId === record.standbyRunId) {
@@ -122,10 +123,13 @@ export class PairMember {
   private async mayWriteOwnData({ machineId, pair }: PairedServer, record: PairRecord | null): Promise<boolean> {
     const { directory } = this.server;
     const state = await directory.readState();
-    if (state === null) return record === null && pair.isFounder;
+    const isLastNode = pair.acceptsDataLoss && pair.partner === null;
+    if (state === null) return (record === null && pair.isFounder) || isLastNode;
     if (!(await directory.hasData())) return false;
-    if (record === null) return state.duty !== 'standby' || (pair.acceptsDataLoss && pair.partner === null);
-    return record.writerId === machineId || (pair.acceptsDataLoss && pair.partner === null);
+    if (record === null) return state.duty !== 'standby' || isLastNode;
+    // The service was recovered on this node, and the record is still that of its lost pair.
+    if (state.duty === 'single' && pair.isFounder && record.writerId !== pair.partner?.machineId) return true;
+    return record.writerId === machineId || isLastNode;
   }
 
   private async startAsWriter(wanted: PairedServer, { signal }: Term): Promise<ServerStatus> {
