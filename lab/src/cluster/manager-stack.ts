@@ -10,6 +10,7 @@ import { EmbeddedPostgres, EmbeddedRedis } from '#libs/testing';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
 import { until } from './until.js';
 import { reachPrefix, runtimeFolders } from './reach.js';
+import { answerBackupRequests } from './backup-requests.js';
 
 export interface ManagerStackOptions {
   /** The checkout, with `dist` built. */
@@ -57,6 +58,7 @@ export class ManagerStack {
   readonly postgres: EmbeddedPostgres;
   #redis: EmbeddedRedis | null = null;
   #manager: SupervisedProcess | null = null;
+  #backupRequests: AbortController | null = null;
   #clusterId = '';
   #adminPassword: string | null = null;
   readonly httpSocket: string;
@@ -170,6 +172,15 @@ export class ManagerStack {
       ...onEvent(this.options),
     });
     await this.#manager.start();
+    this.#backupRequests?.abort();
+    this.#backupRequests = answerBackupRequests({
+      dir: this.options.dir,
+      stateDir: this.#stateDir,
+      user: MANAGER_USER,
+      prefix: this.prefix,
+      command: this.#command('backup', '--scheduled', '--only', 'destination'),
+      env: this.#environment(this.redis.url),
+    });
   }
 
   /** Starts PostgreSQL, runs init, then starts Redis and the manager. */
@@ -191,6 +202,7 @@ export class ManagerStack {
 
   /** Simulates a power cut: all three processes stay down. */
   async kill(): Promise<void> {
+    this.#backupRequests?.abort();
     await Promise.all([this.manager, this.redis, this.postgres].map((one) => one.kill({ stayDown: true })));
   }
 
@@ -207,6 +219,7 @@ export class ManagerStack {
   }
 
   async stop(): Promise<void> {
+    this.#backupRequests?.abort();
     await this.#manager?.stop();
     await this.#redis?.stop();
     await this.postgres.stop();
@@ -227,7 +240,10 @@ export class ManagerStack {
     return JSON.parse(stdout.trim().split('\n').at(-1) ?? '') as T;
   }
 
-  #command(verb: 'init' | 'serve' | 'token', ...more: readonly string[]): { program: string; args: string[] } {
+  #command(
+    verb: 'backup' | 'init' | 'serve' | 'token',
+    ...more: readonly string[]
+  ): { program: string; args: string[] } {
     // The bundle starts much faster. The server itself runs as the manual describes it for a checkout.
     if (verb !== 'serve')
       return {

@@ -23,7 +23,7 @@ export interface ResticCall {
 }
 
 /** The time limits of commands that transfer no backup, and of those that do. */
-export const QUERY_MINUTES = 3;
+export const QUERY_MINUTES = 10;
 export const TRANSFER_MINUTES = 120;
 
 /** Runs restic(1) on one repository from the manager's host, and explains its failures. */
