@@ -46,6 +46,7 @@ const NAVIGATION: readonly Group[] = [
     entries: [
       { to: '/sites', text: texts.sites.title },
       { to: '/database-services', text: texts.databaseServices.nav },
+      { to: '/backups', text: texts.backups.title },
       { to: '/certificate-authorities', text: texts.https.toAuthorities },
       { to: '/service-domains', text: texts.serviceDomains.title },
     ],

@@ -70,6 +70,10 @@ const clustering = [
 
 const hosting = [
   page(
+    '/backups',
+    lazyPage(() => import('../pages/sites/backups/cluster/backups.js'), 'BackupsPage'),
+  ),
+  page(
     '/storage',
     lazyPage(() => import('../pages/storage/storage.js'), 'StoragePage'),
   ),

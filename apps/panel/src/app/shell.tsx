@@ -28,6 +28,7 @@ import { useFocusHome } from './focus-home.js';
 import { ClusterLabel } from './cluster-label.js';
 import { GuideBanner } from './guide-banner.js';
 import { LiveLabel } from './live-label.js';
+import { KitBanner } from './kit-banner.js';
 import { LostBanner } from './lost-banner.js';
 import { MainNavigation, Views } from './navigation-links.js';
 import { isCustomerPage } from './navigation.js';
@@ -117,6 +118,7 @@ function PageFrame(): ReactElement {
           <RehearsalBanner />
           <LostBanner />
           <Contained>
+            <KitBanner />
             <MaintenanceBanner />
             <Suspense>{isIdle && <ChangeBar />}</Suspense>
           </Contained>

@@ -25,6 +25,7 @@ import { twoServers } from './en/two-servers.js';
 import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
+import { backups } from './en/backups.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteImports } from './en/site-imports.js';
 import { sitePhp } from './en/site-php.js';
@@ -46,6 +47,7 @@ export const en = {
   ...advice,
   ...changes,
   ...clustering,
+  ...backups,
   ...siteBackups,
   ...siteLogs,
   ...uploads,

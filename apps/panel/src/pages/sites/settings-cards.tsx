@@ -5,7 +5,7 @@ import { SingleObjectCard } from '../../kinds/single-object-card.js';
 import { texts } from '../../texts/index.js';
 import { MailServiceCard } from '../mail/mail-service-card.js';
 
-const { mailRelay, backupSchedule, dns } = texts;
+const { mailRelay, dns } = texts;
 
 /** The settings that all sites share. */
 export function SettingsCards(): ReactElement {
@@ -16,12 +16,6 @@ export function SettingsCards(): ReactElement {
         title={mailRelay.title}
         none={mailRelay.none}
         describe={({ spec }) => mailRelay.through(spec.host, spec.port)}
-      />
-      <SingleObjectCard<Schemas['BackupScheduleView']>
-        kind={kindOf('backup-schedule')}
-        title={backupSchedule.title}
-        none={backupSchedule.none}
-        describe={({ spec }) => backupSchedule.summary(spec.time, spec.keptDays)}
       />
       <SingleObjectCard<Schemas['DnsServiceView']>
         kind={kindOf('dns-service')}

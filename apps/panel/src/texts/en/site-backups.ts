@@ -22,10 +22,4 @@ export const siteBackups = {
     restoreWhy:
       'The chosen parts are replaced, and the site may show errors meanwhile. The log of the operation says where their current contents are kept.',
   },
-  backupSchedule: {
-    title: 'Backup schedule',
-    none: 'Each node that has a backup destination follows its own settings: by default at 02:30, kept for 30 days.',
-    summary: (time: string, days: number) =>
-      `Nodes that have a backup destination back up files and databases daily at ${time}. Days kept: ${days}.`,
-  },
 };
