@@ -20,6 +20,8 @@ export const BACKUP_NAME = /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\dZ)?$/;
 const backupName = z.string().regex(BACKUP_NAME);
 /** How many backups a node lists for the files or for one database. */
 export const BACKUPS_LISTED = 100;
+/** The weekly and monthly backups of the schedule are listed in addition. Managers before 0.4 have no such schedule. */
+const LONG_TERM_BACKUPS_LISTED = 250;
 
 /** The message version that introduced single paths and mailboxes, `backup.browse`, `isTrial` and `hidesDestination`. */
 export const PARTIAL_RESTORES_SINCE = 4;
@@ -81,7 +83,7 @@ export const backupDirectory = z.object({
   total: z.int().min(0),
 });
 
-const backupNames = z.array(backupName).max(BACKUPS_LISTED);
+const backupNames = z.array(backupName).max(BACKUPS_LISTED + LONG_TERM_BACKUPS_LISTED);
 /** The names of the backups that have each part. */
 export const backupList = z.object({
   files: backupNames,

@@ -1,5 +1,6 @@
 import { type BackupList, type CommandPayload, type SiteParts } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
+import type { BackupRetention } from '#libs/storage';
 import { resticFaultOf } from '#libs/host';
 import { type DatabaseBackups, nameDumps } from './database-backups.js';
 import { type DatabaseTransfers, describeImport } from '../../databases/transfers/database-transfers.js';
@@ -17,6 +18,8 @@ export interface BackupParts {
   readonly storeBackups: StoreBackups | null;
   readonly databaseBackups: DatabaseBackups | null;
   readonly databaseTransfers: DatabaseTransfers;
+  /** Returns the cluster's backup schedule, if it has one. */
+  readonly retention?: () => BackupRetention | undefined;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -113,7 +116,7 @@ export function requireBackups<T>(backups: T | null): T {
 async function listBackups(parts: BackupParts, { site, store, databaseIds }: SiteParts): Promise<BackupList> {
   const times: Record<string, string> = {};
   const listNames = (snapshots: ReadonlyMap<string, Snapshot>): string[] => {
-    const names = selectListed([...snapshots.keys()]);
+    const names = selectListed([...snapshots.keys()], parts.retention?.());
     for (const [name, { at }] of snapshots) if (names.includes(name)) times[name] ??= at.toISOString();
     return names;
   };

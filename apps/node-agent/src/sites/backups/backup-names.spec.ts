@@ -47,3 +47,11 @@ it('lists the nightly backups despite a great many newer ones', () => {
   const extras = Array.from({ length: 200 }, (_, index) => formatTimeName(new Date(2e12 - index * 60_000)));
   expect(selectListed([...extras, DAY])).toEqual([...extras.slice(0, BACKUPS_LISTED - 1), DAY]);
 });
+
+it('lists monthly backups behind any number of daily ones', () => {
+  const days = Array.from({ length: 150 }, (_, age) =>
+    new Date(Date.UTC(2026, 11, 31 - age)).toISOString().slice(0, 10),
+  );
+  const listed = selectListed([...days, '2026-07-31'], { keptDays: 150, keptMonths: 6 });
+  expect(listed.slice(BACKUPS_LISTED)).toEqual(['2026-08-31', '2026-07-31']);
+});

@@ -1,4 +1,5 @@
 import { BACKUPS_LISTED } from '#libs/contracts';
+import { type BackupRetention, selectKeptDays } from '#libs/storage';
 import { backupNameOf, type Snapshot } from './snapshots.js';
 
 /** Formats the name of a backup that is not called after its day, such as `2026-12-20T14:05:00Z`. */
@@ -37,9 +38,13 @@ export function nameSnapshots(snapshots: readonly Snapshot[]): Map<string, Snaps
   return new Map(snapshots.map((snapshot) => [names.get(snapshot) ?? '', snapshot]));
 }
 
-/** Shortens a list of names, newest first, in such a way that frequent extra backups do not displace the nightly ones. */
-export function selectListed(names: readonly string[]): string[] {
+/**
+ * Shortens a list of names, newest first, in such a way that frequent extra backups do not displace the nightly ones.
+ * Every weekly and monthly backup stays in the list.
+ */
+export function selectListed(names: readonly string[], retention?: BackupRetention): string[] {
   const preferred = new Set([...names.slice(0, BACKUPS_LISTED / 2), ...names.filter(isDayName), ...names]);
   const listed = new Set([...preferred].slice(0, BACKUPS_LISTED));
-  return names.filter((name) => listed.has(name));
+  const longTerm = selectKeptDays(names.filter(isDayName), { ...retention, keptDays: 0 });
+  return names.filter((name) => listed.has(name) || longTerm.has(name));
 }

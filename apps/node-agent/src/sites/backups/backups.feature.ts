@@ -33,6 +33,7 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
     get databaseBackups(): DatabaseBackups | null {
       return backups.current?.databaseBackups ?? null;
     },
+    retention: () => context.document()?.sections?.backupSchedule,
     databaseTransfers: databases.transfers,
     clock,
     log,

@@ -60,3 +60,15 @@ it('keeps the newest dump of each current database, however old it is', () => {
   ];
   expect(selectExpiredDumps(snapshots, { databaseIds: ['a', 'b'], keptDays: 1 })).toEqual([snapshots[1]]);
 });
+
+it("keeps a monthly dump of a database that the month's last backup lacks", () => {
+  const snapshots = [
+    named('2026-12-20', ['a', 'b']),
+    named('2026-11-30', ['a']),
+    named('2026-11-29', ['a', 'b']),
+    named('2026-11-28', ['a', 'b']),
+    named('2026-10-31', ['a', 'b']),
+  ];
+  const expired = selectExpiredDumps(snapshots, { databaseIds: ['a', 'b'], keptDays: 1, keptMonths: 2 });
+  expect(expired).toEqual(snapshots.slice(3));
+});
