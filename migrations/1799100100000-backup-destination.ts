@@ -13,6 +13,7 @@ export class BackupDestination1799100100000 implements MigrationInterface {
       is_enabled boolean NOT NULL,
       location jsonb,
       marker_id text,
+      tested_node_ids text[] NOT NULL DEFAULT '{}',
       warnings text[] NOT NULL,
       password text NOT NULL,
       manager_password text NOT NULL,

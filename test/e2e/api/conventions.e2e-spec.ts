@@ -277,6 +277,8 @@ beforeAll(async () => {
     'DELETE /sms/links/{id}': [`/sms/links/${smsLink}`],
     'PATCH /sms/routes/{id}': [`/sms/routes/${smsRoute}`, { tags: ['a'] }],
     'DELETE /sms/routes/{id}': [`/sms/routes/${smsRoute}`],
+    'PUT /backup-destination': ['/backup-destination', { place: '/mnt/backup' }],
+    'DELETE /backup-destination': ['/backup-destination'],
     'PATCH /backup-schedules/{id}': [`/backup-schedules/${schedule}`, { tags: ['a'] }],
     'DELETE /backup-schedules/{id}': [`/backup-schedules/${schedule}`],
     'PATCH /mail-relays/{id}': [`/mail-relays/${mailRelay}`, { tags: ['a'] }],

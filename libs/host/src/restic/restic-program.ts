@@ -36,6 +36,8 @@ export class ResticProgram {
     private readonly access: ResticAccess,
     /** A private directory for restic's cache and for SSH keys. */
     private readonly directory: string,
+    /** By default restic runs at a low priority, so that it does not slow down the sites. */
+    private readonly niceness = 10,
   ) {
     const { to } = access;
     if (to.kind === 'sftp') this.place = `${to.user}@${to.host}:${to.path}`;
@@ -57,8 +59,7 @@ export class ResticProgram {
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
     const command = wrapCommand(
       { program: 'restic', args: [...(await this.locate(repository)), ...this.restrict(args)] },
-      // Run restic at a low priority, so that it does not slow down the sites.
-      { prefix: [...guard, '/usr/bin/nice', '-n', '10'], deathSignal: 'TERM' },
+      { prefix: [...guard, '/usr/bin/nice', '-n', String(this.niceness)], deathSignal: 'TERM' },
     );
     await pipeProgram({
       ...command,

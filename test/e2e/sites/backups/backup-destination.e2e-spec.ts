@@ -16,6 +16,7 @@ import type { MachineRole } from '#libs/domain';
 import { problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
+import { MailServer } from '../../harness/mail-server.js';
 import { queueTls } from '../../harness/queue-tls.js';
 import { runCli } from '../../redundancy/command-line.js';
 
@@ -103,6 +104,7 @@ describe('the backup destination', () => {
     first = await playNode('storage-1', 'storage');
     second = await playNode('storage-2', 'storage');
     web = await playNode('web-1', 'app-server');
+    expect(await cli('backups status')).toContain('storage-2 has not reached the destination');
     second.fault = 'It is full.';
     expect(await cli('backups enable /mnt/other', 5)).toContain('storage-2: It is full.');
     second.fault = null;
@@ -112,6 +114,7 @@ describe('the backup destination', () => {
   it('pins the host key and the marker that the first node saw, and reaches only nodes with data', async () => {
     expect(await cli('backups ssh-key')).toMatch(/^ssh-ed25519 \S+ directorate-backups/);
     await cli('backups enable backup@nas.example:/srv/backups --wait');
+    expect((await view()).warnings).toEqual([]);
     const pinned = { markerId: MARKER_ID, location: { knownHosts: HOST_KEY } };
     expect(second.tests.at(-1)).toMatchObject(pinned);
     expect(first.sections.backupDestination).toMatchObject(pinned);
@@ -153,6 +156,19 @@ describe('the backup destination', () => {
     for (const secret of [SECRET, password, managerPassword, 'OPENSSH PRIVATE'])
       expect(text.includes(secret)).toBe(false);
     expect(JSON.stringify(first)).not.toContain(managerPassword);
+  });
+
+  it('announces changes and downloads, even to those who want only errors', async () => {
+    const server = new MailServer();
+    endings.push(() => server.close());
+    const spec = { enabled: true, leastSeverity: 'error', emails: ['admin@shop.example'], mail: await server.listen() };
+    expect((await cluster.admin.patch('/alarms/notification', { spec })).status).toBe(200);
+    await cli('backups enable /mnt/dry --dry-run');
+    await cli('backups enable /mnt/new --wait');
+    await saveKit();
+    await expect.poll(() => server.mails.join()).toContain('admin downloaded the recovery kit');
+    expect(server.mails.join()).toContain('admin set the backup destination to /mnt/new');
+    expect(server.mails.join()).not.toContain('/mnt/dry');
   });
 
   it('warns of nodes that the kit does not cover', async () => {

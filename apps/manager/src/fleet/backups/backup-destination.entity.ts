@@ -22,6 +22,9 @@ export class BackupDestinationEntity extends VersionedEntity {
   @Column('text', { nullable: true })
   markerId!: string | null;
 
+  @Column('text', { array: true, default: '{}' })
+  testedNodeIds!: string[];
+
   /** What the test found when the destination was saved. */
   @Column('text', { array: true })
   warnings!: string[];
@@ -70,7 +73,10 @@ export async function writeBackupLocation(
   location: BackupLocation,
 ): Promise<void> {
   const stored = await convertSecret(location, async (secret) => SEALED + (await cipher.encrypt(secret)));
-  await tx.query('UPDATE backup_destination SET location = $1, is_enabled = true, revision = revision + 1', [stored]);
+  await tx.query(
+    `UPDATE backup_destination SET location = $1, is_enabled = true, warnings = '{}', revision = revision + 1`,
+    [stored],
+  );
 }
 
 async function convertSecret(

@@ -42,7 +42,7 @@ export class AlarmNotifier extends BackgroundLoop {
 
   /** Sends a message once, whatever the least severity, and also while alarms are muted. */
   async announce(tx: EntityManager, message: string): Promise<void> {
-    const reach = await this.notification.reachIfEnabled();
+    const reach = await this.notification.reachIfEnabled(tx);
     if (reach !== null)
       await this.queueNotices(tx, buildAnnouncement(message, { ...reach, now: this.clock.now() }), reach);
   }

@@ -39,7 +39,7 @@ export class BackupCoverage {
     const place = settings.isEnabled ? settings.place : null;
     const subjects = (await this.listSubjects()).map((subject) => describeSubject(subject, place));
     const coverage = [describeManager(await this.managerBackups.status(), place), ...subjects];
-    const warnings = row?.isEnabled === true ? [...row.warnings, ...(await this.listUncoveredNodes())] : [];
+    const warnings = row?.isEnabled === true ? [...row.warnings, ...(await this.warnOfNodes(row, subjects))] : [];
     return { ...settings, coverage, warnings };
   }
 
@@ -74,17 +74,26 @@ export class BackupCoverage {
     return [...stores, ...services];
   }
 
-  private async listUncoveredNodes(): Promise<string[]> {
+  private async warnOfNodes(row: BackupDestinationEntity, subjects: readonly BackupCoverageView[]): Promise<string[]> {
     const repositories = await readRepositories(this.transactor.reader);
-    return (await this.reports.readAll()).flatMap((node) => {
-      if (node.report === null || !mayHostData(node, repositories)) return [];
-      const uncovered = `The recovery kit does not cover ${node.name}`;
-      if (!knowsDestination(node)) return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
-      const { ownBackupPlace } = node.report;
-      if (ownBackupPlace === undefined) return [];
-      return `${uncovered}, which backs up to ${ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
-    });
+    const isProven = ({ id, name }: ReportingNode): boolean =>
+      row.testedNodeIds.includes(id) || subjects.some(({ nodeName, backedUpAt }) => nodeName === name && backedUpAt);
+    const nodes = (await this.reports.readAll()).filter((node) => mayHostData(node, repositories));
+    return nodes.flatMap((node) => warnOfNode(node, isProven(node)) ?? []);
   }
+}
+
+function warnOfNode(node: ReportingNode, isProven: boolean): string | null {
+  const { name, report } = node;
+  const uncovered = `The recovery kit does not cover ${name}`;
+  if (report !== null && !knowsDestination(node))
+    return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
+  if (report?.ownBackupPlace !== undefined)
+    return `${uncovered}, which backs up to ${report.ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
+  // A standby makes no backups, so it would meet a missing mount or a firewall only after a failover.
+  return isProven
+    ? null
+    : `${name} has not reached the destination yet. To test it, save the destination again: directorate backups enable`;
 }
 
 function describeManager(backup: BackupStatus | null, place: string | null): BackupCoverageView {

@@ -8,6 +8,7 @@ import { type ChangeResult, ChangesService } from '../../../changes/changes.serv
 import { BackupDestinationEntity, readDestinationRow } from '../../../fleet/backups/backup-destination.entity.js';
 import { readCluster } from '../../../fleet/cluster/read-cluster.js';
 import type { Actor } from '../../../platform/actor/actor.js';
+import { dryRun } from '../../../platform/database/dry-run.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { assertMatches, type Precondition } from '../../../platform/http/headers/etag.js';
 import { SEALED } from '../../../platform/secrets/seal-mark.js';
@@ -32,7 +33,7 @@ interface Edit {
   readonly title: string;
   /** What the recipients of alarms are told. */
   readonly message: string;
-  readonly fields: Partial<Pick<Row, 'isEnabled' | 'location' | 'markerId' | 'warnings'>>;
+  readonly fields: Partial<Pick<Row, 'isEnabled' | 'location' | 'markerId' | 'warnings' | 'testedNodeIds'>>;
 }
 
 /** Tests, saves and disables the cluster's backup destination. */
@@ -48,28 +49,27 @@ export class BackupDestinations {
   ) {}
 
   async readPublicKey(): Promise<string> {
-    return `${(await this.ensureRow()).sshPublicKey} directorate-backups`;
+    const { sshPublicKey } = await this.transactor.run((tx) => this.lockRow(tx));
+    return `${sshPublicKey} directorate-backups`;
   }
 
   /** At the saved place, the test also fails if the backups are no longer there. */
   async test(actor: Actor, input: SetBackupDestination): Promise<DestinationTestView> {
-    const row = await this.ensureRow();
-    const location = await chooseLocation(input, row, this.cipher);
+    const { row, location } = await this.prepare(input);
     const markerId = isSamePlace(row, location) ? row.markerId : null;
-    const { nodeNames, warnings } = await this.tests.run(actor, { location, markerId, password: row.password });
+    const { testers, warnings, skipped } = await this.tests.run(actor, { location, markerId, password: row.password });
     const entry = { actor, action: 'backup-destination.test', subject: subjectOf(row), result: 'succeeded' };
     const after = { place: formatBackupLocation(location) };
     await this.transactor.run((tx) => this.audit.append(tx, { ...entry, before: null, after, operationId: null }));
-    return { nodeNames, warnings };
+    return { nodeNames: testers.map(({ name }) => name), warnings: [...warnings, ...skipped] };
   }
 
   /** A dry run leaves out the test, because the test writes to the destination. */
   async enable(request: Request, input: SetBackupDestination): Promise<ChangeResult<Row>> {
-    const { actor, precondition, dryRun } = request;
-    const row = await this.ensureRow();
-    assertMatches(precondition, row.revision);
-    const wanted = { location: await chooseLocation(input, row, this.cipher), password: row.password, markerId: null };
-    const tested = dryRun ? { ...wanted, warnings: [] } : await this.tests.run(actor, wanted);
+    const { actor } = request;
+    const { row, ...chosen } = await this.prepare(input, request);
+    const wanted = { ...chosen, password: row.password, markerId: null };
+    const tested = request.dryRun ? { ...wanted, warnings: [], testers: [] } : await this.tests.run(actor, wanted);
     const { location } = tested;
     const place = formatBackupLocation(location);
     const formerId = isSamePlace(row, location) ? row.markerId : null;
@@ -83,12 +83,11 @@ export class BackupDestinations {
       action: 'backup-destination.set',
       title: `Send backups to ${place}`,
       message: `${actor.userName} set the backup destination to ${place}.`,
-      fields: { isEnabled: true, location, markerId, warnings },
+      fields: { isEnabled: true, location, markerId, warnings, testedNodeIds: tested.testers.map(({ id }) => id) },
     });
   }
 
-  async disable(request: Request): Promise<ChangeResult<Row>> {
-    await this.ensureRow();
+  disable(request: Request): Promise<ChangeResult<Row>> {
     return this.save(request, {
       action: 'backup-destination.disable',
       title: 'Disable backups',
@@ -103,7 +102,7 @@ export class BackupDestinations {
       ...request,
       ...names,
       work: async (tx) => {
-        const row = await lockDestination(tx);
+        const row = await this.lockRow(tx);
         assertMatches(precondition, row.revision);
         const before = describeDestination(row);
         const { location = row.location, markerId = row.markerId, isEnabled } = fields;
@@ -122,29 +121,37 @@ export class BackupDestinations {
   }
 
   /** The secrets are stored before their first use, so that a failed test leaves nothing that cannot be opened. */
-  private async ensureRow(): Promise<Row> {
-    const present = await readDestinationRow(this.transactor.reader);
-    if (present !== undefined) return present;
-    const encrypt = async (secret: string): Promise<string> => SEALED + (await this.cipher.encrypt(secret));
-    const { publicKey, privateKey } = await createEd25519Key();
-    const secrets = {
-      password: await encrypt(generatePassword()),
-      managerPassword: await encrypt(generatePassword()),
-      sshPrivateKey: await encrypt(privateKey),
+  private prepare(input: SetBackupDestination, request?: Request): Promise<{ row: Row; location: BackupLocation }> {
+    const work = async (tx: EntityManager): Promise<{ row: Row; location: BackupLocation }> => {
+      const row = await this.lockRow(tx);
+      if (request !== undefined) assertMatches(request.precondition, row.revision);
+      return { row, location: await chooseLocation(input, row, this.cipher) };
     };
-    return this.transactor.run(async (tx) => {
-      const { id } = await readCluster(tx);
-      const row = { id, isEnabled: false, warnings: [], sshPublicKey: publicKey, ...secrets };
+    return request?.dryRun === true ? dryRun(this.transactor, work) : this.transactor.run(work);
+  }
+
+  /** Creates the row with new secrets if there is none. */
+  private async lockRow(tx: EntityManager): Promise<Row> {
+    if ((await readDestinationRow(tx)) === undefined) {
+      const encrypt = async (secret: string): Promise<string> => SEALED + (await this.cipher.encrypt(secret));
+      const { publicKey, privateKey } = await createEd25519Key();
+      const row = {
+        id: (await readCluster(tx)).id,
+        isEnabled: false,
+        warnings: [],
+        testedNodeIds: [],
+        password: await encrypt(generatePassword()),
+        managerPassword: await encrypt(generatePassword()),
+        sshPrivateKey: await encrypt(privateKey),
+        sshPublicKey: publicKey,
+      };
       await tx.createQueryBuilder().insert().into(BackupDestinationEntity).values(row).orIgnore().execute();
-      return lockDestination(tx);
-    });
+    }
+    return tx.findOneOrFail(BackupDestinationEntity, { where: {}, lock: { mode: 'pessimistic_write' } });
   }
 }
 
 const generatePassword = (): string => randomBytes(32).toString('base64url');
-
-const lockDestination = (tx: EntityManager): Promise<Row> =>
-  tx.findOneOrFail(BackupDestinationEntity, { where: {}, lock: { mode: 'pessimistic_write' } });
 
 const isSamePlace = (row: Row, location: BackupLocation): boolean =>
   describeDestination(row).place === formatBackupLocation(location);

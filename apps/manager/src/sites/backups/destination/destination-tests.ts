@@ -5,16 +5,21 @@ import { MachineQuestions } from '../../../fleet/commands/machine-questions.js';
 import { type ReportingNode, Reports } from '../../../fleet/node-reports/reports.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { Transactor } from '../../../platform/database/transactor.js';
-import type { DestinationTestView } from './backup-destination.dto.js';
 import { knowsDestination, mayHostData, readRepositories } from './repositories.js';
 
 /** Longer than the node's own limit, so that the node's reason arrives. */
 const PATIENCE_MS = 200_000;
 const UNTESTED =
-  'The destination is untested, because no node can host a store or a database service yet. Save it again when one has joined.';
+  'The destination is untested, because the cluster had no node for stores or databases. Save it again once there is one.';
 
 type Candidate = Omit<DestinationTest, 'repositories'>;
-type Tested = Pick<Candidate, 'location' | 'markerId'> & DestinationTestView;
+
+interface Tested extends Pick<Candidate, 'location' | 'markerId'> {
+  readonly testers: readonly ReportingNode[];
+  readonly warnings: readonly string[];
+  /** Why other nodes did not take part. */
+  readonly skipped: readonly string[];
+}
 
 /** Has the nodes try a destination. */
 @Injectable()
@@ -45,8 +50,9 @@ export class DestinationTests {
     const all = await readRepositories(this.transactor.reader);
     const nodes = (await this.reports.readAll()).filter((node) => isManager(node) || mayHostData(node, all));
     const testers = selectTesters(nodes);
-    const warnings = nodes.length === 0 ? [UNTESTED] : nodes.filter((node) => !knowsDestination(node)).map(explainSkip);
-    if (nodes.length > 0 && testers.length === 0) throw new DomainError('conflict', warnings.join(' '));
+    const warnings = nodes.length === 0 ? [UNTESTED] : [];
+    const skipped = nodes.filter((node) => !knowsDestination(node)).map(explainSkip);
+    if (nodes.length > 0 && testers.length === 0) throw new DomainError('conflict', skipped.join(' '));
     let { location, markerId } = candidate;
     for (const node of testers) {
       const repositories = all.filter(({ nodeIds }) => nodeIds.includes(node.id)).map(({ name }) => name);
@@ -56,7 +62,7 @@ export class DestinationTests {
         location = { knownHosts: result.knownHosts, ...location };
       warnings.push(...result.warnings.map((warning) => `${node.name}: ${warning}`));
     }
-    return { location, markerId, nodeNames: testers.map(({ name }) => name), warnings };
+    return { location, markerId, testers, warnings, skipped };
   }
 
   private async testOnNode(
@@ -92,4 +98,4 @@ function selectTesters(nodes: readonly ReportingNode[]): ReportingNode[] {
 }
 
 const explainSkip = ({ name, silence }: ReportingNode): string =>
-  `${name} could not test the destination. ${silence || 'Its agent was older than release 0.4.'}`;
+  `${name} could not test the destination. ${silence || 'Its agent is older than release 0.4.'}`;

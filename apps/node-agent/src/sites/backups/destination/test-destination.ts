@@ -18,6 +18,8 @@ const LIMIT_MS = 180_000;
 const FIRST_ANSWER_MS = 45_000;
 const SAMPLE_BYTES = 256 * 1024;
 const MAX_RETRIES = 3;
+/** At a low priority, a busy node would run into the time limits and blame the destination. */
+const NICENESS = 0;
 const withId = z.object({ id: z.string() });
 
 interface TestingNode {
@@ -55,7 +57,7 @@ class Trial {
     timeLimit: AbortSignal,
   ) {
     const access = { to: test.location, password: test.password };
-    this.program = new ResticProgram(access, directory);
+    this.program = new ResticProgram(access, directory, NICENESS);
     this.formerProgram = withFormerPassword(access, node.passwordFile, directory);
     this.signal = AbortSignal.any([timeLimit, this.givingUp.signal]);
   }
