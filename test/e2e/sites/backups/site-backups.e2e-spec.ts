@@ -210,7 +210,8 @@ describe('the backups of a site', () => {
     expect(await readAlarm()).toBe('');
     database.backup = undefined;
     await expect.poll(readAlarm).toBe('The database service main is not backed up while db-1 serves it.');
-    const warning = 'The databases are not backed up. Set DIRECTORATE_AGENT_BACKUP_TO on db-1.';
+    const warning =
+      'The databases are not backed up, because db-1 has no destination. An admin can set one with "directorate backups enable".';
     expect((await list()).warnings).toEqual([warning]);
     expect(problemOf(await admin.post(path, {})).detail).toBe(warning);
     database.backup = { state: 'failed', detail: 'The backup disk is full.', at: null };

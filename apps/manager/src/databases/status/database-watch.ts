@@ -104,7 +104,7 @@ function toBackupAlarm(
   );
   // An external server usually has backups of its own.
   if (bare === undefined || spec.external !== null) return [];
-  const hint = `Set DIRECTORATE_AGENT_BACKUP_TO on ${bare.name}, and restart its agent.`;
+  const hint = 'Give all nodes a destination with "directorate backups enable".';
   return [{ ...common, message: `The database service ${name} is not backed up while ${bare.name} serves it.`, hint }];
 }
 

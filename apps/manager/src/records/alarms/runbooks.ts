@@ -327,7 +327,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     effect: 'Visitors are not affected. Data that is deleted or damaged now cannot be restored to yesterday’s version.',
     steps: [
       'On the node that serves the databases, run "directorate-agent backup". It makes a backup or prints why it cannot.',
-      'Both nodes of a pair need the same DIRECTORATE_AGENT_BACKUP_TO and the same /etc/directorate/backup-password.',
+      'Both nodes of a pair need the same destination. "directorate backups enable" sets one for all nodes.',
     ],
   },
   'database-quota': {

@@ -30,7 +30,7 @@ export class BackupSchedules extends KindObjects<BackupScheduleEntity, Partial<B
   }
 
   override hint(): string {
-    return 'Only nodes that have a destination in DIRECTORATE_AGENT_BACKUP_TO make backups.';
+    return 'Backups also need a destination. "directorate backups status" shows whether there is one.';
   }
 
   protected override async completeSpec(

@@ -79,4 +79,4 @@ export class SiteHolders {
 }
 
 const describeMissingDestination = (parts: string, { name }: ReportingNode): string =>
-  `The ${parts} are not backed up. Set DIRECTORATE_AGENT_BACKUP_TO on ${name}.`;
+  `The ${parts} are not backed up, because ${name} has no destination. An admin can set one with "directorate backups enable".`;

@@ -205,7 +205,7 @@ export function backupOneSided(
     severity: 'warning',
     subject: { type: 'store', id, name },
     message: `The store ${name} is not backed up while ${bare.name} serves it.`,
-    hint: `Give ${bare.name} the DIRECTORATE_AGENT_BACKUP_TO and the password file of the other node, and restart its agent.`,
+    hint: 'Give both nodes the same destination with "directorate backups enable".',
   };
 }
 
