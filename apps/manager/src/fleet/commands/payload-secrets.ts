@@ -35,10 +35,10 @@ const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
 
 function mapPasswords(type: CommandType, payload: object, replace: (encrypted: string) => string | null): object {
   if (type === 'backup.test') return inBackupDestination(payload as DestinationTest, (text) => replace(text) ?? '');
-  const fields = (PASSWORD_FIELDS[type] ?? []).map(
-    (field) => [field, replace(String(Reflect.get(payload, field)))] as const,
+  return (PASSWORD_FIELDS[type] ?? []).reduce(
+    (mapped, field) => ({ ...mapped, [field]: replace(String(Reflect.get(payload, field))) }),
+    payload,
   );
-  return { ...payload, ...Object.fromEntries(fields) };
 }
 
 function listPasswords(type: CommandType, payload: object): Set<string> {
