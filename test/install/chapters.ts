@@ -57,8 +57,11 @@ export const checksManuals = (names: readonly string[]): boolean => names.length
 /** Returns the named chapters with their prerequisites, or the default chapters. Throws for an unknown name. */
 export function chaptersNamed(names: readonly string[]): readonly Chapter[] {
   const named = selectByName('chapter', [...CHAPTERS, MANUALS_CHECK], names);
+  const needed = CHAPTERS.filter((chapter) => named.includes(chapter)).flatMap((one) =>
+    [one].concat(one.buildsOn ?? []),
+  );
   return CHAPTERS.filter(
     (chapter) =>
-      chapter.isGround === true || named.includes(chapter) || (checksManuals(names) && chapter.isByName !== true),
+      chapter.isGround === true || needed.includes(chapter) || (checksManuals(names) && chapter.isByName !== true),
   );
 }

@@ -72,6 +72,8 @@ export interface Chapter {
   readonly about: string;
   /** True if the following chapters depend on this one. */
   readonly isGround?: boolean;
+  /** The further chapters that must run before this one, also when it is named alone. */
+  readonly buildsOn?: readonly Chapter[];
   /** True if the chapter needs a fresh installation, so it runs only when it is named. */
   readonly isByName?: boolean;
   run(installation: Installation, measure: Measure): Promise<void>;

@@ -2,11 +2,12 @@ import { eventually } from '../../../lab/src/checks/expect.js';
 import type { Chapter } from '../../../lab/src/install/installation.js';
 import { QEMU } from '../../../lab/src/install/qemu-boot.js';
 import { Visits } from '../../../lab/src/install/visits.js';
-import { VIRTUAL_IP } from './service.js';
+import { service, VIRTUAL_IP } from './service.js';
 
 export const director: Chapter = {
   name: 'director',
   about: "the director gets Debian's kernel, as its alarm says, and balances",
+  buildsOn: [service],
   async run({ begun, manager, nodes }, measure) {
     for (const node of nodes) await node.run(`echo ${node.name} >/var/www/html/index.html`);
     const emulationBegun = performance.now();

@@ -1,11 +1,13 @@
 import { eventually, expectEqual } from '../../../lab/src/checks/expect.js';
 import type { Chapter } from '../../../lab/src/install/installation.js';
 import { Visits } from '../../../lab/src/install/visits.js';
-import { VIRTUAL_IP } from './service.js';
+import { director } from './director.js';
+import { service, VIRTUAL_IP } from './service.js';
 
 export const reboot: Chapter = {
   name: 'reboot',
   about: 'all nodes lose power, the manager boots last, and everything recovers automatically',
+  buildsOn: [service, director],
   async run(installation, measure) {
     const { manager, nodes } = installation;
     await Promise.all([manager, ...nodes].map((machine) => machine.cutPower()));

@@ -2,7 +2,7 @@ import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import type { Chapter } from '../../../lab/src/install/installation.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { block, command } from '../manual.js';
-import { VIRTUAL_IP } from './service.js';
+import { service, VIRTUAL_IP } from './service.js';
 
 const [REMOVE_NODE = '', PURGE_AGENT = ''] = block('directorate nodes remove node-1');
 const LEAVE = command('directorate-agent leave --now');
@@ -27,6 +27,7 @@ async function expectNothingLeft(machine: Machine): Promise<void> {
 export const remove: Chapter = {
   name: 'remove',
   about: 'a member stays what it is; after its removal, and that of the manager, nothing is left',
+  buildsOn: [service],
   async run(installation, measure) {
     const { manager, nodes } = installation;
     const [director, member] = nodes;

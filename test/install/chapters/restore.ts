@@ -5,6 +5,7 @@ import { type Chapter, PASSWORD } from '../../../lab/src/install/installation.js
 import { Machine } from '../../../lab/src/install/machine.js';
 import { block, command } from '../manual.js';
 import { PROJECT } from '../../../lab/src/install/wishes.js';
+import { service } from './service.js';
 
 const [BACK_UP = ''] = block('directorate-manager backup /mnt/elsewhere');
 const [MAKE_FOLDER = '', MAKE_KEY = '', NAME_PLACE = '', BACK_UP_ONCE = ''] = block(
@@ -60,6 +61,7 @@ async function proveFormerRelease(machine: Machine): Promise<void> {
 export const restore: Chapter = {
   name: 'restore',
   about: 'the manager is lost; a new machine with another address gets the backup, and the nodes',
+  buildsOn: [service],
   async run(installation, measure) {
     const lost = installation.manager;
     await copyElsewhere(lost, installation.nodes[1]);

@@ -5,7 +5,8 @@ import type { Chapter, Installation } from '../../../lab/src/install/installatio
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { block } from '../manual.js';
 import { Visits } from '../../../lab/src/install/visits.js';
-import { VIRTUAL_IP } from './service.js';
+import { director } from './director.js';
+import { service, VIRTUAL_IP } from './service.js';
 
 const SETTINGS = 'etc/default/directorate-agent';
 const GO_BACK = block('systemctl stop directorate-manager\napt install --allow-downgrades');
@@ -28,6 +29,7 @@ async function goBack({ manager }: Installation, backup: string): Promise<void> 
 export const upgrade: Chapter = {
   name: 'upgrade',
   about: 'newer packages everywhere, the virtual IP stays on the nodes meanwhile, settings too; and back',
+  buildsOn: [service, director],
   async run(installation, measure) {
     const { manager, nodes } = installation;
     const newer = await makeNewer(installation.grounds.packages);
