@@ -8,3 +8,4 @@ export * from './ulid.js';
 export * from './is-within.js';
 export * from './duration.js';
 export * from './byte-size.js';
+export * from './decode-text.js';

@@ -2,7 +2,8 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#libs/errors';
 import { UsageError } from '../exit-codes.js';
-import { readText, type DecodedText } from '../text-file.js';
+import type { DecodedText } from '#libs/domain';
+import { readText } from '../text-file.js';
 import type { SourceText } from './document.js';
 
 const DOCUMENT = /\.(ya?ml|json)$/;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeText } from './text-file.js';
+import { decodeText } from './decode-text.js';
 
 const TEXT = 'name: Köln\nport: 80\n';
 const little = Buffer.from(TEXT, 'utf16le');
