@@ -18,6 +18,7 @@ const USAGE = `directorate-manager: runs and maintains the manager of a Director
   directorate-manager diagnosis [FILE]  write a report for remote troubleshooting, without secrets
   directorate-manager backup FILE       write the database, certificates, keys and settings to one file
   directorate-manager restore FILE      replace the current state with a backup; --undo reverts that
+  directorate-manager recover KIT       rebuild the whole cluster on this empty host, from its recovery kit
   directorate-manager serve             run the manager until SIGTERM; --with-init runs init first
   directorate-manager init              create or update the certificates, tables and first admin; --with-backup
                                         makes a backup before upgrading the tables of an earlier release
@@ -73,6 +74,10 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
     case 'restore': {
       const { runRestore } = await import('./backup/run-backup.js');
       return runRestore(args);
+    }
+    case 'recover': {
+      const { runRecover } = await import('./backup/recover/run-recover.js');
+      return runRecover(args);
     }
     case 'version':
     case '--version':

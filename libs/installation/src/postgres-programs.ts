@@ -6,14 +6,30 @@ import { pipeProgram, type ProcessUser, wrapCommand } from '#libs/host';
 import { findProgram, inspectDump } from './postgres-versions.js';
 
 const SCHEMA = 'public';
+/**
+ * Of the SMS journal, only the rows of `opt_out` are dumped. Restored messages would be sent a second time, but a person
+ * who has answered STOP must get no message after a recovery either. pg_dump's patterns cannot say "all tables but one".
+ */
+const ONLY_OPT_OUTS = ['--schema=sms', '--exclude-table-data=sms.([^o]*|o[^p]*|opt_out_*)'];
+const DUMP_PARTS = {
+  configuration: [`--schema=${SCHEMA}`],
+  'sms-opt-outs': ['--schema=sms', '--table=opt_out', '--data-only'],
+} as const;
 
-/** Dumps the `public` schema in pg_dump's custom format, which every later PostgreSQL release can read. */
+/** Dumps the configuration and the SMS opt-outs in pg_dump's custom format, which every later PostgreSQL release can read. */
 export async function dumpDatabase(
   endpoint: DatabaseEndpoint,
   output: (from: Readable) => Promise<void>,
 ): Promise<void> {
   const program = await findProgram('pg_dump', await readServerVersion(endpoint));
-  const args = ['--format=custom', '--compress=6', `--schema=${SCHEMA}`, '--no-owner', '--no-privileges'];
+  const args = [
+    '--format=custom',
+    '--compress=6',
+    `--schema=${SCHEMA}`,
+    ...ONLY_OPT_OUTS,
+    '--no-owner',
+    '--no-privileges',
+  ];
   await explained(pipeProgram({ program, args, environment: environmentOf(endpoint), output }), 'pg_dump');
 }
 
@@ -28,12 +44,16 @@ export async function dumpWholeDatabase(
   await explained(pipeProgram({ ...line, environment: environmentOf(endpoint), output }), 'pg_dump');
 }
 
-/** Loads a dump into the empty schema in one transaction. */
-export async function loadDump(endpoint: DatabaseEndpoint, input: Readable): Promise<void> {
+/** Loads a part of a dump in one transaction. Its schema or table must be empty. */
+export async function loadDump(
+  endpoint: DatabaseEndpoint,
+  input: Readable,
+  part: keyof typeof DUMP_PARTS = 'configuration',
+): Promise<void> {
   const { leastVersion, dump } = await inspectDump(input);
   const serverVersion = await readServerVersion(endpoint);
   const program = await findProgram('pg_restore', Math.max(serverVersion, leastVersion));
-  const args = ['--format=custom', `--schema=${SCHEMA}`, '--no-owner', '--no-privileges'];
+  const args = ['--format=custom', ...DUMP_PARTS[part], '--no-owner', '--no-privileges'];
   const whole = ['--single-transaction', '--exit-on-error', `--dbname=${endpoint.database}`];
   const run = pipeProgram({ program, args: [...args, ...whole], environment: environmentOf(endpoint), input: dump });
   await explained(run, 'pg_restore').catch((cause: unknown) => {

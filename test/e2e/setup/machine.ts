@@ -116,7 +116,8 @@ export class InstalledMachine {
     if (verb === 'is-active') return { ...DONE, stdout: this.running.has(units[0] ?? '') ? 'active\n' : 'inactive\n' };
     if (verb === 'show') return { ...DONE, stdout: `@${this.startedAt.get(units.at(-1) ?? '') ?? 0}\n` };
     if (verb === 'restart') await this.stopUnit(units[0] ?? '');
-    if (verb !== 'enable') for (const unit of units) await this.startUnit(unit);
+    if (verb === 'disable') for (const unit of units) await this.stopUnit(unit);
+    else if (verb !== 'enable') for (const unit of units) await this.startUnit(unit);
     return DONE;
   }
 

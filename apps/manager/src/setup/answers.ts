@@ -31,6 +31,8 @@ export interface SetupWishes extends Answers {
   readonly start: boolean;
   /** Use the default for everything that is not specified. */
   readonly yes: boolean;
+  /** Nobody reads the output, so the admin's one-time password is kept for a later run. */
+  readonly isQuiet?: boolean;
 }
 
 export const SETUP_USAGE = `directorate-manager setup: sets up this host as a manager. When run again, it changes only what you specify.

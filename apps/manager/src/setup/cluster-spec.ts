@@ -96,15 +96,15 @@ export function applyClusterSpec(config: ManagerConfig, owner: Owner, wish: Clus
 }
 
 /** Uses the API of the local manager with a temporary token, which is deleted afterwards. */
-export async function withOwnApi(
+export async function withOwnApi<T>(
   config: ManagerConfig,
   owner: Owner,
   now: Date,
-  work: (api: ApiClient) => Promise<void>,
-): Promise<void> {
+  work: (api: ApiClient) => Promise<T>,
+): Promise<T> {
   const { token: secret } = await asOwnerOf(owner, () => token(config, ACTOR, now));
   try {
-    await work(createApiClient({ ...(await ownApi(config)), token: secret, userAgent: 'directorate-setup' }));
+    return await work(createApiClient({ ...(await ownApi(config)), token: secret, userAgent: 'directorate-setup' }));
   } finally {
     await withDatabase(config, owner, (client) =>
       client.query('DELETE FROM api_token USING app_user WHERE user_id = app_user.id AND app_user.name = $1', [ACTOR]),

@@ -140,7 +140,7 @@ export function openTerminal(input: NodeJS.ReadStream, output: NodeJS.WriteStrea
       const next = await lines.next();
       if (next.done !== true) return next.value;
       // The end of input (Ctrl-D), or Ctrl-C.
-      throw new DomainError('invalid-input', '\nSetup was cancelled; nothing was changed.');
+      throw new DomainError('invalid-input', '\nThe command was cancelled; nothing was changed.');
     },
     close: () => reader?.close(),
   };

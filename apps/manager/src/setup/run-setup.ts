@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { processEnvironment } from '#libs/config';
+import { refuseUnadaptedBackup } from '../installation/recovery-record.js';
 import { installedSite } from '../installation/site.js';
 import { readWishes, SETUP_USAGE } from './answers.js';
 import { openTerminal } from './questions.js';
@@ -14,5 +15,6 @@ export async function runSetup(args: readonly string[]): Promise<number> {
   }
   const wishes = await readWishes(args, (path) => readFile(path, 'utf8'));
   const site = { ...installedSite(), environment: processEnvironment() };
+  await refuseUnadaptedBackup(site);
   return (await setup(site, wishes, openTerminal(process.stdin, process.stdout), print)) ? 0 : 1;
 }

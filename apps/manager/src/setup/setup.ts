@@ -8,7 +8,7 @@ import { refuseClusterWithNodes, refuseForeignCluster, untilServing, withOwnApi 
 import { firstLogIn, forgetPassword } from './first-log-in.js';
 import { setUpFirstServer } from './first-server.js';
 import { completeSettings, writeSettings } from './manager-settings.js';
-import { assertAgentInstalled, createJoinKey } from './own-agent.js';
+import { assertAgentInstalled, createJoinOffer } from './own-agent.js';
 import { preflight, refuseTakenAddress } from './preflight.js';
 import type { Terminal } from './questions.js';
 import { ownRedisUrl, writeRedis } from './redis-settings.js';
@@ -82,7 +82,7 @@ export async function setup(
   }
   const way = password === null ? 'with your existing password' : `with the one-time password ${password}`;
   print(`Log in        as admin, ${way}`);
-  await forgetPassword(site);
+  if (wishes.isQuiet !== true) await forgetPassword(site);
   return true;
 }
 
@@ -93,15 +93,16 @@ async function setUpHosting(
   print: PrintLine,
 ): Promise<void> {
   await logRootIn(site, manager, print);
-  const joinKey = await createJoinKey(site);
-  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, joinKey, wish, print));
+  const { key } = await createJoinOffer(site);
+  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, key, wish, print));
 }
 
 /** The standby's own cluster is never used, so it gets no name, and its password is not shown. */
 async function offerAsStandby(site: Site, config: ManagerConfig, print: PrintLine): Promise<void> {
   await startUnits(site, config);
   await untilServing(site, config);
-  print(`\nJoin key of this server, valid for 30 minutes:\n\n${await createJoinKey(site)}\n`);
+  const { key } = await createJoinOffer(site);
+  print(`\nJoin key of this server, valid for 30 minutes:\n\n${key}\n`);
   print(
     'Give the key to "directorate ha enable" on the first server, or paste it into its panel under High availability.',
   );

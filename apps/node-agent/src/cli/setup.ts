@@ -35,7 +35,7 @@ export async function newJoinKey(config: AgentConfig, clock: Clock, isBeside = f
 /** Creates a join key and returns the text to print. */
 export async function setup(config: AgentConfig, clock: Clock, asJson: boolean): Promise<string> {
   const { key, expiresAt, hostname, member, directory } = await newJoinKey(config, clock);
-  if (asJson) return `${JSON.stringify({ key, expiresAt })}\n`;
+  if (asJson) return `${JSON.stringify({ key, expiresAt, memberOf: member?.clusterName ?? null })}\n`;
   const running = (await askAgent(config.controlSocket, 'GET', '/status')) as AgentStatus | null;
   const isRunning = running !== null;
   const closed = running?.failures.find(({ subject }) => subject === JOIN_API);

@@ -37,6 +37,8 @@ const READ_BYTES = 256 * 1024;
 interface Source {
   readonly file: string;
   readonly passphrase: string | null;
+  /** If given, the backup of any other cluster is refused. */
+  readonly clusterId?: string;
 }
 
 /**
@@ -50,6 +52,11 @@ export async function restore(site: Site, config: ManagerConfig, source: Source)
   try {
     const { head, files } = await checkWhole(handle, source);
     refuseNewer(head, source.file);
+    if (source.clusterId !== undefined && source.clusterId !== head.clusterId)
+      throw new DomainError(
+        'conflict',
+        `The backup belongs to the cluster ${head.clusterId}, not to ${source.clusterId}.`,
+      );
     return await withDatabase(config, await ownerOf(config.stateDir), async (client) => {
       await refuseRunningManagers(client);
       await endInterrupted(client, config.stateDir);
@@ -68,6 +75,20 @@ export async function restore(site: Site, config: ManagerConfig, source: Source)
       }
       await forgetOlder(client, config.stateDir, hasFormer ? stamp : null);
       return { head, files, differences: hasFormer ? await differences(client, stamp) : null };
+    });
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Replaces the numbers that have opted out of SMS with those of a backup. A backup of release 0.3 has none. */
+export async function restoreOptOuts(config: ManagerConfig, source: Source): Promise<void> {
+  const handle = await open(source.file, 'r');
+  try {
+    await withDatabase(config, await ownerOf(config.stateDir), async (client) => {
+      await client.query('TRUNCATE sms.opt_out, sms.opt_out_change');
+      const { dump } = await splitContent((await openAgain(handle, source)).content);
+      await loadDump(config.database, Readable.from(dump), 'sms-opt-outs');
     });
   } finally {
     await handle.close();

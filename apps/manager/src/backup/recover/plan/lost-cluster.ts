@@ -1,0 +1,93 @@
+import type { EntityManager } from 'typeorm';
+import type { MachineRole } from '#libs/domain';
+import type { MachineAddress } from '../../../fleet/machines/machine.js';
+import { rowsOf } from '../../../platform/database/rows-of.js';
+
+interface LostNode {
+  readonly id: string;
+  readonly name: string;
+  readonly addresses: readonly MachineAddress[];
+  readonly agentPort: number;
+}
+
+/** An address at which clients reach the cluster. */
+export interface ServiceAddress {
+  readonly address: string;
+  readonly use: 'virtual IP' | 'mail address';
+}
+
+export interface ZoneRecord {
+  readonly type: string;
+  readonly value: string;
+}
+
+export interface Zone {
+  readonly id: string;
+  readonly name: string;
+  /** Only the records that users have entered. The others are derived from the site. */
+  readonly records: readonly ZoneRecord[];
+}
+
+/** What the backup of the manager says about its cluster. */
+export interface LostCluster {
+  readonly id: string;
+  readonly name: string;
+  readonly quorumIp: string | null;
+  readonly nodes: readonly LostNode[];
+  /** The roles that one node needs to do all the work. */
+  readonly roles: MachineRole[];
+  readonly addresses: readonly ServiceAddress[];
+  readonly zones: readonly Zone[];
+  readonly counts: Readonly<Record<'sites' | 'databases' | 'mailboxes' | 'smsAccounts' | 'users', number>>;
+  /** The size of the files on the stores, when it was last measured. */
+  readonly fileBytes: number;
+  readonly externalStores: readonly string[];
+  readonly externalDatabases: readonly string[];
+  readonly smsPairs: readonly string[];
+  readonly redundancyGroups: readonly string[];
+}
+
+/** The roles follow from the configuration, because a backup may have been made when some nodes were already gone. */
+const ROLES = `SELECT 'director' AS name WHERE EXISTS (SELECT FROM address WHERE purpose = 'virtual-ip')
+  UNION ALL SELECT 'storage' WHERE EXISTS (SELECT FROM store WHERE kind = 'machine')
+  UNION ALL SELECT 'app-server'
+  UNION ALL SELECT 'dns' WHERE EXISTS (SELECT FROM dns_service)
+  UNION ALL SELECT 'mail' WHERE EXISTS (SELECT FROM mail_service)
+  UNION ALL SELECT 'sms' WHERE EXISTS (SELECT FROM sms_account) OR EXISTS (SELECT FROM sms_link)`;
+
+export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
+  const listNames = async <T extends string>(from: string): Promise<T[]> =>
+    (await rowsOf<{ name: T }>(tx, `SELECT name FROM ${from} ORDER BY name`)).map(({ name }) => name);
+  const count = async (from: string): Promise<number> => (await listNames(from)).length;
+  const [cluster] = await rowsOf<Pick<LostCluster, 'id' | 'name' | 'quorumIp' | 'fileBytes'>>(
+    tx,
+    `SELECT id, coalesce(name, 'main') AS name, quorum_ip AS "quorumIp",
+       (SELECT coalesce(sum(used_bytes), 0)::float8 FROM (
+          SELECT DISTINCT ON (store_id) used_bytes FROM store_usage JOIN store ON store.id = store_id
+          WHERE kind = 'machine' ORDER BY store_id, hour DESC) newest) AS "fileBytes"
+     FROM cluster`,
+  );
+  if (cluster === undefined) throw new Error('The backup has no cluster');
+  return {
+    ...cluster,
+    nodes: await rowsOf(tx, 'SELECT id, name, addresses, agent_port AS "agentPort" FROM machine ORDER BY name'),
+    roles: await listNames<MachineRole>(`(${ROLES}) roles`),
+    addresses: await rowsOf(
+      tx,
+      `SELECT address, 'virtual IP' AS use FROM address WHERE purpose = 'virtual-ip'
+       UNION SELECT spec->>'address', 'mail address' FROM mail_service ORDER BY use DESC, address`,
+    ),
+    zones: await rowsOf(tx, `SELECT id, name, spec->'records' AS records FROM site_object WHERE kind = 'dns-zone'`),
+    counts: {
+      sites: await count(`site WHERE state <> 'archived'`),
+      databases: await count(`site_object WHERE kind = 'database'`),
+      mailboxes: await count(`site_object WHERE kind = 'mailbox'`),
+      smsAccounts: await count('sms_account'),
+      users: await count('app_user'),
+    },
+    externalStores: await listNames(`store WHERE kind <> 'machine'`),
+    externalDatabases: await listNames(`database_service WHERE spec->>'external' IS NOT NULL`),
+    smsPairs: await listNames('sms_pair'),
+    redundancyGroups: await listNames('redundancy_group'),
+  };
+}

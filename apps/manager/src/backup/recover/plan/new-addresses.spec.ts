@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { parseRecoverOptions } from '../options.js';
+import { decideAddresses } from './new-addresses.js';
+import { replaceRecordAddresses } from './zone-addresses.js';
+
+const cluster = {
+  addresses: [
+    { address: '192.0.2.80', use: 'virtual IP' },
+    { address: '192.0.2.25', use: 'mail address' },
+  ],
+  zones: [{ id: '1', name: 'shop.example', records: [{ type: 'A', value: '203.0.113.7' }] }],
+} as const;
+
+async function decide(host: string, flag: string): Promise<Record<string, string>> {
+  const given = parseRecoverOptions(['kit', '--address', flag])?.addresses ?? new Map<string, string>();
+  return Object.fromEntries(await decideAddresses(cluster, given, [{ address: host, prefixLength: 24 }], null));
+}
+
+describe(decideAddresses.name, () => {
+  it.each([
+    ['keeps the addresses in the same network', '192.0.2.2', '', {}],
+    [
+      'keeps a routed virtual IP',
+      '10.0.0.2',
+      '192.0.2.80=192.0.2.80, 192.0.2.25 = 10.0.0.25',
+      { '192.0.2.25': '10.0.0.25' },
+    ],
+    ['replaces an address that only a zone has', '192.0.2.2', '203.0.113.7=192.0.2.2', { '203.0.113.7': '192.0.2.2' }],
+  ])('%s', async (_name, host, flag, expected) => {
+    expect(await decide(host, flag)).toEqual(expected);
+  });
+
+  it.each([
+    ['192.0.2.80', '', 'needs a free address in its network for each of these: the virtual IP 192.0.2.80.'],
+    ['192.0.2.2', '192.0.2.8=192.0.2.9', 'No service and no DNS record'],
+    ['192.0.2.2', '192.0.2.80=192.0.2.2', 'is the address of this host'],
+    ['192.0.2.2', '192.0.2.80=192.0.2.25', 'belongs to another service'],
+    ['192.0.2.2', '192.0.2.80=192.0.2.9,192.0.2.25=192.0.2.9', 'belongs to another service'],
+    ['192.0.2.2', '192.0.2.80=192.0.2.255', 'is a reserved address'],
+    ['192.0.2.2', '192.0.2.25=10.0.0.25', 'is not in a network of this host'],
+    ['192.0.2.2', '192.0.2.80=2001:db8::1', 'two IPv4 or two IPv6 addresses'],
+    ['192.0.2.2', '192.0.2.81', 'two IPv4 or two IPv6 addresses'],
+  ])('on %s, refuses "%s"', async (host, flag, message) => {
+    await expect(decide(host, flag)).rejects.toThrow(message);
+  });
+});
+
+describe(replaceRecordAddresses.name, () => {
+  const moves: Record<string, string> = { '192.0.2.8': '10.0.0.8', '2001:db8::8': '2001:db8:1::8' };
+
+  it.each([
+    ['A', '192.0.2.8', '10.0.0.8'],
+    ['A', '192.0.2.80', '192.0.2.80'],
+    ['AAAA', '2001:DB8:0::8', '2001:db8:1::8'],
+    ['TXT', '"v=spf1 +IP4:192.0.2.8/32 ip6:2001:db8::8"', '"v=spf1 +IP4:10.0.0.8/32 ip6:2001:db8:1::8"'],
+    ['TXT', '"v=spf1 ip4:192.0.2.8/29 ip4:192.0.2.81"', '"v=spf1 ip4:192.0.2.8/29 ip4:192.0.2.81"'],
+    ['TXT', '"token ip4:192.0.2.8"', '"token ip4:192.0.2.8"'],
+  ])('%s %s', (type, value, expected) => {
+    expect(replaceRecordAddresses({ type, value }, (address) => moves[address]).value).toBe(expected);
+  });
+});

@@ -1,0 +1,83 @@
+import { isIP } from 'node:net';
+import { canonicalAddress, isInNetwork, reservedPlaceOf, unusableBecause } from '#libs/domain';
+import { DomainError } from '#libs/errors';
+import type { MachineAddress } from '../../../fleet/machines/machine.js';
+import type { Terminal } from '../../../setup/questions.js';
+import type { LostCluster, ServiceAddress } from './lost-cluster.js';
+import { listZoneAddresses } from './zone-addresses.js';
+
+/** The new address for each old one. */
+export type AddressMoves = ReadonlyMap<string, string>;
+
+export const findNetwork = (address: string, own: readonly MachineAddress[]): MachineAddress | undefined =>
+  own.find((network) => isInNetwork(address, network.address, network.prefixLength));
+
+/**
+ * Decides on the address of each service. An address stays if it is in a network of this host. Any other one needs a
+ * decision of the admin, who may also keep a virtual IP because the provider routes it to this host.
+ */
+export async function decideAddresses(
+  cluster: Pick<LostCluster, 'addresses' | 'zones'>,
+  given: AddressMoves,
+  own: readonly MachineAddress[],
+  terminal: Terminal | null,
+): Promise<AddressMoves> {
+  assertKnown(cluster, given);
+  const moves = new Map(given);
+  const isUsable = (service: ServiceAddress): boolean =>
+    findNetwork(service.address, own) !== undefined && findFault(service, service.address, own) === null;
+  const undecided = cluster.addresses.filter((service) => !moves.has(service.address) && !isUsable(service));
+  const networks = own.map(({ address, prefixLength }) => `${address}/${prefixLength}`).join(', ');
+  const keeping = 'To keep a virtual IP that is routed to this host, give its old address again.';
+  if (undecided.length > 0) {
+    const names = undecided.map(({ use, address }) => `the ${use} ${address}`).join(', ');
+    const message = `This host (${networks}) needs a free address in its network for each of these: ${names}.`;
+    const flags = undecided.map(({ address }) => `--address ${address}=NEW`).join(' ');
+    if (terminal === null) throw new DomainError('invalid-input', message, { hint: `Add ${flags}. ${keeping}` });
+    terminal.print(`\n${message}\n${keeping}`);
+    for (const service of undecided) moves.set(service.address, await askForAddress(service, own, terminal));
+  }
+  const taken = new Set(cluster.addresses.map(({ address }) => address));
+  for (const service of cluster.addresses) {
+    const address = moves.get(service.address) ?? service.address;
+    const isTaken = address !== service.address && taken.has(address);
+    const fault = isTaken ? 'belongs to another service' : findFault(service, address, own);
+    if (fault !== null)
+      throw new DomainError('invalid-input', `${address} cannot be the new ${service.use}, because it ${fault}.`);
+    taken.add(address);
+  }
+  return new Map([...moves].filter(([from, to]) => from !== to));
+}
+
+function assertKnown({ addresses, zones }: Pick<LostCluster, 'addresses' | 'zones'>, given: AddressMoves): void {
+  const ofServices = addresses.map(({ address }) => address);
+  const known = new Set([...ofServices, ...zones.flatMap(listZoneAddresses)]);
+  const unknown = [...given.keys()].find((address) => !known.has(address));
+  if (unknown === undefined) return;
+  throw new DomainError('invalid-input', `No service and no DNS record of the cluster has the address ${unknown}.`, {
+    hint: `The addresses of its services are: ${ofServices.join(', ') || 'none'}.`,
+  });
+}
+
+function findFault(service: ServiceAddress, address: string, own: readonly MachineAddress[]): string | null {
+  if (isIP(address) !== isIP(service.address)) return `is not an IPv${isIP(service.address)} address`;
+  if (own.some((one) => one.address === address)) return 'is the address of this host, and a service needs its own';
+  const network = findNetwork(address, own);
+  const isReserved = network !== undefined && reservedPlaceOf(address, network.prefixLength) !== null;
+  if (isReserved || unusableBecause(address) !== null) return 'is a reserved address';
+  return network === undefined && service.use === 'mail address' ? 'is not in a network of this host' : null;
+}
+
+async function askForAddress(
+  service: ServiceAddress,
+  own: readonly MachineAddress[],
+  terminal: Terminal,
+): Promise<string> {
+  for (;;) {
+    const answer = (await terminal.prompt(`  New ${service.use} for ${service.address}`, null)).trim();
+    const address = isIP(answer) === 0 ? answer : canonicalAddress(answer);
+    const fault = findFault(service, address, own);
+    if (fault === null) return address;
+    terminal.print(`  ${answer || 'The answer'} ${fault}.`);
+  }
+}

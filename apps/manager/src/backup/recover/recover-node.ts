@@ -1,0 +1,86 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type ApiClient, type Schemas, unwrap } from '#libs/api-client';
+import { DomainError } from '#libs/errors';
+import type { AdaptedRecord } from '../../installation/recovery-record.js';
+import { AGAIN, finish, joinOwnHost, poll, POLL_MS } from '../../setup/api-steps.js';
+import type { PrintLine } from '../../setup/print-line.js';
+
+type Operation = Schemas['OperationView'];
+type Health = Schemas['HealthView'];
+
+/** How long the services may take to start once their data is back. */
+const STARTUP_MS = 600_000;
+/** The other parts of the cluster's health can depend on the admin, for example if an SMS provider checks addresses. */
+const RECOVERED_PARTS = new Set(['storage', 'sites', 'databases', 'uploads', 'dns', 'mail']);
+
+const listOutages = ({ problems }: Health): string[] =>
+  problems.filter(({ part, state }) => RECOVERED_PARTS.has(part) && state !== 'degraded').map(({ reason }) => reason);
+
+/** Makes this host the only node, restores all data onto it, and reports what clients get. */
+export async function recoverNode(
+  api: ApiClient,
+  joinKey: string,
+  { roles, day }: Pick<AdaptedRecord, 'roles' | 'day'>,
+  print: PrintLine,
+): Promise<void> {
+  const { id, name } = await joinOwnHost(api, joinKey, roles, print);
+  print(`Node          ${name} has joined`);
+  const request = { params: { path: { id } }, body: day === undefined ? {} : { day } };
+  const { operation, object: plan } = unwrap(await api.POST('/api/v1/nodes/{id}/recovery', request)).body;
+  if (operation === null) throw new Error('The manager started no operation');
+  for (const warning of plan?.warnings ?? []) print(`Warning       ${warning}`);
+  const { error } = await followOperation(api, operation.id, print);
+  // The sites that were restored should be served even if others were not.
+  await installMissingPackages(api, id, print);
+  if (error !== null) throw new DomainError('command-failed', error.message, { hint: AGAIN });
+
+  print('Services      starting');
+  const health = await waitForServices(api, id, print);
+  const outages = listOutages(health);
+  if (outages.length > 0)
+    throw new DomainError(
+      'unavailable',
+      ['The data is restored, but not all of it is served:', ...outages].join('\n'),
+      { hint: AGAIN },
+    );
+  print(`Health        ${health.state}`);
+  for (const { reason } of health.problems) print(`Problem       ${reason}`);
+}
+
+/** Prints the progress of an operation until it has ended. There is no time limit, because a restore can take days. */
+async function followOperation(api: ApiClient, id: string, print: PrintLine): Promise<Operation> {
+  const printed = new Set<string>();
+  for (;;) {
+    const operation = await poll('The manager has not responded', () =>
+      api.GET('/api/v1/operations/{id}', { params: { path: { id } } }).then(
+        ({ data }) => data ?? null,
+        () => null,
+      ),
+    );
+    const steps = operation.steps.filter(({ state }) => state !== 'pending' && state !== 'skipped');
+    for (const line of [...steps.map(({ title }) => title), ...operation.log.map((entry) => entry.line)]) {
+      if (!printed.has(line)) print(`Data          ${line}`);
+      printed.add(line);
+    }
+    if (operation.state !== 'running') return operation;
+    await sleep(POLL_MS);
+  }
+}
+
+async function installMissingPackages(api: ApiClient, id: string, print: PrintLine): Promise<void> {
+  const params = { path: { id } };
+  const { missingPackages } = unwrap(await api.GET('/api/v1/nodes/{id}', { params })).body.status;
+  if (missingPackages.length === 0) return;
+  print(`Packages      installing ${missingPackages.join(', ')}`);
+  await finish(api, unwrap(await api.POST('/api/v1/nodes/{id}/install-packages', { params })).body);
+}
+
+async function waitForServices(api: ApiClient, nodeId: string, print: PrintLine): Promise<Health> {
+  for (const deadline = Date.now() + STARTUP_MS; ;) {
+    const health = unwrap(await api.GET('/api/v1/health')).body;
+    if (listOutages(health).length === 0 || Date.now() > deadline) return health;
+    await sleep(5 * POLL_MS);
+    // A node reports some packages as missing only once it has the files that need them.
+    await installMissingPackages(api, nodeId, print);
+  }
+}
