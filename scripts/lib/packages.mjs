@@ -245,6 +245,7 @@ export const WHOLE_CLUSTER = [
   { package: 'libc6-dev', anyOf: ['/usr/include/stdio.h'] },
   { package: 'xz-utils', anyOf: ['/usr/bin/xz'] },
   { package: 'kmod', anyOf: ['/usr/sbin/depmod', '/sbin/depmod'] },
+  { package: 'bind9-dnsutils', anyOf: ['/usr/bin/dig'] },
 ];
 
 /** The programs that the benchmarks compare against, and the lab packages that they need. */

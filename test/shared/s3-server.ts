@@ -28,7 +28,7 @@ export interface S3Server {
 }
 
 /** Debian has no S3 server, so SeaweedFS comes from conda-forge unless `weed` is in the PATH. */
-async function findOrInstallWeed(): Promise<string> {
+export async function findOrInstallWeed(): Promise<string> {
   const directories = [...(processEnvironment()['PATH'] ?? '').split(delimiter), join(INSTALLED, 'bin')];
   const found = directories.map((directory) => join(directory, 'weed')).find((file) => existsSync(file));
   if (found !== undefined) return found;

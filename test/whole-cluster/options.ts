@@ -13,7 +13,7 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
   --keep           leave the machines running at the end, until Ctrl-C`;
 
 export interface Options {
-  /** The trials to run, or the stages of the guides. An empty list means all except `store-gaps` and `chaos`. */
+  /** The trials to run, or the stages of the guides. An empty list means the default trials. */
   readonly trials: readonly string[];
   /** A directory with built packages. If undefined, the packages are built first. */
   readonly packages: string | undefined;

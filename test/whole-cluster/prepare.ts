@@ -10,6 +10,7 @@ import { fetchUserModeLinux } from '../../lab/src/kernel/user-mode-linux.js';
 import { prepare } from '../../lab/src/install/grounds.js';
 import { makeSwitch, SWITCH, visitor } from '../../lab/src/install/machine.js';
 import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
+import { findOrInstallWeed } from '../shared/s3-server.js';
 import { VISITOR_NETWORK } from './cluster/layout.js';
 import { fetchWordpress } from './guide/wordpress.js';
 import { readOptions } from './options.js';
@@ -18,6 +19,7 @@ const args = process.argv.slice(2);
 const grounds = await prepare({ suite: 'bookworm', packages: readOptions(args).packages }, console.log);
 await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
 await fetchWordpress();
+if (readOptions(args).trials.includes('disaster-recovery')) await findOrInstallWeed();
 await makeSwitch();
 await mustRun(visitor, ['ip', 'route', 'add', 'local', VISITOR_NETWORK, 'dev', 'lo']);
 

@@ -250,6 +250,14 @@ export class Machine {
     await this.container?.exited;
   }
 
+  /** Cuts the power, and deletes everything that the machine has written. */
+  async erase(): Promise<void> {
+    await this.cutPower();
+    // A machine that was reopened with a kernel of its own has nothing mounted.
+    await host.exec(['umount', '--lazy', this.disk]);
+    await rm(this.folder, { recursive: true });
+  }
+
   /** Stops the whole machine for a while, as a hypervisor does for a snapshot or a migration. */
   async pauseFor(ms: number): Promise<void> {
     controlCgroup(this.name, 'cgroup.freeze', '1');

@@ -1,25 +1,20 @@
 import { appendFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Schemas } from '#libs/api-client';
-import { SMS_PORTS } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 import { eventually, sleep } from '../../../lab/src/checks/expect.js';
 import { SftpClient } from '../../shared/clients/sftp-client.js';
 import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
-import { SMS, VIRTUAL_IP } from '../cluster/layout.js';
+import { VIRTUAL_IP } from '../cluster/layout.js';
 import { PAGE_TEXT, readUploadAccount, SITE_HOME, UPLOAD_KEY_FILE } from '../cluster/site.js';
 import { watchRoleAddresses } from './arp.js';
 import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
 import { resolveSite } from './dns.js';
-import { fetchOnce } from './http.js';
 import { deliverMail, openInbox } from './mail.js';
+import { type ProviderEvent, sendSms, startProvider } from './sms.js';
 import { expectPage } from './visitor.js';
 
-const PROVIDER = fileURLToPath(new URL('../../scenarios/programs/sms-provider.js', import.meta.url));
-const SMS_TIMEOUT_MS = 8000;
 const HEALTH_EVERY_MS = 5000;
 
 interface Client {
@@ -37,6 +32,7 @@ export class Clients {
   readonly attempts: Attempt[] = [];
   readonly healthSamples: HealthSample[] = [];
   readonly arpReplies: ArpReply[] = [];
+  readonly provider: ProviderEvent[] = [];
   /** The texts that reached the SMS provider. */
   readonly deliveredTexts: string[] = [];
   /** When each SMS first reached the provider. */
@@ -47,6 +43,7 @@ export class Clients {
   private readonly keyPrefix = `k${Date.now().toString(36)}`;
   /** The functions that end the current pause of each client. */
   private readonly wakers = new Map<ClientKind, () => void>();
+  private isStopped = false;
 
   private constructor(
     private readonly cluster: WholeCluster,
@@ -58,7 +55,7 @@ export class Clients {
   static async start(cluster: WholeCluster): Promise<Clients> {
     const { value: account } = await eventually('the manager', RECOVERY_MS, () => readUploadAccount(cluster), 3000);
     const clients = new Clients(cluster, await SftpClient.open(outside, UPLOAD_KEY_FILE), account);
-    await clients.startProvider();
+    await startProvider((event) => clients.recordAtProvider(event));
     await cluster.untilProtected();
     await writeFile(clients.uploadSource, PAGE_TEXT);
     await watchRoleAddresses((reply) => clients.arpReplies.push(reply));
@@ -73,6 +70,11 @@ export class Clients {
    */
   wake(): void {
     for (const wake of this.wakers.values()) wake();
+  }
+
+  /** No client begins another attempt. The SMS provider keeps running. */
+  stop(): void {
+    this.isStopped = true;
   }
 
   /** Returns the names of the uploaded files that are complete. */
@@ -112,19 +114,10 @@ export class Clients {
   }
 
   private async sendSms(text: string): Promise<void> {
-    const options = {
-      host: VIRTUAL_IP,
-      port: SMS_PORTS.http,
-      method: 'POST',
-      path: '/messages',
-      auth: `${SMS.account}:${SMS.password}`,
-      headers: { 'content-type': 'application/json', 'idempotency-key': text },
-    };
-    const body = await fetchOnce(options, SMS_TIMEOUT_MS, JSON.stringify({ to: '+447700900123', text }));
-    this.messageIds.set(text, (JSON.parse(body) as { id: string }).id);
+    this.messageIds.set(text, await sendSms(VIRTUAL_IP, text));
   }
 
-  private async repeat(kind: ClientKind, client: Client): Promise<never> {
+  private async repeat(kind: ClientKind, client: Client): Promise<void> {
     let pending = 0;
     const attempt = async (key: string): Promise<void> => {
       const fromMs = Date.now();
@@ -137,7 +130,7 @@ export class Clients {
       await attempt(key);
     };
     let isWoken = false;
-    for (let count = 1; ; count += 1) {
+    for (let count = 1; !this.isStopped; count += 1) {
       if (isWoken || pending < client.maxPending) {
         pending += 1;
         void attempt(`${this.keyPrefix}-${kind}-${count}`).finally(() => (pending -= 1));
@@ -147,9 +140,9 @@ export class Clients {
     }
   }
 
-  private async sampleHealth(): Promise<never> {
+  private async sampleHealth(): Promise<void> {
     let lastState: string | undefined;
-    for (;;) {
+    while (!this.isStopped) {
       // A manager that does not respond makes no claim that could be wrong.
       const health = await this.cluster.api.get<Schemas['HealthView']>('/health').catch(() => null);
       if (health !== null) {
@@ -164,15 +157,12 @@ export class Clients {
     }
   }
 
-  private async startProvider(): Promise<void> {
-    const onLine = (line: string, stream: string): void => {
-      const entry = stream === 'stdout' ? (JSON.parse(line) as { text?: string }) : { error: line };
-      if ('text' in entry) {
-        this.deliveredTexts.push(entry.text);
-        if (!this.deliveredAtMs.has(entry.text)) this.deliveredAtMs.set(entry.text, Date.now());
-      }
-      this.log({ kind: 'provider', entry });
-    };
-    await outside.spawn([process.execPath, PROVIDER, SWITCH_ADDRESS, String(SMS.providerPort)], { onLine });
+  private recordAtProvider(entry: ProviderEvent): void {
+    this.provider.push(entry);
+    if (entry.text !== undefined) {
+      this.deliveredTexts.push(entry.text);
+      if (!this.deliveredAtMs.has(entry.text)) this.deliveredAtMs.set(entry.text, Date.now());
+    }
+    this.log({ kind: 'provider', entry });
   }
 }

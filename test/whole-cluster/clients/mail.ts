@@ -6,18 +6,21 @@ import { MAILBOX } from '../cluster/layout.js';
 const IMAPS_PORT = 993;
 const TIMEOUT_MS = 60_000;
 
-const transport = createTransport({
-  host: MAILBOX.server,
+const SMTP = {
   port: 25,
   name: 'client.example',
   ignoreTLS: true,
   connectionTimeout: 10_000,
   socketTimeout: TIMEOUT_MS,
-});
+};
 
 /** Delivers a message to the site's mailbox as another mail server would. Throws unless the cluster accepts it. */
-export async function deliverMail(subject: string): Promise<void> {
-  await transport.sendMail({ from: 'ada@elsewhere.example', to: MAILBOX.address, subject, text: 'Is the shop open?' });
+export async function deliverMail(
+  subject: string,
+  to: Readonly<Record<'server' | 'address', string>> = MAILBOX,
+): Promise<void> {
+  const transport = createTransport({ ...SMTP, host: to.server });
+  await transport.sendMail({ from: 'ada@elsewhere.example', to: to.address, subject, text: 'Is the shop open?' });
 }
 
 /** Logs in by IMAP and opens the inbox, as a mail program would. Throws unless both succeed. */

@@ -7,13 +7,15 @@ import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { baseOf, CA_FILE, CLUSTER_DIRECTORY, TOKEN_FILE, WholeCluster } from './cluster.js';
 import { SERVERS, WITNESS } from './layout.js';
 
+type Host = Pick<Machine, 'name' | 'address'>;
+
 const SERVER_PACKAGES =
   `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light php-fpm
   mariadb-server mariadb-backup socat php-mysql proftpd-core proftpd-mod-crypto knot
   postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd msmtp`.replaceAll(/\s+/g, ' ');
 
 /** With Debian's options, rspamd compiles its patterns for several minutes when it first starts on these servers. */
-const SLIM_RSPAMD = `mkdir -p /etc/rspamd/local.d && cd /etc/rspamd/local.d && echo example >suffixes &&
+export const SLIM_RSPAMD = `mkdir -p /etc/rspamd/local.d && cd /etc/rspamd/local.d && echo example >suffixes &&
   echo 'disable_hyperscan = true; url_tld = "/etc/rspamd/local.d/suffixes";' >options.inc`;
 
 export async function removeLastRun(): Promise<void> {
@@ -48,14 +50,14 @@ export async function saveCredentials(manager: Machine): Promise<void> {
   await writeFile(CA_FILE, await manager.run(`cat ${CA_ON_MANAGER}`));
 }
 
-export async function installWitness(grounds: Grounds): Promise<Machine> {
-  const machine = await Machine.make(WITNESS.name, WITNESS.address, baseOf(grounds));
+export async function installWitness(grounds: Grounds, { name, address }: Host = WITNESS): Promise<Machine> {
+  const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages.filter((file) => /^directorate-(runtime|agent)_/.test(basename(file))));
   await machine.run('apt install ./directorate-*.deb etcd-server && systemctl disable --now etcd');
   return machine;
 }
 
-async function installServer(grounds: Grounds, { name, address }: (typeof SERVERS)[number]): Promise<Machine> {
+export async function installServer(grounds: Grounds, { name, address }: Host): Promise<Machine> {
   const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages);
   await machine.run(SLIM_RSPAMD);

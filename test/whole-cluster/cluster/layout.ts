@@ -5,6 +5,15 @@ export const SERVERS = [
 ] as const;
 export const WITNESS = { name: 'witness', address: '10.77.0.13' } as const;
 export const REPLACEMENT = { name: 'server-3', address: '10.77.0.14' } as const;
+/** The machines and addresses after all of the above are lost. */
+export const RECOVERY = {
+  rehearsal: { name: 'rehearsal', address: '10.77.0.20' },
+  first: { name: 'new-1', address: '10.77.0.21' },
+  second: { name: 'new-2', address: '10.77.0.22' },
+  witness: { name: 'new-witness', address: '10.77.0.23' },
+  virtualIp: '10.77.0.81',
+  mailAddress: '10.77.0.9',
+} as const;
 
 export const VIRTUAL_IP = '10.77.0.80';
 export const WEB_SERVICE = `web-${VIRTUAL_IP.replaceAll('.', '-')}`;

@@ -2,6 +2,7 @@ import { selectByName } from '../../units/runner.js';
 import type { Options } from '../options.js';
 import { cables } from './cables.js';
 import { chaos } from './chaos.js';
+import { disasterRecovery } from './disaster-recovery.js';
 import type { Trial } from './experiment.js';
 import { FAULTS } from './faults.js';
 import { frozenStore } from './frozen-store.js';
@@ -30,13 +31,17 @@ const DEFAULT_TRIALS = [
   fullDisk,
   schedulers,
 ];
-export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos];
+export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos, disasterRecovery];
 
-/** Returns the trials that the options name, in that order. Throws for an unknown trial or kind of fault. */
+/**
+ * Returns the trials that the options name, in that order, except that the one which erases the cluster comes last.
+ * Throws for an unknown trial or kind of fault.
+ */
 export function selectTrials({ trials, chaos: { kinds } }: Options): readonly Trial[] {
   const unknownKind = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
   if (unknownKind !== undefined) {
     throw new RangeError(`There is no fault ${unknownKind}. Choose from ${Object.keys(FAULTS).join(', ')}.`);
   }
-  return trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
+  const selected = trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
+  return selected.toSorted((one, other) => Number(one === disasterRecovery) - Number(other === disasterRecovery));
 }

@@ -32,7 +32,7 @@ export class Experiment {
 
   constructor(
     readonly cluster: WholeCluster,
-    private readonly clients: Clients,
+    readonly clients: Clients,
     readonly say: (line: string) => void,
   ) {
     this.audit = new Audit(cluster, clients);
