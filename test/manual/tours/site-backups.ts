@@ -11,45 +11,40 @@ const BACKUP_HOST = `install -d -o backup /srv/backup-home /srv/sites
   echo 'backup:${PASSWORD}' | chpasswd
   ${startSshServer('nas.example')}`;
 
+const READ_WITH_KIT = `grep '"password"' recovery-kit.json | cut -d '"' -f 4 >backup-password
+  test -f ~/.ssh/id_ed25519 || ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
+  cat ~/.ssh/id_ed25519.pub >>/srv/backup-home/.ssh/authorized_keys`;
+
 /** It needs a virtual IP, an app server, and the nodes `storage-1` and `storage-2`. */
 export const SITE_BACKUPS: PageFixture = {
   page: 'backup.md',
   before: (hosts) => hosts.mustRun(OUTSIDE, BACKUP_HOST),
   steps: {
-    'test -f': ON_FIRST_NODE,
-    'ssh-copy-id': {
-      ...ON_FIRST_NODE,
+    'directorate backups ssh-key': {
       before: `printf '#!/bin/sh\\necho ${PASSWORD}\\n' >ask-password; chmod +x ask-password`,
       env: { SSH_ASKPASS: './ask-password', SSH_ASKPASS_REQUIRE: 'force' },
     },
-    'echo ': ON_FIRST_NODE,
-    'directorate-agent backup': {
-      ...ON_FIRST_NODE,
-      // The store is added after the restart, because the agent of this tier forgets its disks when it stops.
-      before: async (hosts) => {
-        await hosts.restartAgent('storage-1');
-        await hosts.mustRun(
-          hosts.manager,
-          `directorate stores add main --node storage-1 --size 100G --wait
-          directorate sites add shop.example --wait
-          echo 'The shop' >/srv/exported-stores/main/shop/html/index.html`,
-        );
-      },
+    'directorate backups enable': {
+      before: `directorate stores add main --node storage-1 --size 100G --wait
+        directorate sites add shop.example --wait
+        echo 'The shop' >/srv/exported-stores/main/shop/html/index.html`,
+    },
+    'directorate backups status': {
+      // The manager's backup needs systemd.
+      before: 'directorate backups run --no-manager --wait',
+      isRepeated: true,
+      shows: /main +storage-1 +done/,
     },
     'directorate sites backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
     // `--day` selects the last backup up to that day, so any later day will do.
     'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: { '2026-12-20': 'date -d tomorrow +%F' } },
     'directorate nodes remove': {
       before: async (hosts) => {
-        await hosts.mustRun(
-          'storage-1',
-          'cp --parents /etc/default/directorate-agent /etc/directorate/backup-password .',
-        );
         await hosts.powerOff('storage-1');
-        await hosts.mustRun('storage-2', 'rm -r /srv/exported-stores/main/*; cp -r etc /');
+        await hosts.mustRun('storage-2', 'rm -r /srv/exported-stores/main/*');
       },
     },
     'directorate-agent restore --all': ON_SECOND_NODE,
-    'restic ': { on: OUTSIDE, env: { RESTIC_PASSWORD_FILE: 'etc/directorate/backup-password' } },
+    'restic ': { on: OUTSIDE, before: READ_WITH_KIT, env: { RESTIC_PASSWORD_FILE: 'backup-password' } },
   },
 };
