@@ -179,6 +179,9 @@ export class HostedService {
     this.freeBytes = await server.directory.readFreeBytes();
     if ((await server.readStatus()) === null) return;
     await server.filter.apply(wanted.port, wanted.clientAddresses);
+    server.timeZones.updateInBackground((error) => {
+      this.context.log.warn('the time zones were not loaded into a database server', { error: messageOf(error) });
+    });
     await server.maintain(wanted).catch((error: unknown) => {
       this.context.log.warn('the upkeep of a database server failed', { error: messageOf(error) });
     });

@@ -66,6 +66,8 @@ export class DataDirectory {
       const options = ['--user=mysql', '--skip-test-db', '--skip-name-resolve', '--innodb-log-file-size=16M'];
       // Otherwise recent versions reserve 8 TiB of address space, which some kernels and containers refuse.
       options.push('--loose-innodb-buffer-pool-size-max=128M');
+      // Any MariaDB that starts deletes the temporary tables in its directory for them, also those of another server.
+      options.push(`--tmpdir=${this.pathOf('run')}`);
       await pipeProgram({ program: 'mariadb-install-db', args: ['--no-defaults', `--datadir=${target}`, ...options] });
       return { duty: 'single' };
     });

@@ -11,6 +11,7 @@ import { DataDirectory } from './data-directory.js';
 import { PortFilter } from './port-filter.js';
 import { renderServerConfig } from './server-config.js';
 import { rootAccess, withSql, type Sql, type SqlAccess } from './sql.js';
+import { TimeZones } from './time-zones.js';
 
 export interface ServerContext {
   readonly config: { readonly stateDir: string; readonly databasesDir: string };
@@ -52,6 +53,7 @@ const DUTY_OPTIONS = {
 export class MariadbServer {
   readonly directory: DataDirectory;
   readonly filter: PortFilter;
+  readonly timeZones: TimeZones;
   readonly access: SqlAccess;
   private readonly processes = new BackgroundProcesses();
   private readonly mutex = new Mutex();
@@ -66,6 +68,7 @@ export class MariadbServer {
   ) {
     this.directory = new DataDirectory(`${context.config.databasesDir}/${serviceId}`);
     this.filter = new PortFilter(context.commands, serviceId);
+    this.timeZones = new TimeZones(this.directory);
     this.access = rootAccess(context.config.databasesDir, serviceId);
     this.watch = new HangWatch(
       { ...COSTLY_RESTART, recoversWhileClosed: true, excusedBy: 'main', ask: (timeout) => this.probe(timeout) },

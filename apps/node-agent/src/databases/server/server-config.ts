@@ -22,6 +22,11 @@ port = ${port}
 ${listenAddress === undefined ? '' : `bind_address = ${listenAddress}`}
 skip_name_resolve
 character_set_server = utf8mb4
+# MariaDB 11.8 has other defaults. With them, new tables could not be joined with older ones on text, and transactions
+# would fail with error 1020, which applications do not expect.
+collation_server = utf8mb4_general_ci
+loose_character_set_collations = ""
+loose_innodb_snapshot_isolation = 0
 max_allowed_packet = 256M
 max_connections = 1000
 open_files_limit = 65536
