@@ -8,6 +8,7 @@ import {
   type RunningImport,
   type WantedAccounts,
 } from './plan-accounts.js';
+import { listRetiredUsers } from './retired-users.js';
 
 export interface AppliedAccounts extends Pick<ObservedAccounts, 'checkpoints'> {
   readonly version: string;
@@ -34,7 +35,7 @@ export function applyAccounts(
     const steps: string[] = [];
     const failures = new Map<string, string>();
     let observed = await observeAccounts(sql);
-    let plan = planAccounts(wanted, observed, imports);
+    let plan = planAccounts(wanted, observed, imports, await listRetiredUsers(sql, wanted, observed));
     // The second round uses the names that the first has freed.
     for (let round = 0; round < 2 && plan.steps.length > 0; round += 1) {
       for (const step of plan.steps) {
@@ -43,7 +44,7 @@ export function applyAccounts(
         else failures.set(step.id, failure);
       }
       observed = await observeAccounts(sql);
-      plan = planAccounts(wanted, observed, imports);
+      plan = planAccounts(wanted, observed, imports, await listRetiredUsers(sql, wanted, observed));
     }
     return {
       version,

@@ -57,7 +57,8 @@ const release = (kind: string, name: string): string =>
 export function planAccounts(
   wanted: WantedAccounts,
   observed: ObservedAccounts,
-  imports: ReadonlyMap<string, RunningImport> = new Map(),
+  imports: ReadonlyMap<string, RunningImport>,
+  retiredUsers: readonly string[],
 ): AccountsPlan {
   const steps: AccountStep[] = [];
   const troubles: { id: string; message: string }[] = [];
@@ -98,7 +99,9 @@ export function planAccounts(
     }
   }
 
+  for (const name of retiredUsers) steps.push(...planRetirement(name, usable, observed));
   for (const [name, { id, siteId }] of observed.ownedUsers) {
+    if (retiredUsers.includes(name)) continue;
     if (siteIds.get(name) === siteId || observed.checkpoints.some(({ keptIn }) => keptIn === name)) continue;
     const statements = [`DROP USER IF EXISTS ${accountOf(name)}`, disconnect(name), release('user', name)];
     steps.push({ id, description: `remove the database user ${name}`, statements });
@@ -109,6 +112,27 @@ export function planAccounts(
     steps.push({ id, description: `permanently delete the database ${name}`, statements });
   }
   return { steps, troubles };
+}
+
+/** The account keeps its privileges on a removed database too, which may be added again. Quotas still apply to it. */
+function planRetirement(
+  name: string,
+  usable: ReadonlyMap<string, HostedDatabase>,
+  observed: ObservedAccounts,
+): AccountStep[] {
+  const [owner, account] = [observed.ownedUsers.get(name), observed.accounts.get(name)];
+  if (owner === undefined || account === undefined) return [];
+  const kept = new Map<string, HostedDatabase>();
+  for (const database of account.grants.keys()) {
+    const ownership = observed.ownedDatabases.get(database);
+    if (ownership !== undefined)
+      kept.set(database, usable.get(database) ?? { ...ownership, name: database, quotaBytes: 0 });
+  }
+  const isReadOnly = [...account.grants.values()].flat().every((privilege) => READING.includes(privilege));
+  const user = { ...owner, name, passwordHash: NO_PASSWORD, isLocked: true, isReadOnly, databases: [...kept.keys()] };
+  const statements = planUser(user, kept, observed);
+  const description = `lock the removed database user ${name}, which is still a definer`;
+  return statements.length === 0 ? [] : [{ id: owner.id, description, statements }];
 }
 
 function toImportUser(
