@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { chown, mkdir, readdir, stat, symlink, writeFile } from 'node:fs/promises';
+import { chown, mkdir, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -80,6 +80,21 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     );
     expect(table?.['Engine']).toBe('InnoDB');
     await node.asUser('bert', 'DROP TABLE myxshop.old');
+  });
+
+  it('knows the names of time zones, also in data that an earlier release has created', async () => {
+    const convert = () => node.asUser('anna', `SELECT hour(convert_tz('2026-07-01', 'UTC', 'Europe/Berlin')) AS hour`);
+    await node.service.server.timeZones.update();
+    await node.asRoot('TRUNCATE mysql.time_zone_name');
+    expect(await convert()).toEqual([{ hour: null }]);
+    await rm(node.service.server.directory.pathOf('data/time-zones-loaded'));
+    await apply();
+    await expect.poll(convert, PATIENT).toEqual([{ hour: '2' }]);
+  });
+
+  it('has the same default collation and isolation in every version', async () => {
+    const query = `SELECT collation(CONVERT('a' USING utf8mb4)) AS name, @@innodb_snapshot_isolation + 0 AS isolation`;
+    expect(await node.asUser('anna', query)).toEqual([{ name: 'utf8mb4_general_ci', isolation: '0' }]);
   });
 
   it('lets a read-only user only read', async () => {
@@ -290,13 +305,13 @@ describe("dumps in a site's directory", { timeout: 120_000 }, () => {
   it('are adapted, and say if the routines of another user were left out', async () => {
     await node.asRoot('CREATE PROCEDURE my_shop.of_root() SELECT 1');
     await writeFile(inDumps('old.sql'), 'CREATE DEFINER=old@localhost VIEW items AS SELECT item FROM orders;');
-    expect((await transfer('old.sql')).notes.join(' ')).toMatch(/no stored routines.*DEFINER/);
+    expect((await transfer('old.sql')).notes.join(' ')).toMatch(/`of_root` is not in the dump.*DEFINER/);
     expect(await node.asUser('anna', 'SELECT * FROM my_shop.items')).toEqual([{ item: 'tea' }]);
   });
 
   it('also mention those routines if the import fails', async () => {
     await writeFile(inDumps('broken.sql'), 'SELECT nothing;');
-    await expect(transfer('broken.sql')).rejects.toThrow(/previous contents are in.*no stored routines/);
+    await expect(transfer('broken.sql')).rejects.toThrow(/previous contents are in.*`of_root` is not in the dump/);
   });
 
   it('are not imported over the quota, when tables can be dropped but not created', async () => {
@@ -320,9 +335,9 @@ describe("dumps in a site's directory", { timeout: 120_000 }, () => {
       await expect(transfer(null, change)).rejects.toThrow(/cannot open the database.*denied/);
   });
 
-  it('are refused with an endless line, or if the request is late', async () => {
-    await writeFile(inDumps('endless.sql.gz'), gzipSync(Buffer.alloc(33 * 2 ** 20, 'x'), { level: 1 }));
-    await expect(transfer('endless.sql.gz')).rejects.toThrow('a line of more than 32 MiB');
+  it('are refused with an endless statement, or if the request is late', async () => {
+    await writeFile(inDumps('endless.sql.gz'), Array<Buffer>(257).fill(gzipSync(Buffer.alloc(2 ** 20, 'x'))));
+    await expect(transfer('endless.sql.gz')).rejects.toThrow('a statement of more than 256 MiB');
     await expect(transfer('old.sql', { until: '2020-01-01T00:00:00Z' })).rejects.toThrow('too late');
   });
 

@@ -8,11 +8,6 @@ import { patternOf } from './plan-accounts.js';
 /** The privileges on the databases of the site, and one further grant. */
 const PURPOSES = {
   dump: ['SELECT, INSERT, SHOW VIEW, EXECUTE, TRIGGER, EVENT', 'USAGE ON *.*'],
-  /**
-   * This table has the routines of all sites, so the account must be unable to open a view or to call a function. Its
-   * privilege on the databases only lets it select them with USE.
-   */
-  routines: ['LOCK TABLES', 'SELECT ON mysql.proc'],
   /** Naming any definer is of no use to a function, because a function cannot create anything. */
   views: ['SELECT, INSERT, SHOW VIEW, EXECUTE, CREATE VIEW, DROP', 'SET USER ON *.*'],
 } as const;
@@ -55,6 +50,8 @@ export async function withTemporaryAccount<T>(
     await asWriter(admin, create);
     return await work({ ...admin, user, password });
   } finally {
+    // A statement that waits for a lock would outlive its client and its account.
+    await withSql(admin, (sql) => sql('KILL CONNECTION USER ?', [user])).catch(() => undefined);
     await asWriter(admin, (sql) => sql(`DROP USER IF EXISTS ?@'%'`, [user])).catch(() => undefined);
   }
 }

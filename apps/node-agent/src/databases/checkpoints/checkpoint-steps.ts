@@ -13,11 +13,12 @@ import type { Sql } from '../server/sql.js';
 import { redirectForeignKeys } from './foreign-keys.js';
 import {
   createMissingPrograms,
+  type DatabaseDefaults,
   type DatabasePrograms,
   describePrograms,
   dropPrograms,
   type PlacedProgram,
-  readCollation,
+  readDefaults,
   readPrograms,
   type Sessions,
   storedProgram,
@@ -46,8 +47,8 @@ const setPhase = (sql: Sql, runId: string, phase: CheckpointPhase): ReturnType<S
   sql(`UPDATE ${CHECKPOINTS_TABLE} SET phase = ? WHERE run_id = ?`, [phase, runId]);
 
 /** The users of the database keep their privileges. */
-export const emptyDatabase = (sql: Sql, name: string, collation: string): ReturnType<Sql> =>
-  sql('CREATE OR REPLACE DATABASE ?? COLLATE ?', [name, collation]);
+export const emptyDatabase = (sql: Sql, name: string, { collation, comment }: DatabaseDefaults): ReturnType<Sql> =>
+  sql('CREATE OR REPLACE DATABASE ?? COLLATE ? COMMENT ?', [name, collation, comment]);
 
 /**
  * While these records exist, the users of the databases are locked out. An agent of release 0.3 does not know that, and
@@ -57,7 +58,7 @@ export async function recordCheckpoints(sql: Sql, runId: string, names: readonly
   await sql(CREATE_CHECKPOINTS_TABLE);
   for (const name of names) {
     const keptIn = `${OWN_SQL_PREFIX}_former_${ulid().toLowerCase()}`;
-    const values = [name, runId, keptIn, await readCollation(sql, name)];
+    const values = [name, runId, keptIn, (await readDefaults(sql, name)).collation];
     await sql(`INSERT INTO ${CHECKPOINTS_TABLE} VALUES (?, ?, ?, 'moving', ?, '[]')`, values);
     await sql(`INSERT INTO ${OWNERS_TABLE} VALUES ('user', ?, ?, '')`, [keptIn, runId]);
   }
@@ -86,13 +87,15 @@ export async function setContentsAside(
     former.push({ name, programs });
   }
   for (const [index, { name, keptIn }] of records.entries()) {
-    await sql('CREATE DATABASE ??', [keptIn]);
+    await sql('CREATE DATABASE ?? COMMENT ?', [keptIn, (await readDefaults(sql, name)).comment]);
     await dropPrograms(sql, name, former[index]?.programs.filter(({ kind }) => kind === 'TRIGGER') ?? []);
     await moveTables(sql, name, keptIn, { skipsFailures: terms.discardsDamaged });
   }
   await setPhase(sql, runId, 'loading');
-  for (const { name, keptIn, collation } of records)
-    await (terms.startsWithCopy ? copyTables(sql, keptIn, name) : emptyDatabase(sql, name, collation));
+  for (const { name, keptIn } of records)
+    await (terms.startsWithCopy
+      ? copyTables(sql, keptIn, name)
+      : emptyDatabase(sql, name, await readDefaults(sql, name)));
   return { former, invalid: terms.startsWithCopy ? await createMissingPrograms(sessions, former) : [] };
 }
 
@@ -120,8 +123,8 @@ export async function removeCheckpoints(sessions: Sessions, runId: string): Prom
   if (wasUnlocked && records.some(({ phase }) => phase === 'loading')) {
     await redirectToNewTables(sql, records);
   } else if (isUndone) {
-    for (const { name, phase, collation } of records)
-      if (phase === 'loading') await emptyDatabase(sql, name, collation);
+    for (const { name, keptIn, phase, collation } of records)
+      if (phase === 'loading') await emptyDatabase(sql, name, { ...(await readDefaults(sql, keptIn)), collation });
     await setPhase(sql, runId, 'moving');
     const former: DatabasePrograms[] = [];
     for (const { name, keptIn } of records) {

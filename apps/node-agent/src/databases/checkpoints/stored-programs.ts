@@ -24,14 +24,14 @@ export interface Sessions {
 }
 
 /** The session's settings, under which rows are copied unchanged. */
-export const PLAIN_SESSION = `SET NAMES utf8mb4, sql_mode = 'NO_AUTO_VALUE_ON_ZERO', time_zone = '+00:00'`;
+export const PLAIN_SESSION = `SET NAMES utf8mb4, sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', time_zone = '+00:00'`;
 /** The server's errors for a definition that it cannot parse, or that uses something missing or out of reach. */
 const INVALID_DEFINITION = new Set([1049, 1054, 1064, 1142, 1143, 1146, 1305, 1347, 1356, 1370, 1630]);
 /** Triggers are in the order in which they fire, which is the order in which they must be created. */
 const LISTINGS = [
   'SELECT routine_type AS kind, routine_name AS name FROM information_schema.routines WHERE routine_schema = ? ORDER BY 1',
   `SELECT 'VIEW' AS kind, table_name AS name FROM information_schema.tables WHERE table_schema = ? AND table_type = 'VIEW'`,
-  `SELECT 'TRIGGER' AS kind, trigger_name AS name FROM information_schema.triggers WHERE trigger_schema = ? ORDER BY action_order`,
+  `SELECT 'TRIGGER' AS kind, trigger_name AS name FROM information_schema.triggers WHERE event_object_schema = ? ORDER BY action_order`,
   `SELECT 'EVENT' AS kind, event_name AS name FROM information_schema.events WHERE event_schema = ?`,
 ];
 
@@ -39,7 +39,7 @@ const errnoOf = (error: unknown): number => Number((error as { errno?: unknown }
 
 export const keyOf = ({ kind, name }: ProgramName): string => `${kind} ${name}`;
 
-async function listPrograms(sql: Sql, database: string): Promise<ProgramName[]> {
+export async function listPrograms(sql: Sql, database: string): Promise<ProgramName[]> {
   const rows: SqlRow[][] = [];
   for (const listing of LISTINGS) rows.push(await sql(listing, [database]));
   return rows.flat().map((row) => ({ kind: row['kind'] ?? '', name: row['name'] ?? '' }));
@@ -51,32 +51,42 @@ const showView = (viewSql: Sql, name: string): ReturnType<Sql> =>
     return [{ 'Create View': '' }];
   });
 
+/** Reads a program of the session's database. Returns null if the session's user may not read it. */
+export async function readProgram(sql: Sql, { kind, name }: ProgramName): Promise<StoredProgram | null> {
+  const [row = {}] = await (kind === 'VIEW' ? showView(sql, name) : sql(`SHOW CREATE ${kind} ${quoteName(name)}`));
+  const [, statement] = Object.entries(row).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
+  if (typeof statement !== 'string') return null;
+  return {
+    kind,
+    name,
+    statement,
+    sqlMode: row['sql_mode'] ?? '',
+    timeZone: row['time_zone'] ?? '+00:00',
+    connectionCollation: row['collation_connection'] ?? 'utf8mb4_general_ci',
+    databaseCollation: row['Database Collation'] ?? null,
+  };
+}
+
 export async function readPrograms({ sql, viewSql }: Sessions, database: string): Promise<StoredProgram[]> {
   for (const session of [sql, viewSql]) await session('USE ??', [database]);
   const programs: StoredProgram[] = [];
-  for (const { kind, name } of await listPrograms(sql, database)) {
-    const [row = {}] = await (kind === 'VIEW'
-      ? showView(viewSql, name)
-      : sql(`SHOW CREATE ${kind} ${quoteName(name)}`));
-    const [, statement] = Object.entries(row).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
-    if (typeof statement !== 'string') throw new Error(`The definition of ${kind} ${name} cannot be read`);
-    programs.push({
-      kind,
-      name,
-      statement,
-      sqlMode: row['sql_mode'] ?? '',
-      timeZone: row['time_zone'] ?? '+00:00',
-      connectionCollation: row['collation_connection'] ?? 'utf8mb4_general_ci',
-      databaseCollation: row['Database Collation'] ?? null,
-    });
+  for (const listed of await listPrograms(sql, database)) {
+    const program = await readProgram(listed.kind === 'VIEW' ? viewSql : sql, listed);
+    if (program === null) throw new Error(`The definition of ${keyOf(listed)} cannot be read`);
+    programs.push(program);
   }
   return programs;
 }
 
 /** Drops the last one first, so that the triggers get their order back if this is interrupted and undone. */
 export async function dropPrograms(sql: Sql, database: string, programs: readonly ProgramName[]): Promise<void> {
-  for (const { kind, name } of programs.toReversed())
+  for (const { kind, name } of programs.toReversed()) {
+    // Before 11.4, the server knows packages only in this mode.
+    const isPackage = kind.startsWith('PACKAGE');
+    if (isPackage) await sql(`SET sql_mode = 'ORACLE'`);
     await sql(`DROP ${kind} IF EXISTS ${quoteName(database)}.${quoteName(name)}`);
+    if (isPackage) await sql(PLAIN_SESSION);
+  }
 }
 
 export interface DatabasePrograms {
@@ -112,11 +122,15 @@ export async function createMissingPrograms(
   return waiting;
 }
 
-export async function readCollation(sql: Sql, database: string): Promise<string> {
-  const query = 'SELECT default_collation_name AS name FROM information_schema.schemata WHERE schema_name = ?';
-  const name = (await sql(query, [database]))[0]?.['name'];
-  if (typeof name !== 'string') throw new Error(`The database ${database} does not exist`);
-  return name;
+export interface DatabaseDefaults {
+  readonly collation: string;
+  readonly comment: string;
+}
+
+export async function readDefaults(sql: Sql, database: string): Promise<DatabaseDefaults> {
+  const [row] = await sql('SELECT * FROM information_schema.schemata WHERE schema_name = ?', [database]);
+  if (row === undefined) throw new Error(`The database ${database} does not exist`);
+  return { collation: row['DEFAULT_COLLATION_NAME'] ?? '', comment: row['SCHEMA_COMMENT'] ?? '' };
 }
 
 /**
@@ -128,7 +142,7 @@ export async function recreateProgram(sessions: Sessions, database: string, prog
   if (statement === '') return false;
   const sql = program.kind === 'VIEW' ? sessions.viewSql : sessions.sql;
   await sql('USE ??', [database]);
-  const collation = await readCollation(sql, database);
+  const { collation } = await readDefaults(sql, database);
   const hasOtherCollation = databaseCollation !== null && databaseCollation !== collation;
   if (hasOtherCollation) await sql('ALTER DATABASE COLLATE ?', [databaseCollation]);
   await sql('SET sql_mode = ?, time_zone = ?, collation_connection = ?', [sqlMode, timeZone, connectionCollation]);

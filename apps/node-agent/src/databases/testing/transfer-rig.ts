@@ -7,6 +7,7 @@ import { SpawnRunner } from '#libs/host';
 import type { ImportResult } from '../transfers/database-transfers.js';
 import type { SqlRow } from '../server/sql.js';
 import { DatabaseNode, newDatabase, newServer, newUser } from './database-node.js';
+import { type Contents, readContents } from './read-contents.js';
 
 const run = (program: string, args: string[]) => new SpawnRunner().run({ program, args, timeoutMs: 120_000 });
 export const PATIENT = { timeout: 120_000, interval: 200 };
@@ -52,9 +53,16 @@ export class TransferRig {
     return new TransferRig(await DatabaseNode.create('127.0.0.1'));
   }
 
-  async start(): Promise<void> {
+  async start(diskSize = '1g'): Promise<void> {
     await mkdir(join(this.node.directory, 'db'));
-    await run('mount', ['-t', 'tmpfs', '-o', 'size=1g,mode=755', 'databases', join(this.node.directory, 'db')]);
+    await run('mount', [
+      '-t',
+      'tmpfs',
+      '-o',
+      `size=${diskSize},mode=755`,
+      'databases',
+      join(this.node.directory, 'db'),
+    ]);
     expect(await this.node.apply(this.server)).toEqual([]);
     await this.inShop(...SCHEMA);
     await this.node.asUser('bert', 'CREATE TABLE `foreign`.secrets (id int)');
@@ -80,13 +88,13 @@ export class TransferRig {
     return { serviceId: this.server.id, database };
   }
 
-  async writeImport(file: string, text: string): Promise<string> {
+  async writeImport(file: string, text: string | Buffer): Promise<string> {
     await mkdir(join(this.node.directory, 'imports'), { recursive: true });
     await writeFile(join(this.node.directory, 'imports', file), text);
     return join(this.node.directory, 'imports', file);
   }
 
-  async importText(text: string): Promise<ImportResult> {
+  async importText(text: string | Buffer): Promise<ImportResult> {
     const file = basename(await this.writeImport('import.sql', text));
     return this.node.agent.transfers.import({ ...this.orderFor(shop.name), file });
   }
@@ -97,6 +105,26 @@ export class TransferRig {
 
   restore(paths: ReadonlyMap<string, string>): Promise<Map<string, ImportResult>> {
     return this.node.agent.transfers.replace(this.server.id, paths);
+  }
+
+  /** Dumps both databases of the site. */
+  async backUp(): Promise<{ paths: Map<string, string>; notes: string[] }> {
+    const backup = { paths: new Map<string, string>(), notes: [] as string[] };
+    for (const name of anna.databases) {
+      const { file, notes } = await this.node.agent.transfers.dump(this.orderFor(name));
+      backup.paths.set(name, file);
+      backup.notes.push(...notes);
+    }
+    return backup;
+  }
+
+  async emptySite(): Promise<void> {
+    const statements = anna.databases.map((name) => `CREATE OR REPLACE DATABASE \`${name}\``);
+    await this.inShop('SET foreign_key_checks = 0', ...statements);
+  }
+
+  readContents(database = shop.name): Promise<Contents> {
+    return readContents(this.node.service.access(), database);
   }
 
   /** Everything that the site has, as its user sees it. */

@@ -40,8 +40,7 @@ describe('a dump of our own', { timeout: 300_000 }, () => {
 
   it('is restored together with the other database after both were lost', async () => {
     const before = await rig.readSite();
-    for (const name of rig.dumps.keys())
-      await rig.inShop('SET foreign_key_checks = 0', `CREATE OR REPLACE DATABASE \`${name}\``);
+    await rig.emptySite();
     await rig.restore(rig.dumps);
     expect(await rig.readSite()).toEqual(before);
     await rig.expectWorking();
@@ -81,9 +80,7 @@ describe('a restore of several databases', { timeout: 300_000 }, () => {
       'CREATE TABLE early (id int DEFAULT nextval(`shop-archive`.later))',
       'INSERT INTO early VALUES ()',
     );
-    const paths = new Map<string, string>();
-    for (const name of rig.dumps.keys())
-      paths.set(name, (await rig.node.agent.transfers.dump(rig.orderFor(name))).file);
+    const { paths } = await rig.backUp();
     await rig.restore(paths);
     expect(await rig.inShop('INSERT INTO early VALUES ()', 'SELECT id FROM early')).toHaveLength(2);
     await rig.restore(rig.dumps);

@@ -1,23 +1,28 @@
 import { createWriteStream } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
+import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
 import type { HostedService } from '../hosted-service.js';
 import type { SqlAccess } from '../server/sql.js';
 import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { guardImport } from './guard-import.js';
 import { explainUnsaved } from './load-dump.js';
+import { TableLockedError } from './lock-waits.js';
 import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
 
 export interface DumpResult {
   readonly file: string;
   readonly bytes: number;
+  /** What the dump lacks or changes. */
+  readonly notes: readonly string[];
 }
 
 export interface ImportResult {
@@ -32,6 +37,12 @@ export function describeImport(name: string, outcome: string, { previousDump, no
   return [`The database ${name} was ${outcome}.`, ...notes, ...kept].join(' ');
 }
 
+/** Sets a note about the dump that is written before an import apart from the notes about the imported one. */
+export const markAsPrevious = (note: string): string => `Previous contents: ${note}`;
+
+const DUMP_MS = 4 * HOUR_MS;
+/** A restore waits for the dump of the previous contents, and the default level is several times slower. */
+const COMPRESSION = { level: 1, chunkSize: 2 ** 16 };
 const CREATION_MS = 120_000;
 const POLL_MS = 500;
 
@@ -94,12 +105,13 @@ export class DatabaseTransfers {
     }
     if (service === undefined) return results;
     for (const { database, notes } of dumps) {
-      const previousDump = await this.saveContents(service.access(), database).catch((error: unknown) => {
-        if (!terms.discardsDamaged) explainUnsaved(error);
+      const previous = await this.saveContents(service.access(), database).catch((error: unknown) => {
+        if (!terms.discardsDamaged || error instanceof TableLockedError) explainUnsaved(error);
         notes.unshift(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
         return null;
       });
-      results.set(database.name, { previousDump, notes });
+      notes.push(...(previous?.notes ?? []).filter((note) => !notes.includes(note)).map(markAsPrevious));
+      results.set(database.name, { previousDump: previous?.file ?? null, notes });
     }
     await importDumps(service, dumps, terms, this.clock);
     return results;
@@ -118,9 +130,9 @@ export class DatabaseTransfers {
     return { service, database };
   }
 
-  /** Returns the path of a new dump, or null if the database is empty. */
-  private async saveContents(access: SqlAccess, database: HostedDatabase): Promise<string | null> {
-    return (await isDatabaseEmpty(access, database.name)) ? null : (await this.writeDump(access, database)).file;
+  /** Returns null if the database is empty. */
+  private async saveContents(access: SqlAccess, database: HostedDatabase): Promise<DumpResult | null> {
+    return (await isDatabaseEmpty(access, database.name)) ? null : this.writeDump(access, database);
   }
 
   private async writeDump(access: SqlAccess, { name }: HostedDatabase): Promise<DumpResult> {
@@ -129,15 +141,15 @@ export class DatabaseTransfers {
     const fileName = nameDump(name, this.clock.now());
     const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
     try {
-      await dumpAsAdmin({
-        access,
-        name,
-        output: (from) => pipeline(from, createGzip(), createWriteStream(unfinished, { mode: 0o600, flush: true })),
-      });
+      const output = (from: Readable): Promise<void> =>
+        pipeline(from, createGzip(COMPRESSION), createWriteStream(unfinished, { mode: 0o600, flush: true }));
+      const notes = await withTimeLimit(this.clock, DUMP_MS, 'The dump', (signal) =>
+        dumpAsAdmin({ access, name, output, signal }),
+      );
       await rename(unfinished, file);
+      return { file, bytes: (await stat(file)).size, notes };
     } finally {
       await rm(unfinished, { force: true });
     }
-    return { file, bytes: (await stat(file)).size };
   }
 }

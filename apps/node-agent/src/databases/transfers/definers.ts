@@ -1,4 +1,4 @@
-import { type HostedDatabase, importUserOf } from '#libs/contracts';
+import { type DatabaseServer, type HostedDatabase, type HostedDatabaseUser, importUserOf } from '#libs/contracts';
 import {
   dropPrograms,
   readPrograms,
@@ -11,6 +11,32 @@ export interface DefinerChoice {
   readonly database: HostedDatabase;
   /** Returns undefined for a program that stays with the import user. */
   readonly chooseDefiner: (program: StoredProgram) => string | undefined;
+}
+
+type Accounts = Pick<DatabaseServer, 'users' | 'databases'>;
+
+export const listWriters = (accounts: Accounts | null, database: HostedDatabase): HostedDatabaseUser[] =>
+  (accounts?.users ?? []).filter(
+    ({ siteId, isReadOnly, databases }) =>
+      siteId === database.siteId && !isReadOnly && databases.includes(database.name),
+  );
+
+/**
+ * Finds a user for a restored program whose definer is gone, if the program uses other databases of the site. The import
+ * user cannot reach those, so a trigger of that user would make every write to its table fail.
+ */
+export function findSuccessor(
+  accounts: Accounts | null,
+  database: HostedDatabase,
+  { statement }: StoredProgram,
+): string | undefined {
+  const words = new Set(statement.match(/(?<![\w-])[\w-]+(?=[`"]?\.)/g));
+  const used = (accounts?.databases ?? []).filter(
+    ({ id, siteId, name }) => siteId === database.siteId && id !== database.id && words.has(name),
+  );
+  if (used.length === 0) return undefined;
+  return listWriters(accounts, database).find(({ databases }) => used.every(({ name }) => databases.includes(name)))
+    ?.name;
 }
 
 /** The server itself writes this beginning of a definition. */
@@ -32,8 +58,10 @@ export async function assignDefiners(sessions: Sessions, choices: readonly Defin
     });
     const changed = new Set(programs.filter((program, index) => program !== present[index]));
     if (changed.size === 0) continue;
-    // A new trigger fires last, so all triggers are created again.
-    const recreated = programs.filter((program) => changed.has(program) || program.kind === 'TRIGGER');
+    // A new trigger fires last, and a package takes its body with it, so all of these are created again.
+    const recreated = programs.filter(
+      (program) => changed.has(program) || ['TRIGGER', 'PACKAGE BODY'].includes(program.kind),
+    );
     // Views are replaced in place, so that the views which use them stay valid.
     await dropPrograms(
       sessions.sql,

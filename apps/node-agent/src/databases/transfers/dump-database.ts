@@ -1,38 +1,40 @@
-import { PassThrough, type Readable } from 'node:stream';
+import { PassThrough, type Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { DomainError } from '#libs/errors';
 import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
 import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
+import { PLAIN_SESSION, readDefaults } from '../checkpoints/stored-programs.js';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
+import { dumpPrograms, ROUTINES, TRIGGERS_AND_EVENTS } from './dumping/dump-programs.js';
+import { correctSettings, dropLastLine, renderEnd, renderStart } from './dumping/dump-text.js';
+import { inspectDatabase } from './dumping/inspect-database.js';
+import { limitLockWaits } from './lock-waits.js';
 
-export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4', '--max-allowed-packet=256M'];
-/** With LOCK TABLES in a dump, a table whose default uses a sequence cannot be filled. */
+export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4'];
 const DUMP_OPTIONS = [
+  // A row can be twice as long in the dump, and no server accepts a statement of more than 1 GiB.
+  '--max-allowed-packet=500M',
+  // With LOCK TABLES in a dump, a table whose default uses a sequence cannot be filled.
   '--skip-add-locks',
   '--single-transaction',
-  '--triggers',
-  '--events',
+  '--skip-triggers',
+  '--no-tablespaces',
   '--hex-blob',
   '--skip-dump-date',
 ];
-const ROUTINES_OPTIONS = [
-  '--routines',
-  '--no-create-info',
-  '--no-data',
-  '--no-tablespaces',
-  '--skip-triggers',
-  '--skip-lock-tables',
-  '--skip-dump-date',
-];
-const LAST_LINE = '-- Dump completed\n';
+const LOCK_WAIT_SECONDS = 60;
+const NOTES_MAX = 20;
 
 export interface Dump {
   readonly access: SqlAccess;
   readonly name: string;
   readonly output: (sql: Readable) => Promise<void>;
-  /** mariadb-dump stops at a routine that its user may not read. */
-  readonly skipsRoutines?: boolean;
   readonly signal?: AbortSignal;
+}
+
+interface AdminDump extends Dump {
+  /** After waiting this long for a lock, the dump fails with a `TableLockedError`. */
+  readonly lockWaitSeconds?: number;
 }
 
 export const addressOptions = (access: SqlAccess): string[] =>
@@ -45,8 +47,8 @@ export async function assertClientInstalled(): Promise<void> {
     throw new DomainError('conflict', 'A package is missing. Install it with: apt install mariadb-client');
 }
 
-/** Opening each table of a large database takes a while. */
-const INSPECT_MS = 300_000;
+/** Opening each table of a large database takes a while, and so does reading a column. */
+const INSPECT_MS = 1_800_000;
 
 /** Opens no view, so it is safe for root. */
 export async function isDatabaseEmpty(access: SqlAccess, name: string): Promise<boolean> {
@@ -56,77 +58,79 @@ export async function isDatabaseEmpty(access: SqlAccess, name: string): Promise<
   return (await withSql(access, (sql) => sql(query, [name, name, name]), INSPECT_MS)).length === 0;
 }
 
-/** Lists the views whose tables no longer exist. mariadb-dump stops at such a view, so a dump leaves them out. */
-function listBrokenViews(access: SqlAccess, name: string): Promise<string[]> {
-  const inspect = async (sql: Sql): Promise<string[]> => {
-    const listNames = async (table: 'views' | 'columns'): Promise<string[]> => {
-      const rows = await sql(
-        `SELECT DISTINCT BINARY table_name AS name FROM information_schema.${table} WHERE table_schema = ?`,
-        [name],
-      );
-      return rows.map((row) => row['name'] ?? '');
-    };
-    const views = await listNames('views');
-    // The server lists no columns for a view that it cannot open.
-    const working = new Set(views.length === 0 ? [] : await listNames('columns'));
-    return views.filter((view) => !working.has(view));
-  };
-  return withSql(access, inspect, INSPECT_MS);
-}
-
 export const nameDump = (database: string, now: Date): string =>
   `${database}-${now.toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
 
-/**
- * Like `dumpDatabase`, for the agent's own account. The routines are dumped by an account that opens no view. They come
- * first, because a view can use them.
- */
-export async function dumpAsAdmin({ output, ...dump }: Omit<Dump, 'skipsRoutines'>): Promise<void> {
-  const whole = new PassThrough();
-  const write = async (): Promise<void> => {
-    await withTemporaryAccount(dump.access, 'routines', [dump.name], (access) =>
-      runDump(ROUTINES_OPTIONS, {
-        ...dump,
-        access,
-        output: (sql) => pipeline(sql, dropLastLine, whole, { end: false }),
+/** Like `dumpDatabase`, for the agent's own account. Tables and views are read by an account that reaches only the site. */
+export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...dump }: AdminDump): Promise<string[]> {
+  return streamTo(output, (target) =>
+    withTemporaryAccount(dump.access, 'dump', [dump.name], (access) =>
+      limitLockWaits(access, lockWaitSeconds, (locked) => {
+        const signal = AbortSignal.any([locked, dump.signal ?? locked]);
+        return writeDump({ ...dump, access, signal }, dump.access, target);
       }),
-    );
-    await withTemporaryAccount(dump.access, 'dump', [dump.name], (access) =>
-      dumpDatabase({ ...dump, access, skipsRoutines: true, output: (sql) => pipeline(sql, whole, { end: false }) }),
-    );
-    whole.end();
+    ),
+  );
+}
+
+/**
+ * Streams a consistent dump of one database. The site can go on writing meanwhile. Returns sentences that name what the
+ * dump lacks or changes.
+ */
+export function dumpDatabase({ output, ...dump }: Dump): Promise<string[]> {
+  return streamTo(output, (target) => writeDump(dump, dump.access, target));
+}
+
+/** Ends when both sides have ended, and throws the error of the side that failed first. */
+async function streamTo<T>(output: Dump['output'], write: (target: Writable) => Promise<T>): Promise<T> {
+  const stream = new PassThrough().on('error', () => undefined);
+  const reading = output(stream).finally(() => stream.destroy());
+  let decisive: Promise<unknown> = reading;
+  const writing = write(stream).catch((error: unknown) => {
+    // A reader that fails destroys the stream before it reports why.
+    if (!stream.destroyed) decisive = writing;
+    stream.destroy();
+    throw error;
+  });
+  await Promise.allSettled([reading, writing]);
+  await decisive;
+  return writing;
+}
+
+async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, target: Writable): Promise<string[]> {
+  const { access, name } = dump;
+  const { options, corrections, notes } = await withSql(access, (sql) => inspectDatabase(sql, name), INSPECT_MS);
+  const defaults = await withSql(access, (sql) => readDefaults(sql, name));
+  const append = (parts: AsyncIterable<string | Buffer>): Promise<void> => pipeline(parts, target, { end: false });
+  const appendPrograms = async (sql: Sql, kinds: readonly string[]): Promise<void> => {
+    await sql(PLAIN_SESSION);
+    await sql('USE ??', [name]);
+    await append(dumpPrograms({ sql, database: name, defaults, onNote: (note) => notes.push(note) }, kinds));
   };
-  const failures: unknown[] = [];
-  const fail = (error: unknown): void => {
-    failures.push(error);
-    whole.destroy();
-  };
-  // A reader that fails destroys the stream before it reports why, and its reason is the one that counts.
-  whole.on('error', () => undefined);
-  const writing = write().catch((error: unknown) => (whole.destroyed ? error : fail(error)));
-  const [, laterError] = await Promise.all([output(whole).catch(fail), writing]);
-  if (failures.length > 0 || laterError !== undefined) throw failures[0] ?? laterError;
+  target.write(renderStart(name, defaults));
+  await withSql(programAccess, (sql) => appendPrograms(sql, ROUTINES), INSPECT_MS);
+  await dumpTables(options, {
+    ...dump,
+    output: (sql) => append(dropLastLine(correctSettings(sql, options.includes('--insert-ignore')))),
+  });
+  target.write(corrections.join(''));
+  await withSql(programAccess, (sql) => appendPrograms(sql, TRIGGERS_AND_EVENTS), INSPECT_MS);
+  // A name can contain a line break, which would end the comment that holds the note.
+  const shown = notes.slice(0, NOTES_MAX).map((note) => note.replaceAll(/\p{Cc}/gu, ' '));
+  if (notes.length > NOTES_MAX) shown.push(`${notes.length - NOTES_MAX} more such notes are not shown.`);
+  target.end(renderEnd(shown));
+  return shown;
 }
 
-/** Only the end of the whole dump may have this line, or a dump that was cut there would count as complete. */
-async function* dropLastLine(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  let tail = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    const bytes = Buffer.concat([tail, chunk]);
-    tail = bytes.subarray(-LAST_LINE.length);
-    yield bytes.subarray(0, -LAST_LINE.length);
-  }
-  if (tail.toString() !== LAST_LINE) yield tail;
-}
-
-/** Streams a consistent dump of one database. The site can go on writing meanwhile. */
-export async function dumpDatabase({ skipsRoutines = false, ...dump }: Dump): Promise<void> {
-  const leftOut = (await listBrokenViews(dump.access, dump.name)).map((view) => `--ignore-table=${dump.name}.${view}`);
-  await runDump([...DUMP_OPTIONS, ...(skipsRoutines ? [] : ['--routines']), ...leftOut], dump);
-}
-
-function runDump(options: readonly string[], { access, name, ...io }: Omit<Dump, 'skipsRoutines'>): Promise<void> {
-  const args = [...CLIENT_OPTIONS, ...options, ...addressOptions(access), `--user=${access.user}`, name];
+function dumpTables(options: readonly string[], { access, name, ...io }: Dump): Promise<void> {
+  const args = [
+    ...CLIENT_OPTIONS,
+    ...DUMP_OPTIONS,
+    ...options,
+    ...addressOptions(access),
+    `--user=${access.user}`,
+    name,
+  ];
   return pipeProgram({
     ...wrapCommand({ program: 'mariadb-dump', args }, { deathSignal: 'KILL' }),
     environment: 'password' in access ? { MYSQL_PWD: access.password } : {},

@@ -7,24 +7,26 @@ import { findUser } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import { type CheckpointTerms, emptyDatabase } from '../checkpoints/checkpoint-steps.js';
-import { keyOf, readCollation, type StoredProgram } from '../checkpoints/stored-programs.js';
+import { keyOf, readDefaults, type StoredProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';
+import { PACKET_MAX_BYTES, withPacketsOf } from '../server/packet-limit.js';
 import type { Sql } from '../server/sql.js';
 import { isFaultOfView } from '../server/view-errors.js';
-import { assignDefiners } from './definers.js';
+import { assignDefiners, findSuccessor, listWriters } from './definers.js';
 import { openDump } from './dump-file.js';
-import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
-import { explainUndoneImport, findClientError, loadDump, readCollations } from './load-dump.js';
+import { explainUndoneImport, findClientError, loadDump, readDumpTarget } from './load-dump.js';
 import { type ContentsReplacement, replaceContents } from './replace-contents.js';
-import { type DeferredView, ViewDeferringRewriter } from './view-deferring-rewriter.js';
+import { type DeferredDefinition, DeferringRewriter } from './rewriting/deferring-rewriter.js';
+import { DumpRewriter, rewriteDump } from './rewriting/dump-rewriter.js';
 
 /** A dump that has been read to its end. */
 export interface CheckedDump {
   readonly database: HostedDatabase;
   readonly file: string;
   readonly readSql: () => AsyncIterable<Buffer>;
-  /** The views that `readSql` leaves out. */
-  readonly views: readonly DeferredView[];
+  /** The views, triggers and events that `readSql` leaves out. */
+  readonly deferred: readonly DeferredDefinition[];
+  readonly longestStatementBytes: number;
   /** The definers that the dump names and that are users of this database, by the type and name of their objects. */
   readonly definers: ReadonlyMap<string, string>;
   /** What was changed or left out, for the user. The import adds to it. */
@@ -35,7 +37,7 @@ export interface CheckedDump {
 const MISSING_OBJECT = /^ERROR (?:1054|1142|1143|1146|1305|1356|1370) /;
 /** A failed login has no line number. */
 const STATEMENT_ERROR = /^ERROR (\d+) \S+ at line \d+: (.*)/;
-const NOTES_MAX = 40;
+const NOTES_MAX = 80;
 const FOREIGN_DEFINERS =
   'DEFINER clauses that name no user of this database were removed. Those views, triggers and routines have access to this database only.';
 
@@ -46,27 +48,24 @@ export async function checkDump(
   path: string,
   { startsWithCopy }: CheckpointTerms,
 ): Promise<CheckedDump> {
-  const [file, readDump, collations] = [basename(path), await openDump(path), await readCollations(service.access())];
-  // An import runs the statements as they are. A restore must not fail for the sake of one view.
-  const Rewriter = startsWithCopy ? DumpRewriter : ViewDeferringRewriter;
-  const rewriter = new Rewriter(collations);
+  const [file, readDump] = [basename(path), await openDump(path)];
+  const target = { ...(await readDumpTarget(service.access(), database.name)), statementMaxBytes: PACKET_MAX_BYTES };
+  // An import runs the statements as they are. A restore must not fail for the sake of one view or trigger.
+  const Rewriter = startsWithCopy ? DumpRewriter : DeferringRewriter;
+  const rewriter = new Rewriter(target);
   await finished(Readable.from(rewriteDump(readDump(), rewriter)).resume()).catch((error: unknown) => {
     throw explainUndoneImport(file, error);
   });
-  const writers = (service.wanted?.users ?? [])
-    .filter(
-      ({ siteId, isReadOnly, databases }) =>
-        siteId === database.siteId && !isReadOnly && databases.includes(database.name),
-    )
-    .map(({ name }) => name);
+  const writers = listWriters(service.wanted, database).map(({ name }) => name);
   const isKnown = (user: string): boolean => writers.includes(user) || user === importUserOf(database);
   const definers = new Map([...rewriter.definers].filter(([, user]) => isKnown(user)));
   return {
     database,
     file,
     definers,
-    views: rewriter instanceof ViewDeferringRewriter ? rewriter.views : [],
-    readSql: () => rewriteDump(readDump(), new Rewriter(collations)),
+    deferred: rewriter instanceof DeferringRewriter ? rewriter.deferred : [],
+    longestStatementBytes: rewriter.longestStatementBytes,
+    readSql: () => rewriteDump(readDump(), new Rewriter(target)),
     notes: [...rewriter.notes, ...(definers.size < rewriter.definers.size ? [FOREIGN_DEFINERS] : [])],
   };
 }
@@ -81,11 +80,10 @@ export async function importDumps(
   const [access, password] = [service.access(), randomBytes(24).toString('hex')];
   // The socket of the server's own directory is closed to other users than this one.
   const runsAs = await findUser('socketPath' in access ? 'mysql' : 'nobody');
+  // A dump can name a time zone, which a new server may still be loading. The upkeep logs a failure of that.
+  if (service.wanted?.external === null) await service.server.timeZones.update().catch(() => undefined);
   let currentFile = dumps.map(({ file }) => file).join(', ');
-  const load: ContentsReplacement['load'] = async (signal, sessions, former) => {
-    for (const { name: database, programs } of former)
-      for (const { name } of programs.filter(({ statement }) => statement === ''))
-        addNote(dumps, database, `The view ${name} is broken, so the dump of the previous contents lacks it.`);
+  const load: ContentsReplacement['load'] = async (signal, sessions) => {
     const run: RunSql = ({ database, file }, statements) => {
       currentFile = file;
       const login = { ...access, user: importUserOf(database), password };
@@ -98,11 +96,19 @@ export async function importDumps(
         signal,
       });
     };
-    await loadTables(sessions.sql, dumps, run);
-    await loadViews(dumps, run);
+    const longestBytes = Math.max(...dumps.map(({ longestStatementBytes }) => longestStatementBytes));
+    await withPacketsOf(access, longestBytes, () => loadTables(sessions.sql, dumps, run));
+    await loadDeferred(sessions.sql, dumps, run);
+    const chooseSuccessor = (database: HostedDatabase, program: StoredProgram): string | undefined => {
+      const user = terms.startsWithCopy ? undefined : findSuccessor(service.wanted, database, program);
+      const subject = `${program.kind.toLowerCase()} ${program.name}`;
+      if (user !== undefined)
+        addNote(dumps, database.name, `The ${subject} uses another database, so it was given to ${user} instead.`);
+      return user;
+    };
     const targets = dumps.map(({ database, definers }) => ({
       database,
-      chooseDefiner: (program: StoredProgram) => definers.get(keyOf(program)),
+      chooseDefiner: (program: StoredProgram) => definers.get(keyOf(program)) ?? chooseSuccessor(database, program),
     }));
     await assignDefiners(sessions, targets);
   };
@@ -133,26 +139,29 @@ async function loadTables(sql: Sql, dumps: readonly CheckedDump[], run: RunSql):
     });
   }
   for (const dump of repeated) {
-    await emptyDatabase(sql, dump.database.name, await readCollation(sql, dump.database.name));
+    await emptyDatabase(sql, dump.database.name, await readDefaults(sql, dump.database.name));
     await run(dump, dump.readSql());
   }
 }
 
 /** A view can be invalid until the view that it uses has replaced its placeholder, so this repeats while it makes progress. */
-async function loadViews(dumps: readonly CheckedDump[], run: RunSql): Promise<void> {
-  let waiting = dumps.flatMap((dump) => dump.views.map((view) => ({ dump, view, reason: '' })));
+async function loadDeferred(sql: Sql, dumps: readonly CheckedDump[], run: RunSql): Promise<void> {
+  let waiting = dumps.flatMap((dump) => dump.deferred.map((definition) => ({ dump, definition, reason: '' })));
   for (let count = Infinity; waiting.length < count;) {
     count = waiting.length;
     const failed: typeof waiting = [];
-    for (const { dump, view } of waiting) {
-      await run(dump, Readable.from([Buffer.from(view.sql, 'latin1')])).catch((error: unknown) => {
+    for (const { dump, definition } of waiting) {
+      const { collation } = await readDefaults(sql, dump.database.name);
+      await run(dump, Readable.from([Buffer.from(definition.sql, 'latin1')])).catch(async (error: unknown) => {
         const [, errno, reason = ''] = STATEMENT_ERROR.exec(findClientError(error)) ?? [];
         if (!isFaultOfView(Number(errno))) throw error;
-        failed.push({ dump, view, reason });
+        failed.push({ dump, definition, reason });
+        // A trigger is created under the default collation of its time, and the client stopped before changing it back.
+        await sql('ALTER DATABASE ?? COLLATE ?', [dump.database.name, collation]);
       });
     }
     waiting = failed;
   }
-  for (const { dump, view, reason } of waiting)
-    addNote(dumps, dump.database.name, `The view ${view.name} was left out: ${reason}.`);
+  for (const { dump, definition, reason } of waiting)
+    addNote(dumps, dump.database.name, `The ${definition.subject} was left out: ${reason}.`);
 }

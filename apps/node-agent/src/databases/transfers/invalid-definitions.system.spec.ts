@@ -54,7 +54,8 @@ describe('a view that the server cannot show', { timeout: 300_000 }, () => {
     const imported = await rig.importText('SELECT 1;');
     const restored = (await rig.restore(rig.dumps)).get(shop.name);
     for (const name of ['forced', 'mixed', 'circular'])
-      for (const result of [imported, restored]) expect(result?.notes.join()).toContain(`The view ${name} is broken`);
+      for (const result of [imported, restored])
+        expect(result?.notes.join()).toContain(`The view \`${name}\` is broken`);
     await rig.expectWorking();
   });
 });
@@ -73,6 +74,9 @@ describe('an import into a database with invalid definitions', { timeout: 300_00
     const { notes } = await rig.importText('CREATE TABLE absent (id int); ALTER TABLE narrowed ADD a int;');
     expect(await rig.inShop('SELECT id FROM waiting')).toEqual([]);
     expect(await rig.inShop('INSERT INTO narrowed () VALUES ()', 'SELECT a FROM narrowed')).toEqual([{ a: '7' }]);
-    expect(notes).toEqual([expect.stringContaining('The trigger hopeless was removed')]);
+    expect(notes).toEqual([
+      expect.stringContaining('Previous contents: The view `waiting` is broken'),
+      expect.stringContaining('The trigger hopeless was removed'),
+    ]);
   });
 });

@@ -4,6 +4,7 @@ import { pipeProgram, type ProcessUser, wrapCommand, errorOutputOf } from '#libs
 import { DefinitionsLostError, RollbackPendingError } from '../checkpoints/checkpoints.js';
 import { type SqlAccess, withSql } from '../server/sql.js';
 import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
+import type { DumpTarget } from './rewriting/dump-rewriter.js';
 
 export interface DumpLoad {
   readonly access: SqlAccess & { readonly password: string };
@@ -15,13 +16,16 @@ export interface DumpLoad {
   readonly signal?: AbortSignal;
 }
 
-/** A dump is a site's text. Binary mode keeps the client from running the shell commands and reading the files in it. */
-const IMPORT_OPTIONS = ['--binary-mode', '--local-infile=0'];
-/**
- * A backup can have rows that were inserted with the checks turned off. Its routines keep their comments, which the client
- * removes by default.
- */
-const RESTORE_OPTIONS = ['--init-command=SET check_constraint_checks = 0', '--comments'];
+const IMPORT_OPTIONS = [
+  // A dump is a site's text. These keep the client from running the shell commands and reading the files in it.
+  '--binary-mode',
+  '--local-infile=0',
+  // Otherwise the client removes the comments from routines.
+  '--comments',
+  '--max-allowed-packet=1G',
+];
+/** A backup can have rows that were inserted with the checks turned off. */
+const RESTORE_OPTIONS = ['--init-command=SET check_constraint_checks = 0'];
 const LOST_MAX = 20;
 
 /** Runs the statements of a dump in one database. */
@@ -70,10 +74,16 @@ export function explainUnsaved(cause: unknown): never {
 export const findClientError = (error: unknown): string =>
   /^ERROR .*/m.exec(errorOutputOf(error))?.[0] ?? messageOf(error);
 
-export async function readCollations(access: SqlAccess): Promise<Set<string>> {
-  const rows = await withSql(access, (sql) =>
-    sql('SELECT * FROM information_schema.collation_character_set_applicability'),
-  );
-  // Versions before 10.10 have no column with the full name.
-  return new Set(rows.map((row) => row['FULL_COLLATION_NAME'] ?? row['COLLATION_NAME'] ?? ''));
+export function readDumpTarget(access: SqlAccess, database: string): Promise<DumpTarget> {
+  return withSql(access, async (sql) => {
+    const rows = await sql('SELECT * FROM information_schema.collation_character_set_applicability');
+    const [settings] = await sql('SELECT @@enforce_storage_engine AS engine, @@max_allowed_packet AS bytes');
+    return {
+      database,
+      // Versions before 10.10 have no column with the full name.
+      collations: new Set(rows.map((row) => row['FULL_COLLATION_NAME'] ?? row['COLLATION_NAME'] ?? '')),
+      enforcesInnodb: settings?.['engine'] === 'InnoDB',
+      statementMaxBytes: Number(settings?.['bytes']),
+    };
+  });
 }

@@ -7,10 +7,10 @@ import type { Clock } from '../../shared/clock.js';
 import { asSiteUser } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { withSql } from '../server/sql.js';
-import type { ImportResult } from './database-transfers.js';
+import { type ImportResult, markAsPrevious } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
-import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
+import { DumpRewriter, rewriteDump } from './rewriting/dump-rewriter.js';
 import { loadGuarded } from './guarded-load.js';
 import {
   type DumpLoad,
@@ -18,7 +18,7 @@ import {
   explainUndoneImport,
   explainUnsaved,
   loadDump,
-  readCollations,
+  readDumpTarget,
 } from './load-dump.js';
 
 export interface SiteDumpsOptions {
@@ -48,11 +48,9 @@ interface PreparedImport {
 
 type Guard = NonNullable<CommandPayload<'database.site-dump'>['guard']>;
 
-/** The agent holds one line in memory. mariadb-dump writes lines of about 1 MiB, unless a single row is larger. */
-const LINE_MAX_MEGABYTES = 32;
 const CLEANUP_MS = 30_000;
 const WITHOUT_DEFINERS = 'DEFINER clauses were removed. Views, triggers and routines belong to the importing user.';
-const WITHOUT_ROUTINES = 'The new dump has no stored routines, because some of them belong to another database user.';
+const WITHOUT_PROGRAMS = 'The dump has no triggers, routines or events, because a read-only user cannot see them.';
 
 /**
  * Writes and loads dumps in a site's directory. Files are accessed as the site's Linux user, and the database as one
@@ -83,10 +81,7 @@ export class SiteDumps {
     const run = asSiteUser(uid);
     const fileName = nameDump(name, this.options.clock.now());
     const [file, unfinished] = [`${directory}/${fileName}`, `${directory}/.${fileName}`];
-    const unreadable = await withSql(access, (sql) =>
-      sql('SELECT 1 FROM information_schema.routines WHERE routine_schema = ? AND routine_definition IS NULL', [name]),
-    );
-    const skipsRoutines = unreadable.length > 0;
+    const seesPrograms = await hasPrivilege({ access, name }, 'TRIGGER');
     const output = (sql: Readable): Promise<void> => {
       const input = pipeline(sql, createGzip(), () => undefined);
       return run('/usr/bin/dd', [`of=${unfinished}`, 'bs=64K', 'conv=fsync', 'status=none'], { input, signal });
@@ -95,13 +90,18 @@ export class SiteDumps {
     try {
       // The customer may have created the directory with a mode that lets the web server in.
       await run('/usr/bin/install', ['-T', '-m', '0600', '/dev/null', unfinished], { signal });
-      await dumpDatabase({ access, name, skipsRoutines, output, signal });
+      const notes = await dumpDatabase({ access, name, output, signal });
       await run('/usr/bin/mv', ['-T', unfinished, file], { signal });
+      return { file, notes: seesPrograms ? notes : [WITHOUT_PROGRAMS, ...notes] };
     } catch (error) {
       await run('/usr/bin/rm', ['-f', unfinished], { signal: AbortSignal.timeout(CLEANUP_MS) }).catch(() => undefined);
       throw error;
     }
-    return { file, notes: skipsRoutines ? [WITHOUT_ROUTINES] : [] };
+  }
+
+  private async savePrevious(transfer: Transfer): Promise<WrittenDump> {
+    const { file, notes } = await this.dump(transfer).catch(explainUnsaved);
+    return { file, notes: notes.map(markAsPrevious) };
   }
 
   private async import(transfer: Transfer, file: string, guard: Guard | undefined): Promise<ImportResult> {
@@ -109,12 +109,12 @@ export class SiteDumps {
     const prepare = async (): Promise<PreparedImport> => {
       const decode = chooseDecoder(file, await readHead(transfer, file));
       await assertMayCreate(transfer);
-      const previous = (await isDatabaseEmpty(access, name)) ? null : await this.dump(transfer).catch(explainUnsaved);
-      return { decode, previous, rewriter: new DumpRewriter(await readCollations(access)) };
+      const previous = (await isDatabaseEmpty(access, name)) ? null : await this.savePrevious(transfer);
+      return { decode, previous, rewriter: new DumpRewriter(await readDumpTarget(access, name)) };
     };
     const load = async ({ decode, previous, rewriter }: PreparedImport, login: Transfer['access']): Promise<void> => {
       const output = (contents: Readable): Promise<void> => {
-        const sql = rewriteDump(decode(contents), rewriter, LINE_MAX_MEGABYTES);
+        const sql = rewriteDump(decode(contents), rewriter);
         return loadDump({ access: login, name, runsAs: { uid, gid: uid }, sql, signal });
       };
       await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
@@ -140,14 +140,14 @@ export class SiteDumps {
   }
 }
 
+async function hasPrivilege({ access, name }: Pick<Transfer, 'access' | 'name'>, privilege: string): Promise<boolean> {
+  const query = 'SELECT 1 FROM information_schema.schema_privileges WHERE ? LIKE table_schema AND privilege_type = ?';
+  return (await withSql(access, (sql) => sql(query, [name, privilege]))).length > 0;
+}
+
 /** Over its quota, a database's users may drop tables but not create them, so a dump would only destroy data. */
 async function assertMayCreate({ access, name }: Transfer): Promise<void> {
-  const grants = await withSql(access, (sql) =>
-    sql(`SELECT 1 FROM information_schema.schema_privileges WHERE ? LIKE table_schema AND privilege_type = 'CREATE'`, [
-      name,
-    ]),
-  );
-  if (grants.length > 0) return;
+  if (await hasPrivilege({ access, name }, 'CREATE')) return;
   const remedy = 'If the database is over its quota, make it smaller or have the quota raised first.';
   throw new DomainError(
     'conflict',

@@ -1,0 +1,213 @@
+import { setImmediate } from 'node:timers/promises';
+import { DomainError } from '#libs/errors';
+import { quoteName } from '../../server/sql.js';
+import { LAST_LINE, NOTE_PREFIX, OWN_FIRST_LINE } from '../dumping/dump-text.js';
+import { renameDatabase } from './rename-database.js';
+import { type Piece, StatementSplitter } from './statement-splitter.js';
+import { decode, IDENTIFIER, keepLineBreaks, Statement, unquote } from './statement.js';
+import { TableAdapter } from './table-adapter.js';
+
+/** Where a dump is to be loaded. */
+export interface DumpTarget {
+  readonly database: string;
+  readonly collations: ReadonlySet<string>;
+  readonly enforcesInnodb: boolean;
+  readonly statementMaxBytes: number;
+}
+
+const ACCOUNT_PART = String.raw`(?:\`(?:[^\`]|\`\`){0,255}\`|'[^']{0,255}'|"[^"]{0,255}"|[\w.%$-]{1,255})`;
+/** What follows a DEFINER clause, up to the name of the object. */
+const DEFINED = String.raw`(?:\s|SQL SECURITY (?:DEFINER|INVOKER)|AGGREGATE)*(VIEW|TRIGGER|FUNCTION|PROCEDURE|EVENT|PACKAGE BODY|PACKAGE)\s+(?:IF NOT EXISTS\s+)?(?:${IDENTIFIER}\.)?(${IDENTIFIER})`;
+/** A role has no host. */
+const DEFINER = new RegExp(String.raw`\bDEFINER\s*=\s*(${ACCOUNT_PART})(?:@${ACCOUNT_PART})?(?=${DEFINED})`, 'dgi');
+const COLLATION = /\butf8\w{1,90}|['"`](?<=\bCOLLATE[\s=]{1,3}.)_{1,90}['"`]/dgi;
+const NEW_COLLATION = /^utf8(?:mb[34])?_\w*(?:0900|uca1400)_\w+$/i;
+const USE = new RegExp(String.raw`^\s*USE\b\s*(${IDENTIFIER}[\w-]*)`, 'dgi');
+const DATABASE = new RegExp(
+  String.raw`^\s*(CREATE|ALTER|DROP)\s+(?:OR\s+REPLACE\s+)?(?:DATABASE|SCHEMA)\s+(?:IF\s+(?:NOT\s+)?EXISTS\s+)?(?!(?:DEFAULT|CHARACTER|CHARSET|COLLATE)\b)(${IDENTIFIER})`,
+  'dgi',
+);
+const DATABASE_DEFAULT = /\b(CHARACTER SET|CHARSET|COLLATE|COMMENT)[\s=]+([\w'"`]+)/dgi;
+const SERVER_WIDE =
+  /^\s*(?:SET\s+(?:(?:@@SESSION\.|SESSION\s+|@@)?SQL_LOG_BIN|@@GLOBAL|GLOBAL)|CHANGE\s+(?:MASTER|REPLICATION)|(?:START|STOP)\s+(?:SLAVE|REPLICA)|FLUSH|GRANT|(?:CREATE|DROP)\s+USER)\b/i;
+/** The rows of a table whose default uses a sequence cannot be inserted under this lock, which a load does not need. */
+const LOCK = new RegExp(String.raw`^LOCK TABLES ${IDENTIFIER} WRITE;$`);
+const SQL_MODE = /(?:\s|,|@@(?:SESSION\.)?)sql_mode\s*=\s*('_*'|"_*"|[@\w]+)/dgi;
+const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
+/** The headers of mysqldump, of Sequel Ace, and of phpMyAdmin, which translates the word before the colon. */
+const NAMING_COMMENT = /^(?:-- Host: .{0,300} Database: (\S+)|# Database: (\S+)|-- [^:`]{1,40}: +(`[^`]+`))\s*$/;
+/** A customer's dump must not keep the agent from its other work, or fill its memory. */
+const BYTES_PER_TURN = 2 ** 16;
+const DEFINERS_MAX = 20_000;
+const NOTES_MAX = 30;
+const NOTE_MAX_LENGTH = 400;
+
+/**
+ * Adapts an SQL dump from another server, so that an account without global privileges can load it into one database.
+ * Strings are never changed, and every line keeps its number. Text is in Latin-1, which maps each byte to one character,
+ * so data in any encoding passes unchanged.
+ */
+export class DumpRewriter {
+  /** What was changed, for the user. */
+  readonly notes = new Set<string>();
+  /** The user of each removed DEFINER clause, by the type and name of its object, such as `VIEW items`. */
+  readonly definers = new Map<string, string>();
+  private readonly splitter = new StatementSplitter();
+  private readonly tables: TableAdapter;
+  /** The name that the database had where it was dumped. */
+  private formerName: string | null = null;
+  private usedDatabase: string | null = null;
+  private isOwnDump = false;
+  private isUnfinished = false;
+
+  constructor(private readonly target: DumpTarget) {
+    this.tables = new TableAdapter(target.enforcesInnodb, (note) => this.addNote(note));
+  }
+
+  get longestStatementBytes(): number {
+    return this.splitter.longestBytes;
+  }
+
+  /** Accepts the next part of the dump, or null at its end. */
+  rewrite(part: string | null): string {
+    let result = '';
+    for (const piece of this.splitter.split(part)) result += this.rewritePiece(piece);
+    if (this.longestStatementBytes > this.target.statementMaxBytes) {
+      const megabytes = Math.floor(this.target.statementMaxBytes / 2 ** 20);
+      throw new DomainError('invalid-input', `The dump has a statement of more than ${megabytes} MiB.`);
+    }
+    // A dump that was cut between two statements would load without an error.
+    if (part === null && this.isUnfinished) {
+      const message = `The dump is incomplete, because it lacks its last line, "${LAST_LINE}". Copy it again, or add that line if you have shortened it.`;
+      throw new DomainError('invalid-input', message);
+    }
+    return result;
+  }
+
+  protected rewritePiece({ kind, text }: Piece): string {
+    if (kind === 'verbatim') return text;
+    if (kind === 'insert') return this.rewriteInsert(text);
+    // The client would take the carriage return of a Windows file for a part of the delimiter.
+    if (kind === 'delimiter') return `DELIMITER ${this.splitter.delimiter}`;
+    if (kind === 'comment') {
+      this.readComment(text);
+      return keepLineBreaks(text);
+    }
+    const statement = new Statement(text, this.splitter.hasBackslashEscapes);
+    const substitute = this.findSubstitute(statement);
+    if (substitute !== null) return substitute + keepLineBreaks(text);
+    this.followSqlMode(statement);
+    this.dropDefiners(statement);
+    this.dropNestedComments(statement);
+    this.tables.adapt(statement, this.isOwnDump);
+    this.rename(statement);
+    for (const match of statement.find(COLLATION)) statement.replace(match, this.adaptCollation(match.texts[0] ?? ''));
+    return statement.render();
+  }
+
+  /** Called for each view, trigger, routine and event that has a DEFINER clause. */
+  protected recordDefinition(kind: string, name: string, user: string): void {
+    if (this.definers.size < DEFINERS_MAX) this.definers.set(`${kind} ${name}`, user);
+  }
+
+  private addNote(note: string): void {
+    if (this.notes.size < NOTES_MAX) this.notes.add(note.slice(0, NOTE_MAX_LENGTH));
+  }
+
+  private rewriteInsert(text: string): string {
+    // While MariaDB fills an empty table without these checks, one ignored duplicate silently discards all rows.
+    const checks = /^INSERT\s+IGNORE\s/i.test(text) ? 'SET STATEMENT unique_checks = 1 FOR ' : '';
+    if (!text.includes('.')) return checks + text;
+    const statement = new Statement(text, this.splitter.hasBackslashEscapes);
+    this.rename(statement);
+    return checks + statement.render();
+  }
+
+  private readComment(text: string): void {
+    if (text.startsWith(OWN_FIRST_LINE)) this.isOwnDump = true;
+    if (text.startsWith(OWN_FIRST_LINE) || FIRST_LINE.test(text)) this.isUnfinished = true;
+    if (text.startsWith(LAST_LINE)) this.isUnfinished = false;
+    if (this.isOwnDump && text.startsWith(NOTE_PREFIX)) this.addNote(decode(text.slice(NOTE_PREFIX.length)).trim());
+    const name = NAMING_COMMENT.exec(text)?.findLast(Boolean);
+    if (name !== undefined) this.formerName ??= unquote(name);
+  }
+
+  /** Returns what replaces a statement about the server or the whole database, and null for any other statement. */
+  private findSubstitute(statement: Statement): string | null {
+    if (LOCK.test(statement.code)) return '';
+    const [, used] = statement.find(USE)[0]?.texts ?? [];
+    const [, verb = '', name] = statement.find(DATABASE)[0]?.texts ?? [];
+    if (used === undefined && name === undefined && !SERVER_WIDE.test(statement.code)) return null;
+    if (verb.toUpperCase() !== 'ALTER')
+      this.addNote('Statements that create or select a database, or that set up the server, were skipped.');
+    if (used !== undefined) this.selectDatabase(unquote(used));
+    if (name === undefined) return '';
+    this.formerName ??= unquote(name);
+    // Tables that name no character set get that of their database.
+    const defaults = statement
+      .find(DATABASE_DEFAULT)
+      .map(({ texts: [, option, value = ''] }) => `${option} ${this.adaptCollation(value)}`);
+    return defaults.length === 0
+      ? ''
+      : `ALTER DATABASE ${quoteName(this.target.database)} ${defaults.join(' ')} ${this.splitter.delimiter}`;
+  }
+
+  private selectDatabase(name: string): void {
+    this.usedDatabase ??= name;
+    this.formerName = name;
+    if (name === this.usedDatabase) return;
+    const message = `The dump contains several databases: ${this.usedDatabase} and ${name}.`;
+    throw new DomainError('invalid-input', message, { hint: 'Dump each database into a file of its own.' });
+  }
+
+  private followSqlMode(statement: Statement): void {
+    if (!/^\s*SET\b/i.test(statement.code)) return;
+    for (const { texts } of statement.find(SQL_MODE))
+      this.splitter.setSyntax({ hasBackslashEscapes: !/NO_BACKSLASH_ESCAPES/i.test(texts[1] ?? '') });
+  }
+
+  private dropDefiners(statement: Statement): void {
+    for (const match of statement.find(DEFINER)) {
+      const [, user = '', kind = '', name = ''] = match.texts;
+      statement.replace(match, '');
+      this.recordDefinition(kind.toUpperCase(), unquote(name), unquote(user));
+    }
+  }
+
+  /** mysqldump wraps each trigger and event in a comment. The client loses the code after a second comment inside it. */
+  private dropNestedComments(statement: Statement): void {
+    if (this.splitter.delimiter === ';') return;
+    for (const comment of statement.nestedComments) {
+      statement.replace(comment, ' ');
+      this.addNote('Comments between /* and */ were removed from triggers and events.');
+    }
+  }
+
+  private rename(statement: Statement): void {
+    const [from, to] = [this.formerName, this.target.database];
+    if (from === null || from === to || !statement.code.includes('.')) return;
+    if (renameDatabase(statement, { from, to, hasTable: (name) => this.tables.hasTable(name) }))
+      this.addNote(`References to the database ${from} were changed to ${to}, except inside strings.`);
+  }
+
+  private adaptCollation(text: string): string {
+    const collation = unquote(text);
+    if (!NEW_COLLATION.test(collation) || this.target.collations.has(collation.toLowerCase())) return text;
+    const characterSet = /^utf8mb4/i.test(collation) ? 'utf8mb4' : 'utf8mb3';
+    // A unique key may hold values that differ only by case or accent, so a sensitive collation must stay sensitive.
+    const substitute = `${characterSet}_${/_ai_ci$/i.test(collation) ? 'unicode_520_ci' : 'bin'}`;
+    this.addNote(`The collation ${collation}, which this server does not know, was replaced with ${substitute}.`);
+    return substitute;
+  }
+}
+
+export async function* rewriteDump(chunks: AsyncIterable<Buffer>, rewriter: DumpRewriter): AsyncGenerator<Buffer> {
+  for await (const chunk of chunks) {
+    for (let start = 0; start < chunk.length; start += BYTES_PER_TURN) {
+      const rewritten = rewriter.rewrite(chunk.toString('latin1', start, start + BYTES_PER_TURN));
+      if (rewritten !== '') yield Buffer.from(rewritten, 'latin1');
+      await setImmediate();
+    }
+  }
+  yield Buffer.from(rewriter.rewrite(null), 'latin1');
+}
