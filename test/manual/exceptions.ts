@@ -36,6 +36,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
+    pattern: /^disaster-recovery\.md: (apt install|directorate-manager recover) /,
+    count: 3,
+    needs: 'systemd and apt',
+    runBy: 'whole-cluster/recovery/steps.ts',
+  },
+  {
     pattern: /^installation\.md: /,
     sections: ['Install without packages'],
     count: 3,

@@ -28,11 +28,15 @@ export async function recoverNode(
   const request = { params: { path: { id } }, body: day === undefined ? {} : { day } };
   const { operation, object: plan } = unwrap(await api.POST('/api/v1/nodes/{id}/recovery', request)).body;
   if (operation === null) throw new Error('The manager started no operation');
-  for (const warning of plan?.warnings ?? []) print(`Warning       ${warning}`);
-  const { error } = await followOperation(api, operation.id, print);
+  for (const text of plan?.warnings ?? []) print(`Warning       ${text}`);
+  const { error, warning } = await followOperation(api, operation.id, print);
+  if (warning !== null) print(`Warning       ${warning}`);
   // The sites that were restored should be served even if others were not.
   await installMissingPackages(api, id, print);
-  if (error !== null) throw new DomainError('command-failed', error.message, { hint: AGAIN });
+  if (error !== null) {
+    const hint = `${AGAIN} Add --day to use earlier backups for what is missing. To do without it, run "directorate nodes recover ${name} --accept-data-loss".`;
+    throw new DomainError('command-failed', error.message, { hint });
+  }
 
   print('Services      starting');
   const health = await waitForServices(api, id, print);
@@ -57,8 +61,8 @@ async function followOperation(api: ApiClient, id: string, print: PrintLine): Pr
         () => null,
       ),
     );
-    const steps = operation.steps.filter(({ state }) => state !== 'pending' && state !== 'skipped');
-    for (const line of [...steps.map(({ title }) => title), ...operation.log.map((entry) => entry.line)]) {
+    for (const { title, detail } of operation.steps) {
+      const line = detail ? `${title}: ${detail}` : title;
       if (!printed.has(line)) print(`Data          ${line}`);
       printed.add(line);
     }

@@ -1,4 +1,5 @@
 import { counted } from '#libs/pool';
+import { formatSize } from '../../../recovery/size-images.js';
 import type { LostCluster } from './lost-cluster.js';
 import type { AddressMoves } from './new-addresses.js';
 import { listZoneAddresses } from './zone-addresses.js';
@@ -11,9 +12,6 @@ export interface RecoveryPlan {
 }
 
 const NAMES_SHOWN = 10;
-
-export const formatSize = (bytes: number): string =>
-  bytes < 1024 ** 3 ? `${Math.ceil(bytes / 1024 ** 2)} MiB` : `${(bytes / 1024 ** 3).toFixed(1)} GiB`;
 
 function joinNames(names: readonly string[]): string {
   const shown = names.slice(0, NAMES_SHOWN).join(', ');
