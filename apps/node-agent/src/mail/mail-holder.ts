@@ -5,6 +5,7 @@ import { replaceFile } from '../shared/run-files.js';
 import { findFullSites } from './free-space.js';
 import type { MailQueue } from './mail-queue.js';
 import type { MailServers } from './mail-servers.js';
+import { removeStaleLocks, STALE_LOCK_MINUTES } from './stale-locks.js';
 
 const PROGRAMS = ['dovecot', 'postfix'] as const;
 /**
@@ -12,6 +13,10 @@ const PROGRAMS = ['dovecot', 'postfix'] as const;
  * NFS server releases only when that node's lease has ended.
  */
 const FLUSH_AFTER_MS = [0, 30_000];
+/** When stale locks are removed after a start. The second time is for those that were still new at the start. */
+const UNLOCK_AFTER_MS = [0, (STALE_LOCK_MINUTES + 1) * 60_000];
+/** A site can also be restored while the service runs. */
+const UNLOCK_MS = 3_600_000;
 const COUNT_MS = 60_000;
 /** Smaller steps cause no reload of Dovecot, because a reload ends open IMAP sessions. */
 const TOLERATED_CLOCK_STEP_MS = 3000;
@@ -23,7 +28,7 @@ export interface MailHolderParts {
   readonly clock: Clock;
 }
 
-/** Runs Postfix and Dovecot while this node holds the role of the mail service. */
+/** Runs Postfix and Dovecot while this node is the only mail node, or holds the role of the mail service. */
 export class MailHolder {
   /** Null until the queue has been counted. */
   queuedCount: number | null = null;
@@ -33,6 +38,7 @@ export class MailHolder {
   /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
   fullSites: readonly string[] = [];
   private flushesAtMs: number[] = [];
+  private unlocksAtMs: number[] = [];
   private countAtMs = 0;
   /** The time of day minus the monotonic time, which changes only when the clock is set. Null on a standby. */
   private clockOffsetMs: number | null = null;
@@ -47,6 +53,7 @@ export class MailHolder {
     for (const program of PROGRAMS) await servers.waitForAnswer(program, signal);
     this.isActive = true;
     this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
+    this.unlocksAtMs = UNLOCK_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
   }
 
   /** Returns why mail is not being served, or null. */
@@ -98,6 +105,11 @@ export class MailHolder {
     if ((this.flushesAtMs[0] ?? Infinity) <= nowMs) {
       this.flushesAtMs.shift();
       queue.change({ action: 'retry', queueId: null }).catch(() => undefined);
+    }
+    const [unlockAtMs = Infinity, nextUnlockAtMs = nowMs + UNLOCK_MS] = this.unlocksAtMs;
+    if (unlockAtMs <= nowMs) {
+      this.unlocksAtMs = [nextUnlockAtMs];
+      void removeStaleLocks(plan);
     }
     if (this.countAtMs > nowMs) return;
     this.countAtMs = nowMs + COUNT_MS;
