@@ -86,6 +86,7 @@ import { EventState1799000600000 } from './1799000600000-event-state.js';
 import { BackupDestination1799100100000 } from './1799100100000-backup-destination.js';
 import { Rehearsal1799100200000 } from './1799100200000-rehearsal.js';
 import { Recovery1799100400000 } from './1799100400000-recovery.js';
+import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -177,4 +178,5 @@ export const MIGRATIONS = [
   BackupDestination1799100100000,
   Rehearsal1799100200000,
   Recovery1799100400000,
+  MailPlacement1799100700000,
 ];

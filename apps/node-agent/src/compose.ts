@@ -53,7 +53,7 @@ const SMS_GATEWAY = join(import.meta.dirname, 'sms-gateway.mjs');
 /** Creates the features. One that needs a feature that is created after it gets a function, and calls it only later. */
 async function composeFeatures(context: FeatureContext, queue: QueueConnection) {
   const network = networkFeature(context, {
-    roleAddresses: () => redundancy.exports.gate.opened(),
+    roleAddresses: (): string[] => redundancy.exports.gate.opened().concat(mail.exports.single.address.recorded ?? []),
     isClusterAddress: (device, address): boolean => isClusterAddress(features, device, address),
     onAddressLost: () => queue.reconnect('an address of this node was removed'),
   });
@@ -61,7 +61,9 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const storage = storageFeature(context, { backups: () => backups.exports.storeBackups });
   const databases = databasesFeature(context, { backups: () => backups.exports.databaseBackups });
   const backups = backupsFeature(context, storage.exports, databases.exports);
-  const mail = mailFeature(context, storage.exports.states);
+  const mail = mailFeature(context, storage.exports.states, {
+    isRoleAddress: (address): boolean => redundancy.exports.gate.isGuarded(address),
+  });
   const sites = await sitesFeature(context, storage.exports.states);
   const siteLogs = siteLogsFeature(context);
   const catalogue = servicesFeature(context, { byRole: (name) => redundancy.exports.identities.wants(name) });

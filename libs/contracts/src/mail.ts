@@ -84,7 +84,7 @@ const servedMailDomain = z.object({
   forwarders: z.array(servedForwarder).max(MAIL_FORWARDERS_PER_SITE),
 });
 
-/** The mail service, which runs on the holder of the writer role that has the service's id. */
+/** The mail service, which runs on the holder of the writer role that has the service's id, or on a single node. */
 export const mailSection = z.object({
   id,
   hostName: mailDomainName,
@@ -104,12 +104,20 @@ export const mailSection = z.object({
   domains: z.array(servedMailDomain).max(100_000),
 });
 
+/** Lets the only mail node run the service without a writer role. */
+export const singleMailSection = z.object({
+  /** Of the service's address, which the node adds and announces. Null if the node has that address anyway. */
+  prefixLength: z.int().min(1).max(32).nullable(),
+});
+
 export const observedMailServer = z.object({
   state: z.enum(['serving', 'standby', 'starting', 'failed']),
   /** Empty for a standby, and for a node that serves without any trouble. */
   detail: line(500),
   /** Null unless the node is serving and has counted them. */
   queuedCount: z.int().min(0).nullable(),
+  /** Set if the node has the section `singleMail`. Since 0.4. */
+  isSingle: z.boolean().optional(),
 });
 
 /** postsuper(1) reads `ALL` as every message, which the minimum length rules out. */
@@ -176,6 +184,7 @@ export type ServedMailbox = z.infer<typeof servedMailbox>;
 export type ServedForwarder = z.infer<typeof servedForwarder>;
 export type ServedMailDomain = z.infer<typeof servedMailDomain>;
 export type MailSection = z.infer<typeof mailSection>;
+export type SingleMailSection = z.infer<typeof singleMailSection>;
 export type ObservedMailServer = z.infer<typeof observedMailServer>;
 export type QueuedMessage = z.infer<typeof queuedMessage>;
 export type MailQueueAnswer = z.infer<typeof mailQueueAnswer>;

@@ -5,7 +5,7 @@ import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
 import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
-import { mailSection } from './mail.js';
+import { mailSection, singleMailSection } from './mail.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
@@ -67,6 +67,8 @@ export const documentSections = z.object({
   dns: dnsSection.optional(),
   /** The mail service that this node may run. An agent that knows this section also knows the commands `mail.*`. */
   mail: mailSection.optional(),
+  /** Present if this node runs the mail service alone. */
+  singleMail: singleMailSection.optional(),
   /** The ACME challenges that this node answers for the panel and the SMS gateways. */
   challenges: challengesSection.optional(),
   /** The configuration of this node's SMS gateway. */
@@ -113,6 +115,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   uploads: 'SFTP',
   dns: 'DNS',
   mail: 'mail service',
+  singleMail: 'mail service without a standby',
   challenges: 'certificates for service domains',
   sms: 'SMS gateway',
   hostMonitors: 'host monitors',

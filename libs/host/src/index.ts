@@ -15,6 +15,7 @@ export { readConnections } from './ipvs/ipvs-proc.js';
 export { sendSyncEntries } from './ipvs/sync-sender.js';
 export { AdvertListener, type Advert } from './network/advert-listener.js';
 export { PacketSender, SocatSender } from './network/frame-sender.js';
+export { removeRoleAddresses } from './gate/carried-addresses.js';
 export { KernelGate } from './gate/kernel-gate.js';
 export { AddressPulse } from './network/address-pulse.js';
 export { deviceIndexOf, ownAddresses, type OwnAddress } from './network/own-devices.js';

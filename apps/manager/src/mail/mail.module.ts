@@ -5,6 +5,7 @@ import { ClusterModule } from '../fleet/cluster/cluster.module.js';
 import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
+import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { RedisModule } from '../platform/redis/redis.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
@@ -25,7 +26,8 @@ import { mailboxApi, mailDomainApi, mailForwarderApi } from './objects/mail-obje
 import { MailStatuses } from './objects/mail-statuses.js';
 import { MailTestsController } from './objects/mail-tests.controller.js';
 import { Mailboxes } from './objects/mailboxes.service.js';
-import { readMailRoles } from './service/mail-nodes.js';
+import { MailPlacements } from './placement/mail-placements.js';
+import { MailPlacementWatch } from './placement/placement-watch.js';
 import { mailServiceApi } from './service/mail-service.dto.js';
 import { MailServices } from './service/mail-services.service.js';
 import { MailToolsController } from './service/mail-tools.controller.js';
@@ -40,6 +42,7 @@ import { MailServiceWatch } from './status/mail-service-watch.js';
     SitesModule,
     ClusterModule,
     MachineStatesModule,
+    ObservationsModule,
     OutboxModule,
     OperationsModule,
     AlarmsModule,
@@ -64,6 +67,8 @@ import { MailServiceWatch } from './status/mail-service-watch.js';
     MailForwarders,
     MailTools,
     MailSections,
+    MailPlacements,
+    MailPlacementWatch,
     MailConditions,
     MailStatuses,
     MailServiceWatch,
@@ -71,10 +76,16 @@ import { MailServiceWatch } from './status/mail-service-watch.js';
   exports: [MailConditions, MailDomains, Mailboxes, MailForwarders, MailTools],
 })
 export class SiteMailModule {
-  constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, sections: MailSections) {
-    view.contributeSections((tx, context) => sections.read(tx, context));
+  constructor(
+    view: ClusterViewReader,
+    snapshots: SiteSnapshots,
+    roles: RoleSources,
+    sections: MailSections,
+    placements: MailPlacements,
+  ) {
+    view.contributeSections((tx, context, isPublished) => sections.read(tx, context, isPublished));
     view.contributeSteps(MAIL_STEPS);
     snapshots.contribute({ table: 'site_object', read: readSiteMailDomains });
-    roles.register(readMailRoles);
+    roles.register((tx, context) => placements.readRoles(tx, context));
   }
 }

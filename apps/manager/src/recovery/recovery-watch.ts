@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ChangesService } from '../changes/changes.service.js';
 import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
+import { readMailPlacement } from '../mail/model/mail-placement.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
 import { judgeMailService } from '../mail/status/mail-conditions.js';
 import { PackageInstallations } from '../nodes/core/package-installations.service.js';
@@ -78,9 +79,10 @@ export class RecoveryWatch extends BackgroundLoop {
     const node = nodes.find(({ id }) => id === recovery.nodeId);
     if (node === undefined) return failWith('Its node was removed.');
     const mail = await readMailService(this.transactor.reader);
+    const placement = await readMailPlacement(this.transactor.reader);
     const verdict =
       recovery.kind === 'mail-service'
-        ? judgeMail(mail === undefined ? null : judgeMailService(mail, nodes), all)
+        ? judgeMail(mail === undefined ? null : judgeMailService(mail, nodes, placement), all)
         : judgeRestore(recovery, node);
     const installation = await this.installPackages(node);
     if (verdict.state !== 'waiting' || installation === null) return verdict;

@@ -7,7 +7,7 @@ import type { Feature } from '../feature.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { mailCommands } from './mail-commands.js';
 import { watchMailPorts } from './mail-ports.js';
-import { MailPart } from './mail.part.js';
+import { MailPart, type MailPartOptions } from './mail.part.js';
 
 const PLACES = {
   run: '/run/directorate-mail',
@@ -17,11 +17,19 @@ const PLACES = {
 };
 
 /** The mail service: Postfix, Dovecot and Rspamd. */
-export function mailFeature(context: FeatureContext, stores: StoreStates) {
+export function mailFeature(
+  context: FeatureContext,
+  stores: StoreStates,
+  { isRoleAddress }: Pick<MailPartOptions, 'isRoleAddress'>,
+) {
   const { host, directory, bootId, clock, log, random } = context;
   const options = {
     state: directory.pathOf('mail'),
     stores,
+    directory,
+    network: host.network,
+    device: context.device,
+    isRoleAddress,
     clock,
     log,
     random,
@@ -36,6 +44,7 @@ export function mailFeature(context: FeatureContext, stores: StoreStates) {
   const part = new MailPart(options);
   return {
     load: () => part.load(),
+    shutdown: { stopServers: [{ name: 'stop the mail servers', run: () => part.single.stop().then(() => undefined) }] },
     parts: [part],
     roleDrivers: { mail: part.driver },
     commands: mailCommands(part, options),
@@ -43,6 +52,7 @@ export function mailFeature(context: FeatureContext, stores: StoreStates) {
     packages: ({ mail }) => (mail === undefined ? {} : listMailNeeds(mail)),
     unwantedUnits: { 'dovecot-imapd': ['dovecot.service'], postfix: ['postfix.service'], rspamd: ['rspamd.service'] },
     report: () => part.report(),
+    managesAddress: (_device, address) => address === part.single.address.recorded,
     exports: part,
   } satisfies Feature;
 }

@@ -11,7 +11,7 @@ import {
 import { messageOf } from '#libs/errors';
 import type { MailPlan } from '#libs/mail';
 import type { RoleDriver } from '#libs/redundancy';
-import type { MachinePart, PartResult } from '../machine-state/part.js';
+import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { isBeingMoved } from '../shared/site-states.js';
@@ -20,31 +20,37 @@ import { MailConfiguration, type MailConfigurationOptions } from './mail-configu
 import { MailHolder } from './mail-holder.js';
 import { MailQueue } from './mail-queue.js';
 import { MailServers, type MailServersOptions, type MailTrouble } from './mail-servers.js';
+import { SingleService, type SingleServiceOptions } from './single/single-service.js';
 
-export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions {
+export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions, SingleServiceOptions {
   readonly stores: StoreStates;
   /** Names a program that has one of the mail ports, or returns null. */
   readonly findPortConflict: () => Promise<string | null>;
 }
 
+const STILL_SINGLE = 'The mail servers that ran without a writer role have not stopped yet.';
 const NOT_CONFIGURED = 'This node is not part of the mail service.';
 /** With less free space on the node's own disk, Postfix refuses all mail. */
 const SPOOL_MIN_BYTES = 1.5 * MESSAGE_MAX_MEGABYTES * 2 ** 20;
 
 /**
- * Keeps this node ready to run the mail service, and runs it while the node holds the service's writer role. A fault is
- * reported, but is no failure of the document, so that it does not hold up the node's other changes.
+ * Keeps this node ready to run the mail service, and runs it while the node is the only mail node or holds the service's
+ * writer role. A fault is reported, but is no failure of the document, so that it does not hold up the node's other
+ * changes.
  */
 export class MailPart implements MachinePart {
   readonly id = 'mail';
   readonly name = 'mail service';
   readonly queue: MailQueue;
+  readonly single: SingleService;
   readonly driver: RoleDriver = {
     standBy: async () => {
+      if (this.single.isInUse) return STILL_SINGLE;
       await this.deactivate();
       return this.findTrouble()?.reason ?? null;
     },
     activate: async (_role, { signal }) => {
+      if (this.single.isInUse) throw new Error(STILL_SINGLE);
       this.isHolder = true;
       await this.holder.activate(this.requirePlan().service, signal);
     },
@@ -72,10 +78,19 @@ export class MailPart implements MachinePart {
     this.configuration = new MailConfiguration(options, servers);
     this.queue = new MailQueue(places, host, runner);
     this.holder = new MailHolder({ servers, queue: this.queue, places, clock });
+    this.single = new SingleService(options, {
+      isHeldByRole: () => this.isHolder,
+      isReady: () => this.configuration.plan !== null && this.findTrouble() === null,
+      run: async (signal) => {
+        if (!this.holder.isActive) await this.holder.activate(this.requirePlan().service, signal);
+        return this.holder.serve(this.requirePlan());
+      },
+      stop: () => this.holder.deactivate(),
+    });
   }
 
-  load(): Promise<void> {
-    return this.servers.load();
+  async load(): Promise<void> {
+    await Promise.all([this.servers.load(), this.single.address.load()]);
   }
 
   programs(): Promise<RunningProgram[]> {
@@ -91,17 +106,19 @@ export class MailPart implements MachinePart {
   report(): Pick<MachineReport, 'mailServer'> {
     if (this.section === undefined) return {};
     const { state, detail } = this.describeState();
-    return { mailServer: { state, detail: oneLine(detail, 500), queuedCount: this.holder.queuedCount } };
+    const mode = this.single.isWanted ? { isSingle: true } : {};
+    return { mailServer: { state, detail: oneLine(detail, 500), queuedCount: this.holder.queuedCount, ...mode } };
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
-    const { mail: section, sites } = document?.sections ?? {};
+    const { mail: section, singleMail, sites } = document?.sections ?? {};
     const served = sites?.served ?? [];
     const failedStores = section === undefined ? [] : this.listFailedStores(served);
     const faults = { failedStores, fullSites: this.holder.fullSites };
     const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${JSON.stringify(faults)}`;
     this.section = section;
-    if (section === undefined) return { aim, steps: await this.remove(), failures: [] };
+    const failures = section === undefined || singleMail === undefined ? await this.stopSingle() : [];
+    if (section === undefined) return { aim, steps: failures.length === 0 ? await this.remove() : [], failures };
     const steps: string[] = [];
     try {
       if (await this.configuration.apply(section, served, faults)) steps.push('update the mail configuration');
@@ -113,9 +130,17 @@ export class MailPart implements MachinePart {
       this.fault = messageOf(error);
       // Dovecot may still deliver to a site that is about to move, so the move has to wait.
       const isSiteMoving = served.some(isBeingMoved);
-      if (this.isHolder && isSiteMoving) return { aim, steps, failures: [{ subject: this.name, message: this.fault }] };
+      if ((this.isHolder || this.single.isInUse) && isSiteMoving)
+        failures.push({ subject: this.name, message: this.fault });
     }
-    return { aim, steps, failures: [] };
+    if (singleMail !== undefined) this.single.keepRunning({ ...singleMail, address: section.address });
+    return { aim, steps, failures };
+  }
+
+  /** The manager lets another node serve once this part has applied its document, so a slow stop must be a failure. */
+  private async stopSingle(): Promise<Failure[]> {
+    if (await this.single.stop()) return [];
+    return [{ subject: this.name, message: `${STILL_SINGLE} ${this.single.trouble ?? ''}`.trim(), isPending: true }];
   }
 
   private async findFullDisk(): Promise<string | null> {
@@ -140,9 +165,10 @@ export class MailPart implements MachinePart {
 
   private describeState(): Pick<ObservedMailServer, 'state' | 'detail'> {
     const trouble = this.findTrouble();
-    if (this.holderTrouble !== null) return { state: 'failed', detail: this.holderTrouble };
+    const failure = this.single.isWanted ? this.single.trouble : this.holderTrouble;
+    if (failure !== null) return { state: 'failed', detail: failure };
     if (trouble !== null) return { state: trouble.isStarting ? 'starting' : 'failed', detail: trouble.reason };
-    if (!this.isHolder) return { state: 'standby', detail: '' };
+    if (!this.isHolder && !this.single.isWanted) return { state: 'standby', detail: '' };
     if (!this.holder.isActive) return { state: 'starting', detail: 'Postfix is starting.' };
     const detail = this.holder.isQueueFull ? 'The queue has almost no free space, so mail is being refused.' : '';
     return { state: 'serving', detail };
@@ -159,8 +185,10 @@ export class MailPart implements MachinePart {
   }
 
   private async deactivate(): Promise<void> {
-    [this.isHolder, this.holderTrouble] = [false, null];
-    await this.holder.deactivate();
+    this.holderTrouble = null;
+    // The last call for a removed role can come after the single service has started.
+    if (!this.single.isInUse) await this.holder.deactivate();
+    this.isHolder = false;
   }
 
   private async remove(): Promise<string[]> {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { chown, mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -582,5 +582,111 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
   it('ends the servers without the agent when the address is gone', async () => {
     await rig.world.changeAddress('del', ADDRESSES.mail);
     await expect.poll(async () => Object.keys(await listPids()), SOON).toEqual(['rspamd']);
+  });
+
+  describe('on a single node', () => {
+    const runAlone = (mail = section) => rig.setDocument(mail, [shop, blog], { prefixLength: 24 });
+    const awaitReport = (expected: object) => expect.poll(() => rig.reconcile(), FIRST_START).toMatchObject(expected);
+    const awaitServing = () => awaitReport({ state: 'serving', isSingle: true });
+    const onNode = (...argv: string[]) => rig.world.runClient(argv, rig.world.node);
+    const listAddresses = async () => (await onNode('ip', '-4', 'addr', 'show', 'eth0')).match(/(?<=inet )[\d.]+/g);
+    const expectStopped = async () =>
+      expect([await listAddresses(), Object.keys(await listPids())]).toEqual([[ADDRESSES.node], ['rspamd']]);
+
+    beforeAll(async () => {
+      await rig.deactivate();
+      await onNode('ip', 'addr', 'flush', 'to', ADDRESSES.mail);
+    });
+
+    it('waits for its store, and until no other host has the address', async () => {
+      await rig.world.changeAddress('add', ADDRESSES.mail, rig.world.outside);
+      rig.stores.forget('main');
+      runAlone();
+      await awaitReport({ state: 'failed', detail: 'The store main is not mounted on this node.' });
+      rig.stores.see('main', null);
+      await awaitReport({
+        state: 'failed',
+        detail: expect.stringContaining(`already uses ${ADDRESSES.mail}`) as unknown,
+      });
+      await expectStopped();
+      await rig.world.changeAddress('del', ADDRESSES.mail, rig.world.outside);
+      await awaitServing();
+      expect(await receive('ada@shop.example', 'alone')).toMatch(ACCEPTED);
+      await expectIn('ada@shop.example', 'alone');
+    });
+
+    it('is not interrupted by a restart of the agent, or by late calls for a role', async () => {
+      const pids = await listPids();
+      await rig.restartAgent();
+      await rig.deactivate();
+      await expect(rig.activate()).rejects.toThrow('have not stopped yet');
+      await awaitServing();
+      expect(await listPids()).toEqual(pids);
+    });
+
+    it('starts from a copy of a running store, with its queue and its lock files', async () => {
+      await rig.world.stopReceiver();
+      expect(await submit('ada@shop.example', 'friend@remote.example', 'in the backup')).toMatch(ACCEPTED);
+      await expect.poll(async () => JSON.stringify(await listQueue()), SOON).toContain('Connection refused');
+      const store = `${rig.places.stores}/main`;
+      execFileSync('cp', ['-a', store, `${store}.copy`]);
+      await rig.apply(section, [shop, blog]);
+      await rm(store, { recursive: true });
+      await rename(`${store}.copy`, store);
+      const lastNight = new Date(Date.now() - 8 * 3_600_000);
+      for (const name of ['dovecot-uidlist.lock', 'dovecot.index.log.newlock']) {
+        const path = `${store}/shop/mail/shop.example/ada/Maildir/${name}`;
+        // On the new host, another process has the pid of the lock's owner.
+        await writeFile(path, `1:${HOST_NAME}`);
+        await chown(path, shop.uid, shop.uid);
+        await utimes(path, lastNight, lastNight);
+      }
+      rig.world.startReceiver();
+      runAlone();
+      await awaitServing();
+      const listSent = () => rig.reconcile().then(() => rig.world.findReceived('in the backup'));
+      await expect.poll(listSent, SOON).toHaveLength(1);
+      expect(await receive('ada@shop.example', 'after the restore')).toMatch(ACCEPTED);
+      await expectIn('ada@shop.example', 'after the restore');
+    });
+
+    it('comes back after a restart of networking has removed the address', async () => {
+      await rig.world.changeAddress('del', ADDRESSES.mail);
+      await expect.poll(async () => Object.keys(await listPids()), SOON).toEqual(['rspamd']);
+      await expect.poll(() => rig.reconcile().then(() => receive('ada@shop.example', 'again')), SOON).toMatch(ACCEPTED);
+    });
+
+    it('gives way to a successor when it has lost its store', async () => {
+      await rig.world.changeAddress('add', ADDRESSES.mail, rig.world.outside);
+      rig.stores.see('main', 'Access is denied.');
+      await expect.poll(() => rig.reconcile().then(listAddresses), SOON).toEqual([ADDRESSES.node]);
+      await expectStopped();
+      await rig.world.changeAddress('del', ADDRESSES.mail, rig.world.outside);
+      rig.stores.see('main', null);
+      await awaitServing();
+    });
+
+    it('moves to a new address', async () => {
+      runAlone({ ...section, address: '10.96.0.26' });
+      const greet = () => rig.world.runClient(['swaks', '-s', '10.96.0.26', '-q', 'banner']);
+      await expect.poll(() => rig.reconcile().then(greet), SOON).toContain(`220 ${HOST_NAME}`);
+      expect(await listAddresses()).toEqual([ADDRESSES.node, '10.96.0.26']);
+    });
+
+    it('stops what an earlier agent has started before it confirms its dismissal', async () => {
+      await awaitServing();
+      rig.setDocument(section, [shop, blog]);
+      await rig.restartAgent();
+      await expectStopped();
+    });
+
+    it('neither adds nor removes an address that the node has anyway', async () => {
+      rig.setDocument({ ...section, address: '127.0.0.1' }, [shop, blog], { prefixLength: null });
+      await awaitServing();
+      expect(await onNode('swaks', '-s', '127.0.0.1', '-q', 'banner')).toContain(`220 ${HOST_NAME}`);
+      await rig.apply(section, [shop, blog]);
+      await expectStopped();
+      expect(await onNode('ip', 'addr', 'show', 'lo')).toContain('127.0.0.1');
+    });
   });
 });

@@ -14,7 +14,7 @@ import { SettingsFiles } from './settings/settings-files.js';
 import { OutboundFilterPart } from './rehearsal/outbound-filter.part.js';
 
 interface NetworkDependencies {
-  /** The addresses of the writer roles that this node holds. */
+  /** The addresses of the writer roles that this node holds, and of a mail service that it runs alone. */
   readonly roleAddresses: AddressWatchOptions['roleAddresses'];
   readonly isClusterAddress: (device: string, address: string) => boolean;
   readonly onAddressLost: () => void;

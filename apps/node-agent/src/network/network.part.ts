@@ -147,6 +147,7 @@ export class NetworkPart implements MachinePart {
       ...namesOf(carried),
       ...namesOf(document?.sections?.writerRoles?.roles.flatMap((role) => role.addresses) ?? []),
       ...sharedAddresses(document?.sections?.failover),
+      document?.sections?.mail?.address,
     ]);
     const ahead = findAheadOfOwn(
       addresses,

@@ -7,6 +7,7 @@ import {
   type MailSection,
   type ObservedMailServer,
   type ServedSite,
+  type SingleMailSection,
   SITES_LOGIN,
   type WriterRole,
 } from '#libs/contracts';
@@ -26,10 +27,12 @@ import { MailPart } from '../mail/mail.part.js';
 import { systemClock } from '../shared/clock.js';
 import { ImportDirectory } from '../shared/import-directory.js';
 import { asSiteUser } from '../shared/site-user.js';
+import { StateDirectory } from '../shared/state-directory.js';
 import { mailImportCommands } from '../site-imports/mail/mail-import-commands.js';
 import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
 import { MailWorld } from './mail-world.js';
+import { openNamespaceNetwork } from './namespace-network.js';
 
 export const QUEUE_UID = 58_400;
 
@@ -80,7 +83,7 @@ export class MailRig {
   static async create(sites: readonly ServedSite[], dnsOptions: readonly string[]): Promise<MailRig> {
     const rig = new MailRig(await mkdtemp(`${tmpdir()}/directorate-mail-`));
     await chmod(rig.root, 0o755);
-    for (const name of ['submit', 'imports']) await mkdir(`${rig.root}/${name}`);
+    for (const name of ['submit', 'imports', 'agent']) await mkdir(`${rig.root}/${name}`);
     for (const { user, uid } of [...sites, { user: MAIL_QUEUE_OWNER, uid: QUEUE_UID }]) {
       await mkdir(`${rig.places.stores}/main/${user}`, { recursive: true });
       await chown(`${rig.places.stores}/main/${user}`, uid, uid);
@@ -113,8 +116,8 @@ export class MailRig {
     await this.reconcile();
   }
 
-  setDocument(mail: MailSection, served: ServedSite[]): void {
-    this.document = documentOf(this.document.revision + 1, { sections: { mail, sites: { served } } });
+  setDocument(mail: MailSection, served: ServedSite[], singleMail?: SingleMailSection): void {
+    this.document = documentOf(this.document.revision + 1, { sections: { mail, singleMail, sites: { served } } });
   }
 
   apply(mail: MailSection, served: ServedSite[]): Promise<ObservedMailServer | undefined> {
@@ -130,6 +133,10 @@ export class MailRig {
 
   activate(): Promise<void> {
     return this.part.driver.activate(ROLE, TERM);
+  }
+
+  deactivate(): Promise<void> {
+    return this.part.driver.deactivate(ROLE);
   }
 
   /** Returns why the holder does not serve mail, or null. */
@@ -161,6 +168,10 @@ export class MailRig {
       state: `${this.root}/state`,
       places: this.places,
       stores: this.stores,
+      directory: new StateDirectory(`${this.root}/agent`),
+      network: openNamespaceNetwork(this.world.node),
+      device: () => 'eth0',
+      isRoleAddress: () => false,
       host: new LinuxSites(runner),
       runner,
       processes: new ProcessesInNamespace(this.world.node),

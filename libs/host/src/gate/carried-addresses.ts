@@ -56,7 +56,7 @@ export class CarriedAddresses {
     for (const address of this.placed.keys()) {
       if (!plan.keep.some((one) => one.address === address)) this.placed.delete(address);
     }
-    await this.remove(plan);
+    await removeRoleAddresses(network, plan);
     const moved: string[] = [];
     for (const one of [...plan.keep, ...plan.add]) {
       const mac = observed.links.find(({ name }) => name === one.device)?.mac ?? null;
@@ -74,7 +74,7 @@ export class CarriedAddresses {
     const { network, device } = this.options;
     const plan = planRoleAddresses({ guarded, carried: [], device: device() }, await network.observe([]));
     for (const address of this.placed.keys()) if (!kept.has(address)) this.placed.delete(address);
-    await this.remove({ ...plan, remove: plan.remove.filter(({ address }) => !kept.has(address)) });
+    await removeRoleAddresses(network, { ...plan, remove: plan.remove.filter(({ address }) => !kept.has(address)) });
   }
 
   /** Announces those of the addresses whose gate is open. */
@@ -113,16 +113,19 @@ export class CarriedAddresses {
       }
     }
   }
+}
 
-  private async remove({ promoteOn, remove }: RoleAddressPlan): Promise<void> {
-    const { network } = this.options;
-    for (const device of promoteOn) {
-      const name = `net.ipv4.conf.${device}.promote_secondaries`;
-      if ((await network.readSetting(name)) !== '0') continue;
-      const reason = "removing a role's address must not remove other addresses in its subnet";
-      await network.apply({ kind: 'set-sysctl', name, value: '1', previous: '0', reason });
-    }
-    for (const address of remove)
-      await network.apply({ kind: 'remove-address', address, reason: 'its role is not here' });
+/** Carries out the removals of a plan. */
+export async function removeRoleAddresses(
+  network: Pick<NetworkPort, 'apply' | 'readSetting'>,
+  { promoteOn, remove }: RoleAddressPlan,
+): Promise<void> {
+  for (const device of promoteOn) {
+    const name = `net.ipv4.conf.${device}.promote_secondaries`;
+    if ((await network.readSetting(name)) !== '0') continue;
+    const reason = "removing a role's address must not remove other addresses in its subnet";
+    await network.apply({ kind: 'set-sysctl', name, value: '1', previous: '0', reason });
   }
+  for (const address of remove)
+    await network.apply({ kind: 'remove-address', address, reason: 'its role is not here' });
 }

@@ -91,6 +91,16 @@ export class MachineStateRepository {
     return new Map(rows.map((row) => [row.machine_id, row.revision]));
   }
 
+  /** Returns the highest revision that each node may have, also for nodes that are joining or leaving. */
+  async lastRevisions(tx: EntityManager): Promise<Map<string, number>> {
+    const used = await this.used(tx);
+    const rows = await preparedRows<{ id: string; revision: number | null }>(
+      tx,
+      'SELECT id, (SELECT max(revision) FROM machine_state WHERE machine_id = machine.id) AS revision FROM machine',
+    );
+    return new Map(rows.map(({ id, revision }) => [id, Math.max(revision ?? 0, used.get(id) ?? 0)]));
+  }
+
   /** Remembers a node's last revision. Call this before the node and its configuration documents are deleted. */
   async retire(tx: EntityManager, machineId: string): Promise<void> {
     await tx.query(

@@ -31,6 +31,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
     const address = ownAddresses.includes(mail.address) ? mail.address : ownAddresses.find((one) => !one.includes(':'));
     return address === undefined ? undefined : { ...mail, address, relay: null };
   },
+  singleMail: () => ({ prefixLength: null }),
   challenges: drop,
   sms: drop,
   hostMonitors: drop,

@@ -29,6 +29,9 @@ const carriedBy = ({ addresses, sections }: MachineState): Carried[] => [
   ...(sections?.writerRoles?.roles ?? []).flatMap((role) =>
     role.addresses.map(({ address }) => ({ address, isClaimed: role.kind !== 'manager' })),
   ),
+  ...(sections?.mail === undefined || sections.singleMail === undefined
+    ? []
+    : [{ address: sections.mail.address, isClaimed: sections.singleMail.prefixLength !== null }]),
 ];
 
 /**

@@ -7,28 +7,31 @@ import type { SectionContext } from '../../fleet/machine-documents/cluster-view.
 import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
 import { readServiceCertificate } from '../../https/model/service-certificates.js';
-import { readMailService } from '../model/mail-service.entity.js';
 import { findMailObstacle, type Mailbox, readMailObjects } from '../model/site-mail.js';
 import { readMailRelay, toServedRelay } from '../model/mail-relay.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
-import { listMailNodes } from '../service/mail-nodes.js';
 import { isQueueHeld, readRecoveries } from '../../recovery/model/recovery.js';
+import { listMailNodes } from '../model/mail-nodes.js';
+import { MailPlacements } from '../placement/mail-placements.js';
 
-/** Builds the section `mail` for the nodes that may run the service. Secrets stay encrypted until it is sent. */
+/** Builds the sections for the nodes that may run the service. Secrets stay encrypted until it is sent. */
 @Injectable()
 export class MailSections {
   /** A site is a new object after every change of the site or of its objects. */
   private readonly domainsBySite = new WeakMap<DocumentSite, readonly ServedMailDomain[]>();
 
-  constructor(private readonly snapshots: SiteSnapshots) {}
+  constructor(
+    private readonly snapshots: SiteSnapshots,
+    private readonly placements: MailPlacements,
+  ) {}
 
-  async read(tx: EntityManager, { machines }: SectionContext): Promise<Map<string, DocumentSections>> {
-    const nodes = listMailNodes(machines);
-    const service = nodes.length === 0 ? undefined : await readMailService(tx);
+  async read(tx: EntityManager, context: SectionContext, isPublished: boolean): Promise<Map<string, DocumentSections>> {
+    const { machines } = context;
+    const { service, placement } = await this.placements.decide(tx, context, isPublished);
     const store = service && (await tx.findOneBy(StoreEntity, { id: service.spec.store }));
     if (service === undefined || !store) return new Map();
-    const { hostName, address, queueUid, certificate, sitesPassword } = service.spec;
+    const { hostName, address, prefixLength, queueUid, certificate, sitesPassword } = service.spec;
     const [relay, issued] = [await readMailRelay(tx), await readServiceCertificate(tx, 'mail')];
     const appServers = machines.filter(({ roles }) => roles.includes('app-server'));
     const mail: MailSection = {
@@ -48,7 +51,12 @@ export class MailSections {
       relay: relay === undefined ? null : toServedRelay(relay),
       domains: await this.readDomains(tx),
     };
-    return new Map(nodes.map(({ id }) => [id, { mail }]));
+    return new Map(
+      listMailNodes(machines).map(({ id }) => [
+        id,
+        id === placement.singleId ? { mail, singleMail: { prefixLength } } : { mail },
+      ]),
+    );
   }
 
   private async readDomains(tx: EntityManager): Promise<ServedMailDomain[]> {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { MailSection } from '#libs/contracts';
+import type { MailSection, SingleMailSection } from '#libs/contracts';
 import type { PlannedStep, SectionSteps } from '../../fleet/machine-documents/section-steps.js';
 
 function listSteps(before: MailSection | undefined, after: MailSection | undefined): PlannedStep[] {
@@ -20,4 +20,12 @@ function listSteps(before: MailSection | undefined, after: MailSection | undefin
   ];
 }
 
-export const MAIL_STEPS: SectionSteps = { mail: listSteps };
+function listSingleSteps(before: SingleMailSection | undefined, after: SingleMailSection | undefined): PlannedStep[] {
+  if (before === undefined && after !== undefined)
+    return [{ command: 'serve mail without a writer role', reason: 'the mail service has no standby' }];
+  if (before !== undefined && after === undefined)
+    return [{ command: 'stop serving mail without a writer role', reason: 'the node is no longer the only mail node' }];
+  return [];
+}
+
+export const MAIL_STEPS: SectionSteps = { mail: listSteps, singleMail: listSingleSteps };

@@ -21,7 +21,7 @@ import { networkOf } from '../../redundancy/groups/networks.js';
 import { describeAddressFault, listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
-import { listMailNodes } from './mail-nodes.js';
+import { listMailNodes } from '../model/mail-nodes.js';
 import { mailServiceApi, type MailServiceStatusView } from './mail-service.dto.js';
 
 const CERTIFICATE_DAYS = 3650;
@@ -111,7 +111,8 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
       throw new DomainError('conflict', 'No node has the roles mail and app-server, and an agent that supports mail.', {
         hint: 'Give these roles to the nodes that should run the service.',
       });
-    await this.voters.assertPossible(tx);
+    const canRunAlone = nodes.length === 1 && nodes[0]?.sections?.includes('singleMail') === true;
+    if (!canRunAlone) await this.voters.assertPossible(tx);
     return network.prefixLength;
   }
 

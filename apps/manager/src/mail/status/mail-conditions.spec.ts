@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { NO_PLACEMENT } from '../model/mail-placement.js';
 import type { MailServiceEntity } from '../model/mail-service.entity.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { judgeMailService } from './mail-conditions.js';
@@ -11,7 +12,7 @@ const node = (id: string, report: object | null) =>
 function judgeWithHolder(holderId: string | null) {
   const writerRoles = [{ id: 'mail', state: 'standby', holderId, trouble: null }];
   const standby = node('second', { sections: ['mail'], mailServer: { state: 'standby' }, writerRoles });
-  return judgeMailService(service, [node('first', null), standby]);
+  return judgeMailService(service, [node('first', null), standby], NO_PLACEMENT);
 }
 
 it('does not call the service down while a silent node still holds the role', () => {

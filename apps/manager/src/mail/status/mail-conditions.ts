@@ -2,9 +2,11 @@ import { Injectable } from '@nestjs/common';
 import type { ObservedWriterRole } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
+import { type MailPlacement, readMailPlacement } from '../model/mail-placement.js';
 import { type MailServiceEntity, readMailService } from '../model/mail-service.entity.js';
 import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { networkOf } from '../../redundancy/groups/networks.js';
 
 export interface MailCondition extends ServerCondition {
   readonly service: MailServiceEntity;
@@ -32,7 +34,7 @@ export class MailConditions {
   }
 
   async judge(service: MailServiceEntity): Promise<MailCondition> {
-    return judgeMailService(service, await this.reports.readAll());
+    return judgeMailService(service, await this.reports.readAll(), await readMailPlacement(this.transactor.reader));
   }
 
   async requireHolder(): Promise<ReportingNode> {
@@ -48,16 +50,22 @@ export const noMailService = (): DomainError =>
     hint: 'An operator can add one on the Sites page, or with "directorate sites mail-services add".',
   });
 
-export function judgeMailService(service: MailServiceEntity, all: readonly ReportingNode[]): MailCondition {
+export function judgeMailService(
+  service: MailServiceEntity,
+  all: readonly ReportingNode[],
+  placement: MailPlacement,
+): MailCondition {
   const nodes = all.filter(({ roles }) => roles.includes('mail'));
   const roleOn = ({ report }: ReportingNode): ObservedWriterRole | undefined =>
     report?.writerRoles?.find(({ id }) => id === service.id);
   // For a few seconds after a failover, the last report of the previous holder is still recent.
   const [holder = null] = nodes
-    .filter((node) => node.report?.mailServer?.state === 'serving' && roleOn(node)?.state === 'active')
+    .filter((node) => node.report?.mailServer?.state === 'serving')
+    .filter((node) => node.report?.mailServer?.isSingle === true || roleOn(node)?.state === 'active')
     .toSorted((one, other) => (roleOn(other)?.epoch ?? 0) - (roleOn(one)?.epoch ?? 0));
+  const wait = describeWait(placement, all);
   const troubles = nodes.flatMap(
-    (node) => (node === holder ? node.report?.mailServer?.detail : describeTrouble(node, service)) || [],
+    (node) => (node === holder ? node.report?.mailServer?.detail : describeTrouble(node, service, wait)) || [],
   );
   const common = { service, nodes, holder, queuedCount: holder?.report?.mailServer?.queuedCount ?? null };
   if (holder !== null)
@@ -65,13 +73,14 @@ export function judgeMailService(service: MailServiceEntity, all: readonly Repor
   if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
   // The mail servers of a holder whose agent is silent keep running until its lease ends.
   const isHolderSilent = findSilentHolder(nodes, service.id) !== undefined;
-  if (isHolderSilent || nodes.every(({ report }) => report === null))
+  const isSingleSilent = nodes.some(({ id, report }) => id === placement.singleId && report === null);
+  if (isHolderSilent || isSingleSilent || nodes.every(({ report }) => report === null))
     return { ...common, isHolderSilent, state: 'unknown', reason: troubles.join(' ') };
   return { ...common, state: 'down', reason: ['No node serves mail.', ...troubles].join(' ') };
 }
 
 /** Says why a node could not take over, or returns null. */
-function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity): string | null {
+function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity, wait: string | null): string | null {
   const { name, roles, report, silence } = node;
   if (report === null) return silence;
   if (!roles.includes('app-server')) return `${name} also needs the role app-server.`;
@@ -79,7 +88,23 @@ function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity): 
   const { state, detail } = report.mailServer ?? { state: 'starting', detail: 'It has no mail configuration yet.' };
   if (state === 'failed' || state === 'starting') return `${name}: ${detail}`;
   const role = report.writerRoles?.find((one) => one.id === id);
-  if (role === undefined)
-    return `${name} is not a candidate yet. It needs an address in the network of ${spec.address}.`;
-  return role.trouble === null ? null : `${name}: ${role.trouble}`;
+  if (role !== undefined) return role.trouble === null ? null : `${name}: ${role.trouble}`;
+  if (networkOf(spec.address, report.addresses) === undefined)
+    return `${name} has no address in the network of ${spec.address}. Add one, or change the address of the service.`;
+  return `${name} ${wait ?? 'is not a candidate yet.'}`;
+}
+
+/** Says why further nodes may not run the service yet, as the rest of a sentence that begins with a node's name. */
+function describeWait(
+  { singleId, dismissed, needsArbiter }: MailPlacement,
+  all: readonly ReportingNode[],
+): string | null {
+  if (singleId !== null)
+    return needsArbiter
+      ? 'becomes a standby once the voters have a majority.'
+      : 'cannot be a standby until two nodes can vote. They need the package etcd-server.';
+  const last = dismissed.find(({ wasSingle }) => wasSingle);
+  if (last === undefined) return null;
+  const name = all.find(({ id }) => id === last.nodeId)?.name ?? 'the previous mail node';
+  return `waits until ${name} confirms that it no longer serves mail alone. If that node is lost, switch it off and remove it from the cluster.`;
 }

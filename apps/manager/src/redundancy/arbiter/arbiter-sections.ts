@@ -57,7 +57,7 @@ export class ArbiterSections {
     roles: readonly RoleDefinition[],
     context: SectionContext,
   ): Promise<ArbiterRecord | null> {
-    if (roles.length === 0) return null;
+    if (roles.every(({ isReservation }) => isReservation)) return null;
     const voters = this.choose(present, roles, context);
     if (present === null ? !areEnough(machinesOf(voters, context)) : voters.length === 0) return present;
     const record =

@@ -6,6 +6,8 @@ import type { SectionContext } from '../../fleet/machine-documents/cluster-view.
 /** A role as its feature defines it, without admins' orders and the cluster's outage tolerance. */
 export interface RoleDefinition extends Omit<WriterRole, 'candidates' | 'lock' | 'handover' | 'leaseSeconds'> {
   readonly candidates: readonly Pick<WriterRole['candidates'][number], 'machineId' | 'rank'>[];
+  /** The service runs without a role for now. The definition has no candidates, and only reserves the addresses. */
+  readonly isReservation?: true;
 }
 
 type RoleSource = (tx: EntityManager, context: SectionContext) => Promise<readonly RoleDefinition[]>;
