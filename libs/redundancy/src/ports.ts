@@ -110,6 +110,16 @@ export interface RoleDriver {
   activate(role: WriterRole, term: Term): Promise<void>;
   /** Called about once a second on the holder. Returns why the role is not being served, or null. */
   serve(role: WriterRole, term: Term): Promise<string | null>;
+  /**
+   * Called on a healthy holder, in turn with `serve`, once a successor has accepted a planned move. Returns why the move
+   * must wait, or null. After null, the driver may hold back writes until its next call.
+   */
+  prepareHandover?: ((role: WriterRole, term: Term) => Promise<string | null>) | undefined;
+  /**
+   * Describes the work that this node must finish before it can serve, or returns null. A start has no time limit during
+   * such work. Unlike the other calls, this one can come at any time.
+   */
+  describeBacklog?: ((role: WriterRole) => string | null) | undefined;
   /** Called after the gate has shut. The role is released to other nodes once this resolves. */
   deactivate(role: WriterRole): Promise<void>;
   /** Called instead of `deactivate` when the role is no longer in this node's document. */

@@ -21,7 +21,7 @@ function change(world: World, name: string, changes: Partial<WriterRole>): void 
   const role = world.roles.get(name) ?? {
     id: name,
     name,
-    kind: name === 'manager' ? ('manager' as const) : ('identity' as const),
+    kind: (['manager', 'database'] as const).find((kind) => kind === name) ?? ('identity' as const),
     candidates: [],
     addresses: [{ address: `192.0.2.${world.roles.size + 1}`, prefixLength: 24 }],
     services: [],
@@ -162,9 +162,12 @@ const COMMANDS: Record<string, Command> = {
     if (!isMet) throw new Error(`${name} is served by ${holder}`);
   },
   report: (world, machine) => {
-    for (const { id, state, reason, trouble, dampedUntil } of reports(world).filter(({ name }) => name === machine)) {
+    for (const { id, state, reason, trouble, delay, dampedUntil } of reports(world).filter(
+      ({ name }) => name === machine,
+    )) {
       const notes = [
         trouble === null ? [] : `Trouble: ${trouble}`,
+        delay === undefined ? [] : `Delay: ${delay}`,
         dampedUntil === null ? [] : `Damped until ${dampedUntil}.`,
       ];
       world.writeLog([`  ${id} ${state}: ${reason}`, ...notes.flat()].join(' '));

@@ -46,6 +46,27 @@ export function identityDriver(world: Surroundings, machine: Machine, clock: Clo
   };
 }
 
+/** Simulates a service whose standby must apply what it has received before it can serve. */
+export function databaseDriver(world: Surroundings, machine: Machine, clock: Clock): RoleDriver {
+  const services = identityDriver(world, machine, clock);
+  const isBehind = ({ faults }: Machine): boolean => faults.behind > 0;
+  return {
+    ...services,
+    prepareHandover: async () => {
+      await clock.sleep(100);
+      return [...world.machines.values()].some(isBehind) ? 'The standby is behind.' : null;
+    },
+    describeBacklog: () => (isBehind(machine) ? 'It is behind.' : null),
+    activate: async (role, term) => {
+      while (isBehind(machine)) {
+        await clock.sleep(500);
+        term.signal.throwIfAborted();
+      }
+      await services.activate(role, term);
+    },
+  };
+}
+
 export async function killServices(
   world: Surroundings,
   machine: Machine,

@@ -34,6 +34,8 @@ export const HEALTHY = {
   unstartable: 0,
   ill: 0,
   unstoppable: 0,
+  /** The node has not applied all writes of the role named `database`. */
+  behind: 0,
   /** The services do not serve yet, which their check tolerates. */
   warming: 0,
   /** The services survive even when they are killed. */

@@ -1,7 +1,7 @@
 import type { TermToConfirm, WriterRole } from '#libs/contracts';
 import { Partnership, RESTART_SECONDS, type RestartNote, type RoleAddress, RoleElector } from '#libs/redundancy';
 import { Arbiter } from './arbiter.js';
-import { identityDriver, killServices, managerDriver } from './drivers.js';
+import { databaseDriver, identityDriver, killServices, managerDriver } from './drivers.js';
 import { Invariants } from './invariants.js';
 import { Kernel } from './kernel.js';
 import { HEALTHY, type Machine } from './machine.js';
@@ -83,7 +83,11 @@ export class World {
       store: process.store,
       gate: machine.kernel,
       clock: process,
-      drivers: { identity: identityDriver(this, machine, process), manager: managerDriver(this, machine, process) },
+      drivers: {
+        database: databaseDriver(this, machine, process),
+        identity: identityDriver(this, machine, process),
+        manager: managerDriver(this, machine, process),
+      },
       killers: { identity: kill, manager: kill },
       restartNote: machine.restartNote,
       askCandidate: async ({ machineId }, terms) => {

@@ -193,7 +193,8 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
   const readHolderIds = (): string[] =>
     (holderIds = roles.report()?.flatMap(({ holderId }) => holderId ?? []) ?? holderIds);
   const handOverRoles = async (isChosen: RoleFilter): Promise<void> => {
-    await roles.handOver(isChosen, clock);
+    for (const reason of await roles.handOver(isChosen, clock))
+      log.warn('the shutdown continues although a successor has not caught up', { reason });
     await standbyData.waitForSuccessors();
     readHolderIds();
   };

@@ -113,6 +113,8 @@ export const observedWriterRole = z.object({
   trouble: line(500).nullable(),
   /** Set if the holder's trouble is that of the role's service, and not of its addresses or its term. Since 0.4. */
   isServiceTrouble: z.boolean().optional(),
+  /** On the holder: why a planned move waits. On another node: what it must finish before it can serve. Since 0.4. */
+  delay: line(500).optional(),
   /** Why the role is on its current holder. */
   reason: line(500),
   /** Set when the role has moved too often. There is no automatic failback until this time. */

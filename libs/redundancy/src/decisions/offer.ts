@@ -24,15 +24,18 @@ const LEAST_TROUBLE_MS = 5000;
 /** A tied role that has left its anchor stays away at least this long, so that a broken service does not flap. */
 const LEAST_APART_SECONDS = 60;
 
+export function hasFailed({ role }: RoleSnapshot, { cutOffMs, troubledMs }: Holding): boolean {
+  const leaseMs = role.leaseSeconds * 1000;
+  return cutOffMs >= leaseMs || troubledMs >= Math.max(LEAST_TROUBLE_MS, leaseMs);
+}
+
 /** Returns the move that the holder should offer, or null if it keeps the role. */
 export function offerOf(snapshot: RoleSnapshot, all: readonly RoleSnapshot[], holding: Holding): Move | null {
   const ordered = orderedMove(snapshot);
   const moves = ordered === null ? [] : [ordered];
   if (movesAutomatically(snapshot)) {
-    const { candidates, leaseSeconds } = snapshot.role;
-    const leaseMs = leaseSeconds * 1000;
-    const hasFailed = holding.cutOffMs >= leaseMs || holding.troubledMs >= Math.max(LEAST_TROUBLE_MS, leaseMs);
-    moves.push(...(hasFailed ? failoverSuccessors(snapshot, all) : maintenanceMoves(snapshot, all)));
+    const { candidates } = snapshot.role;
+    moves.push(...(hasFailed(snapshot, holding) ? failoverSuccessors(snapshot, all) : maintenanceMoves(snapshot, all)));
     if (snapshot.anchor !== undefined) moves.push(...tieMoves(snapshot, holding));
     else if (
       candidates[0] !== undefined &&

@@ -3,6 +3,7 @@ import type { Win } from '../state/cluster-state.js';
 import type { NotedTerm } from '../state/restart-note.js';
 import { writeRecord } from '../state/write-record.js';
 import type { LeaseStore, Term } from '../ports.js';
+import type { PlannedMove } from './planned-move.js';
 import type { Session } from './session.js';
 
 interface Won {
@@ -32,6 +33,9 @@ export class HeldTerm {
   services: string | null = null;
   /** For a term of the previous agent process that the arbiter has not confirmed yet: when its gate closes. */
   inheritedUntilMs: number | null = null;
+  plannedMove: PlannedMove | null = null;
+  /** For how long the start has waited for the driver's backlog. */
+  backlogMs = 0;
   endedMs: number | null = null;
   /** The attempt to kill the services. It is reset if it fails, so that it is repeated. */
   killing: Promise<void> | null = null;

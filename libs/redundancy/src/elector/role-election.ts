@@ -1,7 +1,7 @@
 import type { ObservedWriterRole } from '#libs/contracts';
 import type { ClusterState, FailsafeRule, Win } from '../state/cluster-state.js';
 import { CALM, dampedForMs, dampingAfter } from '../decisions/damping.js';
-import { offerOf } from '../decisions/offer.js';
+import { hasFailed, type Holding, offerOf } from '../decisions/offer.js';
 import { failsafeReason, moveReason, placeReason } from '../decisions/reasons.js';
 import { rankOf, type Cause, type Move, type RoleSnapshot } from '../decisions/role-snapshot.js';
 import type { Successor } from '../decisions/succession.js';
@@ -95,6 +95,7 @@ export class RoleElection {
     const waitedMs = this.waiting.msAt([epoch, holderId, next?.machineId].join());
     const failsafe = this.failsafeRule(poll);
     if (this.runner.state === 'active') return { failsafe, offer: this.offer(snapshot, poll, isDamped) };
+    if (this.runner.state === 'starting') this.yieldToRebootedHolder(snapshot, last);
     // The offer stays until the next epoch, so that other candidates leave the role to the chosen successor.
     return {
       failsafe,
@@ -113,6 +114,7 @@ export class RoleElection {
     const confirmedId = heldTerm?.isInFailsafe() === true ? this.options.machineId : otherId;
     const usualReason = view.isKnown ? this.reason : UNREACHABLE;
     const settledReason = confirmedId === undefined ? usualReason : failsafeReason(role, confirmedId);
+    const delay = this.runner.describeDelay();
     return {
       id: role.id,
       state,
@@ -121,10 +123,18 @@ export class RoleElection {
       epoch: isHeld ? heldTerm.won.epoch : view.epoch,
       trouble: trouble === null ? null : asLine(trouble),
       ...(heldTerm !== null && this.runner.hasServiceTrouble() ? { isServiceTrouble: true } : {}),
+      ...(delay === null ? {} : { delay: asLine(delay) }),
       reason: asLine(state === 'starting' || state === 'stopping' ? reason : settledReason),
       dampedUntil: this.dampedUntil,
       switches,
     };
+  }
+
+  /** A holder that was stopped while it was healthy can serve again sooner than a successor with a backlog. */
+  private yieldToRebootedHolder({ readyIds }: RoleSnapshot, win: Win | undefined): void {
+    const isBack = win?.isAfterStop === true && readyIds.some((machineId) => machineId === win.fromMachineId);
+    if (isBack && this.runner.describeDelay() !== null)
+      this.runner.fail('The previous holder has returned before this node has caught up.');
   }
 
   /** A new rule voids the confirmations, so the rule stays as it is while they are needed. */
@@ -142,22 +152,23 @@ export class RoleElection {
     const troubledMs = this.troubled.msAt(trouble === null ? null : epoch);
     const unnoticedMs = this.options.deadPortLagMs?.(role) ?? null;
     const isRegularReady = readyIds.some((machineId) => rankOf(role, machineId) === 'regular');
-    const offer = offerOf(snapshot, snapshots, {
+    const holding: Holding = {
       cause: clusterState.winOf(role.id)?.cause ?? 'failure',
       heldMs: runner.heldMs(),
       troubledMs: trouble === null ? 0 : troubledMs,
       cutOffMs: trouble === null || unnoticedMs === null ? 0 : troubledMs + unnoticedMs,
       regularReadyMs: this.regularReady.msAt(isRegularReady ? epoch : null),
       isDamped,
-    });
-    if (
+    };
+    const offer = offerOf(snapshot, snapshots, holding);
+    const isAccepted =
       offer !== null &&
       offer.machineId === snapshot.offer?.machineId &&
-      clusterState.isAccepted(role.id, offer.machineId)
-    ) {
-      if (offer.cause === 'failure') runner.fail(`The node gave the role up: ${trouble ?? ''}`);
-      else runner.end(moveReason(role, offer));
-    }
+      clusterState.isAccepted(role.id, offer.machineId);
+    if (!isAccepted) runner.planMove(null);
+    else if (offer.cause === 'failure') runner.fail(`The node gave the role up: ${trouble ?? ''}`);
+    else if (hasFailed(snapshot, holding)) runner.end(moveReason(role, offer));
+    else runner.planMove(offer);
     if (offer?.cause !== 'failure') return offer;
     // The time stays as it was first written, because every change of the claim is a write.
     const failedMs = Math.max(troubledMs + (unnoticedMs ?? 0), this.options.unservedMs?.(role) ?? 0);

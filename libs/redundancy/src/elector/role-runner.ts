@@ -2,13 +2,14 @@ import type { ObservedWriterRole, RoleSwitch, WriterRole } from '#libs/contracts
 import { messageOf } from '#libs/errors';
 import { KILL_AFTER_MS } from '../decisions/lease-times.js';
 import { expiryReason, moveReason } from '../decisions/reasons.js';
-import { rankOf } from '../decisions/role-snapshot.js';
+import { type Move, rankOf } from '../decisions/role-snapshot.js';
 import type { RoleAddress, RoleDriver, ArbiterView } from '../ports.js';
 import type { NotedTerm } from '../state/restart-note.js';
 import { stopMark } from '../state/stop-mark.js';
 import type { Gates } from './gates.js';
 import type { ElectorOptions } from './options.js';
 import { Pause } from './pause.js';
+import { describeWait } from './planned-move.js';
 import { ServiceGap } from './service-gap.js';
 import type { HeldTerm } from './held-term.js';
 
@@ -161,6 +162,23 @@ export class RoleRunner {
     this.pause.wake();
   }
 
+  /** Ends the term as soon as the driver agrees. Null withdraws the move. */
+  planMove(move: Move | null): void {
+    const { heldTerm, role } = this;
+    if (heldTerm === null || move?.machineId === heldTerm.plannedMove?.machineId) return;
+    heldTerm.plannedMove = move && { ...move };
+    if (move === null) return;
+    if (this.driver().prepareHandover === undefined) this.end(moveReason(role, move));
+    else this.pause.wake();
+  }
+
+  /** On the holder: why a planned move waits. On another node: what it must finish before it can serve. */
+  describeDelay(): string | null {
+    const { heldTerm, role } = this;
+    if (this.state === 'active') return heldTerm?.plannedMove ? describeWait(role, heldTerm.plannedMove) : null;
+    return this.context.drivers[role.kind]?.describeBacklog?.(role) ?? null;
+  }
+
   /** Ends the term and backs off, longer after each failure, so that other candidates get a chance. */
   fail(reason: string): void {
     if (this.heldTerm?.isOver() !== false) return;
@@ -177,7 +195,9 @@ export class RoleRunner {
     if (this.state !== 'starting') return;
     // A check that began while the node was a standby may still be blocking the start.
     const limitMs = this.checkingSinceMs === null ? LONGEST_START_MS : this.longestCheckMs();
-    if (this.heldMs() > limitMs) this.fail(`The role did not start within ${limitMs / 1000} s.`);
+    if (this.describeDelay() !== null) this.heldTerm.backlogMs = this.heldMs();
+    if (this.heldMs() - this.heldTerm.backlogMs > limitMs)
+      this.fail(`The role did not start within ${limitMs / 1000} s.`);
   }
 
   heldMs(): number {
@@ -294,6 +314,16 @@ export class RoleRunner {
     const gateTrouble = this.context.gates.troubleWith(this.role.addresses, 'open');
     this.lastCheck = gateTrouble === null ? { trouble, isFromDriver: trouble !== null } : { trouble: gateTrouble };
     if (this.lastCheck.trouble === null && this.heldMs() > LONGEST_REST_MS) this.failures = 0;
+    if (this.lastCheck.trouble === null) await this.tryPlannedMove(heldTerm);
+  }
+
+  private async tryPlannedMove(heldTerm: HeldTerm): Promise<void> {
+    const { plannedMove: move, term } = heldTerm;
+    const isWanted = (): boolean => heldTerm.plannedMove === move && this.view.isKnown && !term.signal.aborted;
+    if (move === null || !isWanted()) return;
+    const obstacle = await this.check(async (driver) => (await driver.prepareHandover?.(this.role, term)) ?? null);
+    if (obstacle !== null) move.obstacle = obstacle;
+    else if (isWanted()) this.end(moveReason(this.role, move));
   }
 
   private async activate(heldTerm: HeldTerm): Promise<void> {

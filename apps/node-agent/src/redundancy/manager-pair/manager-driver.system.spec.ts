@@ -224,6 +224,17 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     expect(await b.machine.database.server.pid()).not.toBe(standbyPid);
   });
 
+  it('delays a handover while the standby has stored commits that it has not replayed', async () => {
+    await inSync(a, b);
+    await b.machine.database.server.query('SELECT pg_wal_replay_pause()');
+    await vi.waitFor(async () => {
+      await ask(a, 'UPDATE sms.note SET text = text');
+      expect(await a.driver.prepareHandover()).toMatch(/behind with its replay/);
+    }, WAIT);
+    await b.machine.database.server.query('SELECT pg_wal_replay_resume()');
+    await vi.waitFor(async () => expect(await a.driver.prepareHandover()).toBeNull(), WAIT);
+  });
+
   it('lets no other node of the cluster read the data', async () => {
     await expect(
       a.machine.database.dutyAt(

@@ -138,6 +138,10 @@ export class ManagerDriver implements RoleDriver {
     });
   }
 
+  async prepareHandover(): Promise<string | null> {
+    return (await this.synchrony?.describeReplayLag()) ?? null;
+  }
+
   /** For how long the holder's manager has not been ready; null if it was ready at the last check. */
   unservedMs(): number | null {
     return this.unservedSinceMs === null ? null : this.clock.monotonicMs() - this.unservedSinceMs;

@@ -5,6 +5,7 @@ import { type PairRecord, standbyNameOf } from './pair-state.js';
 
 /** After a restart of the primary, the standby gets this long to reconnect. It tries every second. */
 const RECONNECT_MS = 10_000;
+const MOST_REPLAY_LAG_SECONDS = 5;
 
 /**
  * Maintains one invariant while this node holds the role: as long as the arbiter's record names the standby, no commit
@@ -69,6 +70,16 @@ export class Synchrony {
       await this.record(this.name);
       this.isNamed = true;
     }
+  }
+
+  /** Commits wait until the standby has stored them, but a promotion waits until it has replayed them. */
+  async describeReplayLag(): Promise<string | null> {
+    const seconds = await this.query(`
+      SELECT max(extract(epoch FROM replay_lag))::int FROM pg_stat_replication
+      WHERE application_name = '${this.name}' AND replay_lsn < flush_lsn`);
+    return Number(seconds) < MOST_REPLAY_LAG_SECONDS
+      ? null
+      : `The standby's PostgreSQL is ${seconds} s behind with its replay.`;
   }
 
   /** Gives up when the term ends, because a frozen server cannot be stopped while this call is waiting for it. */

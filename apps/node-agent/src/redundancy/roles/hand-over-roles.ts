@@ -4,6 +4,8 @@ import type { Clock } from '../../shared/clock.js';
 
 /** A successor that is ready accepts an offer within a second. */
 const ACCEPT_MS = 5000;
+/** How long a successor may take to catch up. It must fit into each stage of the shutdown that hands roles over. */
+const CATCH_UP_MS = 30_000;
 /** How long a released role may stay vacant. The offer, which names the successor, disappears with this node's lease. */
 const VACANT_MS = 5000;
 const POLL_MS = 50;
@@ -13,7 +15,7 @@ export type RoleFilter = (role: Pick<WriterRole, 'id' | 'kind'>) => boolean;
 
 /**
  * Offers some of this node's roles to their successors, and waits until they have moved. A role that is locked, or that no node
- * accepts, stays here.
+ * accepts, stays here. Returns the reasons of the moves that were still waiting for their successors at the end.
  */
 export async function handOverRoles(
   elector: Pick<RoleElector, 'configure' | 'report'>,
@@ -21,7 +23,7 @@ export async function handOverRoles(
   ownId: string,
   isChosen: RoleFilter,
   clock: Clock,
-): Promise<void> {
+): Promise<string[]> {
   const chosenIds = new Set(section.roles.filter(isChosen).map(({ id }) => id));
   const report = (): ReturnType<RoleElector['report']> => elector.report().filter(({ id }) => chosenIds.has(id));
   const heldIds = report().flatMap(({ id, holderId }) => (holderId === ownId ? [id] : []));
@@ -34,10 +36,12 @@ export async function handOverRoles(
     );
     const nowMs = clock.monotonicMs();
     if (left.some(({ state }) => state === 'stopping')) servedMs = nowMs;
-    const isWaiting = left.some(({ state }) =>
-      state === 'active' || state === 'starting' ? nowMs - beganMs < ACCEPT_MS : nowMs - servedMs < VACANT_MS,
+    const isWaiting = left.some(({ state, delay }) =>
+      state === 'active' || state === 'starting'
+        ? nowMs - beganMs < (delay === undefined ? ACCEPT_MS : CATCH_UP_MS)
+        : nowMs - servedMs < VACANT_MS,
     );
-    if (!isWaiting) return;
+    if (!isWaiting) return left.flatMap(({ delay }) => delay ?? []);
     await clock.sleep(POLL_MS);
   }
 }

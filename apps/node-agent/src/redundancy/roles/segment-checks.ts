@@ -51,6 +51,8 @@ export class SegmentChecks {
         return (await driver.serve(role, term)) ?? (await this.deadPort(role)) ?? this.missingAddress(role);
       },
       activate: (role, term) => driver.activate(role, term),
+      prepareHandover: driver.prepareHandover?.bind(driver),
+      describeBacklog: driver.describeBacklog?.bind(driver),
       deactivate: (role) => driver.deactivate(role),
       forget: (role) => driver.forget(role),
     };

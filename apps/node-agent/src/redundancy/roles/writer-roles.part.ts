@@ -110,12 +110,12 @@ export class WriterRolesPart implements MachinePart {
     return isKept;
   }
 
-  /** Moves the chosen roles to their successors. Call this only when the node shuts down. */
-  async handOver(isChosen: RoleFilter, clock: Clock): Promise<void> {
+  /** Moves the chosen roles to their successors, and returns why moves still wait. Call this only when the node shuts down. */
+  async handOver(isChosen: RoleFilter, clock: Clock): Promise<string[]> {
     const { elector, section } = this;
     this.isHandedOver = isChosen;
-    if (elector !== null && section !== undefined)
-      await handOverRoles(elector, section, this.electorMachineId, isChosen, clock);
+    if (elector === null || section === undefined) return [];
+    return handOverRoles(elector, section, this.electorMachineId, isChosen, clock);
   }
 
   holds(isChosen: RoleFilter): boolean {
