@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { observedStandby } from './database-standby.js';
 import { backupStatus, directoryName } from './storage.js';
 import { id, instant, ip, line, name, port } from './values.js';
 
@@ -114,6 +115,8 @@ export const observedDatabaseServer = z.object({
   version: line(100).nullable(),
   /** Whether a standby has every confirmed write. */
   isProtected: z.boolean(),
+  /** Present while this node replicates, and while it applies the rest after a failover. Since 0.4. */
+  standby: observedStandby.optional(),
   /** The free space on the file system of the data. Null for an external server. */
   freeBytes: z.number().min(0).nullable(),
   /** The databases that exist, including those that were removed but not purged. */

@@ -6,6 +6,7 @@ export * from './backups.js';
 export * from './recovery.js';
 export * from './check-transport.js';
 export * from './pool.js';
+export * from './database-standby.js';
 export * from './databases.js';
 export * from './director-settings.js';
 export * from './failover.js';

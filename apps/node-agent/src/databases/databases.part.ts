@@ -30,7 +30,9 @@ export class DatabasesPart implements MachinePart {
       void this.services.get(role.id)?.refresh();
     },
     serve: (role, term) => this.check(role, (member, wanted) => member.serve(wanted, term)),
-    deactivate: async ({ id }) => this.services.get(id)?.member.deactivate(),
+    prepareHandover: (role) => this.check(role, (member, wanted) => member.prepareHandover(wanted)),
+    describeBacklog: ({ id }) => this.services.get(id)?.member.progress.describeBacklog() ?? null,
+    deactivate: async ({ id }) => this.services.get(id)?.member.endTerm(),
     forget: async ({ id }) => this.services.get(id)?.member.deactivate(),
   };
   private readonly sockets: DatabaseSockets;

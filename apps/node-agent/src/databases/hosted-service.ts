@@ -105,12 +105,14 @@ export class HostedService {
     const { state, detail } = hasLostRole ? ({ state: 'standby', detail: '' } as const) : this.condition;
     const accounts = state === 'serving' ? this.accounts : null;
     const troubles = [...this.listStuckRollbacks(accounts), ...(accounts?.troubles ?? [])].slice(0, MOST_TROUBLES);
+    const standby = state === 'standby' ? this.member.progress.latest : null;
     return {
       id: this.id,
       state,
       detail: oneLine(detail, 500),
       version: accounts === null ? null : oneLine(accounts.version, 100),
       isProtected: this.member.isProtected(),
+      ...(standby && { standby }),
       freeBytes: this.freeBytes,
       sizes: [...(accounts?.sizes ?? [])],
       troubles: troubles.map(({ id, message }) => ({ id, message: oneLine(message, 300) })),
@@ -147,7 +149,10 @@ export class HostedService {
     if (wanted.external === null) {
       if (wanted.pair === null) await this.runAlone(wanted);
       if (isDue) await this.maintain(wanted);
-      if (wanted.pair !== null && !this.member.isWriter()) return { state: 'standby', detail: '' };
+      if (wanted.pair !== null && !this.member.isWriter()) {
+        await this.member.progress.measure(wanted.databases);
+        return { state: 'standby', detail: '' };
+      }
     }
     if (isDue || this.condition.state !== 'serving') {
       this.accounts = await applyAccounts(this.access(), wanted, this.imports);

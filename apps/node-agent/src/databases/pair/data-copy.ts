@@ -3,12 +3,14 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { connect, createServer, type TLSSocket } from 'node:tls';
+import { describeOlderStandby } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { pipeProgram } from '#libs/host';
+import { type CommandRunner, pipeProgram } from '#libs/host';
 import type { Log } from '../../shared/log.js';
 import type { DataState } from '../server/data-directory.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import { copyPortOf } from '../server/port-filter.js';
+import { type SqlAccess, withSql } from '../server/sql.js';
 
 /** Both nodes know the secret from the arbiter. This cipher suite authenticates both with it, without certificates. */
 const TLS = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', maxVersion: 'TLSv1.2' } as const;
@@ -48,6 +50,14 @@ export async function serveCopies(
   listener.on('error', (error) =>
     log.error('the listener for copies of the databases failed', { error: String(error) }),
   );
+}
+
+/** This node prepares the copy with its own programs, which cannot read the files of a newer series. */
+export async function assertCanReadCopy(commands: CommandRunner, writer: SqlAccess): Promise<void> {
+  const [row] = await withSql(writer, (sql) => sql('SELECT @@version AS version'));
+  const { stdout, stderr } = await commands.run({ program: 'mariadb-backup', args: ['--no-defaults', '--version'] });
+  const fault = describeOlderStandby(stdout + stderr, row?.['version'] ?? '');
+  if (fault !== null) throw new Error(fault);
 }
 
 /** Fetches a copy of the writer's data into an empty directory, and makes it ready for a server. */

@@ -3,8 +3,8 @@ import { messageOf } from '#libs/errors';
 import { Backoff, type BackoffOptions } from '../../shared/backoff.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import type { Sql } from '../server/sql.js';
-import { fetchCopy } from './data-copy.js';
-import { REPLICATION_USER } from './pair-record.js';
+import { assertCanReadCopy, fetchCopy } from './data-copy.js';
+import { partnerAccess, REPLICATION_USER } from './pair-record.js';
 
 /** The writer that this node follows. */
 export interface Source {
@@ -177,6 +177,7 @@ export class Follower {
     this.copying = new AbortController();
     const source = { port, secret, signal: this.copying.signal };
     const replaceData = async (): Promise<string> => {
+      await assertCanReadCopy(server.context.commands, partnerAccess(address, port, secret));
       await server.kill();
       await server.directory.replace((target) => fetchCopy(address, source, target));
       [this.needsCopy, this.starts] = [false, 0];

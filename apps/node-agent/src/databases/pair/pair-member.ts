@@ -5,7 +5,9 @@ import type { Log } from '../../shared/log.js';
 import type { MariadbServer, ServerStatus } from '../server/mariadb-server.js';
 import { serveCopies } from './data-copy.js';
 import { Follower, readReplicaStatus } from './follower.js';
-import { type PairRecord, parsePairRecord } from './pair-record.js';
+import { prepareHandover } from './handover.js';
+import { type PairRecord, parsePairRecord, partnerAccess } from './pair-record.js';
+import { StandbyProgress } from './standby-progress.js';
 import { Synchrony } from './synchrony.js';
 
 /** A database service that runs under a writer role, as the node with this id sees it. */
@@ -18,8 +20,10 @@ const OUTDATED = 'Its data may lack writes that the last writer has confirmed.';
 
 /** This node's half of a database pair. It follows the protocol of `RoleDriver`, for one service. */
 export class PairMember {
+  readonly progress: StandbyProgress;
   private readonly follower: Follower;
   private synchrony: Synchrony | null = null;
+  private commitPause: AbortController | null = null;
   private copies: AbortController | null = null;
 
   constructor(
@@ -27,6 +31,7 @@ export class PairMember {
     private readonly log: Log,
   ) {
     this.follower = new Follower(server);
+    this.progress = new StandbyProgress(server);
   }
 
   isWriter(): boolean {
@@ -90,10 +95,12 @@ export class PairMember {
     });
     if (!isUninterrupted) await this.openForWrites(synchrony);
     this.synchrony = synchrony;
+    this.progress.latest = null;
   }
 
   async serve(wanted: PairedServer, term: Term): Promise<string | null> {
     const { server, synchrony } = this;
+    this.commitPause?.abort();
     if (synchrony === null) return 'MariaDB was not promoted to the writer.';
     // The standby is released only after a restart has succeeded, so that it can take over if the restart fails.
     const status =
@@ -105,15 +112,30 @@ export class PairMember {
     return synchrony.step();
   }
 
+  async prepareHandover({ port, pair: { partner } }: PairedServer): Promise<string | null> {
+    const { server, synchrony } = this;
+    if (partner === null || synchrony?.isProtected() !== true) return 'The standby has not received all writes yet.';
+    this.commitPause?.abort();
+    this.commitPause = new AbortController();
+    return prepareHandover(server, partnerAccess(partner.address, port, synchrony.secret), this.commitPause.signal);
+  }
+
+  /** A standby that was not promoted yet keeps running, because it may have the only copy of its unapplied writes. */
+  async endTerm(): Promise<void> {
+    const state = this.synchrony === null ? await this.server.directory.readState().catch(() => null) : null;
+    await (state?.duty === 'standby' ? this.detach() : this.deactivate());
+  }
+
   /** Ends all work, and the server. */
   async deactivate(): Promise<void> {
-    await this.detach();
-    await this.server.kill();
+    // The server ends first, so that paused commits never resume.
+    await this.server.kill().finally(() => this.detach());
   }
 
   /** Ends the agent's own work, and leaves the server running. */
   async detach(): Promise<void> {
     this.synchrony = null;
+    this.commitPause?.abort();
     this.copies?.abort();
     this.copies = null;
     await this.follower.cancel();

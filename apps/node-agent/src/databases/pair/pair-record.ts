@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { OWN_SQL_PREFIX } from '#libs/contracts';
+import type { SqlAccess } from '../server/sql.js';
 
 const pairRecord = z.object({
   /** The node whose data has every confirmed write. */
@@ -20,3 +21,11 @@ export const parsePairRecord = (text: string | null): PairRecord | null =>
   text === null ? null : pairRecord.parse(JSON.parse(text));
 
 export const REPLICATION_USER = `${OWN_SQL_PREFIX}_standby`;
+
+/** The account for replication is itself replicated, so each node of a pair can log in to the other. */
+export const partnerAccess = (host: string, port: number, secret: string): SqlAccess => ({
+  user: REPLICATION_USER,
+  password: secret,
+  host,
+  port,
+});

@@ -105,6 +105,20 @@ async function withFullDisk(freeBytes: number, during: () => Promise<void>): Pro
   await during().finally(() => resize(DISK_BYTES));
 }
 
+const prepareHandover = () => held.node.agent.part.driver.prepareHandover?.(role, held.term);
+
+/** A lock makes a statement last on the standby until `during` has ended, however fast the machine is. */
+async function withStandbyHeldUp(statement: string, during: (standby: DatabaseNode) => Promise<void>): Promise<void> {
+  const standby = otherThan(held.node);
+  await held.node.asUser('anna', 'CREATE OR REPLACE TABLE shop.hits AS SELECT 1 AS n');
+  await expectNothingLost();
+  await standby.service.server.query(async (sql) => {
+    await sql('LOCK TABLES shop.hits READ');
+    await held.node.asUser('anna', statement);
+    await during(standby);
+  });
+}
+
 const pidOf = async ({ service }: DatabaseNode): Promise<number> => (await service.server.findProcess())?.pid ?? NaN;
 
 beforeAll(async () => {
@@ -230,6 +244,72 @@ describe('a database pair', { timeout: 180_000 }, () => {
       await activate(one);
       await insertRow(one);
     });
+    await expectNothingLost();
+  });
+
+  it.each([
+    'DELETE FROM shop.hits',
+    'ALTER TABLE `shop`.hits ADD m int',
+    'SET STATEMENT timestamp = 1000 FOR DELETE FROM shop.hits',
+    'SET STATEMENT timestamp = 2147483000 FOR DELETE FROM shop.hits',
+  ])('delays a handover, and reports the lag, while the standby applies %s', async (statement) => {
+    const beganMs = otherThan(held.node).clock.monotonicMs();
+    await withStandbyHeldUp(statement, async (standby) => {
+      expect(await prepareHandover()).toMatch(/not applied/);
+      await insertRow(held.node);
+      await expect
+        .poll(() => standby.report().standby, PATIENT)
+        .toMatchObject({ busyWith: 'shop', pendingTransactions: 2 });
+      expect(standby.report().standby?.lagSeconds).toBeLessThan((standby.clock.monotonicMs() - beganMs) / 1000);
+      expect(await standBy(standby)).toBeNull();
+    });
+    await expect
+      .poll(() => otherThan(held.node).report().standby, PATIENT)
+      .toMatchObject({ lagSeconds: 0, busyWith: null });
+  });
+
+  it.each(['is withdrawn', 'is abandoned by a frozen agent', 'happens'])(
+    'commits nothing between the last check and a handover that %s',
+    async (outcome) => {
+      const writer = held.node;
+      await expect.poll(prepareHandover, PATIENT).toBeNull();
+      const late = insertRow(writer).then(
+        () => true,
+        () => false,
+      );
+      const paused = `SELECT 1 FROM information_schema.processlist WHERE user = 'anna' AND state LIKE '%backup lock'`;
+      await expect.poll(() => writer.asRoot(paused), PATIENT).toHaveLength(1);
+      if (outcome === 'is withdrawn') expect(await serve()).toBeNull();
+      if (outcome === 'happens') {
+        endTerm();
+        await writer.agent.part.driver.deactivate(role);
+        await activate(otherThan(writer));
+      }
+      expect(await late).toBe(outcome !== 'happens');
+      await expectNothingLost();
+    },
+  );
+
+  it('lets no locked table prevent a handover', async () => {
+    await held.node.service.server.query(async (sql) => {
+      await sql('LOCK TABLES shop.orders WRITE');
+      await expect.poll(prepareHandover, PATIENT).toBeNull();
+    });
+    await waitUntilProtected();
+  });
+
+  it('loses nothing in a failover to a standby that is behind, even if the failover is interrupted', async () => {
+    await withStandbyHeldUp('DELETE FROM shop.hits', async (standby) => {
+      const { driver } = standby.agent.part;
+      await writeUntil(() => crash(held.node));
+      const interrupted = activate(standby).catch(() => 'interrupted');
+      await expect.poll(() => driver.describeBacklog?.(role), PATIENT).toMatch(/behind.*The database shop/);
+      endTerm();
+      expect(await interrupted).toBe('interrupted');
+      await driver.deactivate(role);
+      expect(await standBy(standby)).toBeNull();
+    });
+    await activate(held.node);
     await expectNothingLost();
   });
 

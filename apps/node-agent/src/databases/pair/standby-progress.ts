@@ -1,0 +1,57 @@
+import { describeBacklog, type HostedDatabase, isBehind, type ObservedStandby } from '#libs/contracts';
+import { oneLine } from '../../shared/one-line.js';
+import type { MariadbServer } from '../server/mariadb-server.js';
+import type { Sql } from '../server/sql.js';
+import { BacklogClock, countTransactions } from './backlog-clock.js';
+import { readReplicaStatus } from './follower.js';
+
+/** Transactions commit in order, so the workers that only wait for their turn are not the cause of a delay. */
+const BUSY_WORKERS = `SELECT db, LEFT(info, 500) AS statement FROM information_schema.processlist
+  WHERE command = 'Slave_worker' AND state NOT RLIKE '^Waiting for (prior transaction|work)' ORDER BY time_ms DESC`;
+/** A statement such as ALTER TABLE can run without a current database, and then has the name in front of the table. */
+const QUALIFIER = /([\w-]+)`?\s*\./;
+
+/** Observes how much of the received writes this node has applied. */
+export class StandbyProgress {
+  /** Null unless the server replicates and has answered the last check. */
+  latest: ObservedStandby | null = null;
+  private readonly backlog = new BacklogClock();
+
+  constructor(private readonly server: MariadbServer) {}
+
+  async measure(databases: readonly HostedDatabase[]): Promise<void> {
+    this.latest = await this.server.query((sql) => this.read(sql, databases)).catch(() => null);
+  }
+
+  /** Null unless the standby is behind. */
+  describeBacklog(): string | null {
+    return this.latest !== null && isBehind(this.latest) ? describeBacklog(this.latest) : null;
+  }
+
+  private async read(sql: Sql, databases: readonly HostedDatabase[]): Promise<ObservedStandby | null> {
+    const replica = await readReplicaStatus(sql);
+    if (replica === null) return null;
+    const nowMs = this.server.context.clock.monotonicMs();
+    const [row] = await sql('SELECT @@gtid_slave_pos AS applied, @@version AS version');
+    const appliedPosition = row?.['applied'] ?? '';
+    const [received, applied] = [countTransactions(replica.receivedPosition), countTransactions(appliedPosition)];
+    const lagSeconds = Math.floor(this.backlog.measureLagMs(received, applied, nowMs) / 1000);
+    // Between two statements no worker is busy, so the last known database stands.
+    const busyWith = lagSeconds === 0 ? null : ((await findBusyDatabase(sql, databases)) ?? this.latest?.busyWith);
+    return {
+      version: oneLine(row?.['version'] ?? '', 100),
+      receivedPosition: oneLine(replica.receivedPosition, 200),
+      appliedPosition: oneLine(appliedPosition, 200),
+      pendingTransactions: Math.max(0, received - applied),
+      lagSeconds,
+      busyWith: busyWith ?? null,
+    };
+  }
+}
+
+/** Only the name leaves the node, because a statement can contain a customer's data. */
+async function findBusyDatabase(sql: Sql, databases: readonly HostedDatabase[]): Promise<string | undefined> {
+  return (await sql(BUSY_WORKERS))
+    .map(({ db, statement }) => db || QUALIFIER.exec(statement ?? '')?.[1])
+    .find((busy) => databases.some(({ name }) => name === busy));
+}
