@@ -9443,13 +9443,32 @@ export interface components {
             spec?: components["schemas"]["SmsPairSpec"];
         };
         /**
-         * @description `degraded`: the writer of a pair works, but its standby could not take over.
+         * @description `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB.
          * @enum {string}
          */
         DatabaseServiceState: "up" | "degraded" | "starting" | "down" | "unknown";
+        DatabaseStandbyView: {
+            /** @description The transactions that it has received but not yet applied. */
+            pendingTransactions: number;
+            /** @description For how long the oldest pending transaction has waited. Null if none waits, but some may not have been received. */
+            lagSeconds: number | null;
+            /** @description The name of its node. */
+            node: string;
+            version: string;
+            /** @description The GTID position up to which it has received the writes. */
+            receivedPosition: string;
+            /** @description The GTID position up to which it has applied them. */
+            appliedPosition: string;
+            /** @description The database whose transaction holds up the others, if that is known. */
+            database: string | null;
+            /** @description The site that owns that database. */
+            site: string | null;
+        };
         DatabaseServiceStatusView: {
-            /** @description `degraded`: the writer of a pair works, but its standby could not take over. */
+            /** @description `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB. */
             state: components["schemas"]["DatabaseServiceState"];
+            /** @description Absent unless a node reports that it replicates. */
+            standby?: components["schemas"]["DatabaseStandbyView"];
             /** @description The size of all its databases, including those that were removed but not purged. */
             sizeBytes: number | null;
             /** @description The free space on the writer. Null for an external server. */
@@ -10939,6 +10958,8 @@ export interface components {
             state: "standby" | "starting" | "active" | "stopping" | "unknown";
             /** @description Why the node is not ready; null if it is. */
             reason: string | null;
+            /** @description On the holder: why a planned move waits. On another node: how far it is behind. Absent if there is no delay. */
+            delay?: string;
             /** @description Whether the node serves the role, or could take over now. */
             isReady: boolean;
             nodeId: string;
@@ -12772,7 +12793,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];

@@ -28,12 +28,15 @@ interface ServiceOptions extends ControlledOptions {
   readonly externalUser?: string;
 }
 
+const formatLag = (seconds: number | null): string | null => (seconds === null ? null : `${seconds} s`);
+
 const COLUMNS: readonly Column<Service>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
   { heading: 'STATE', cell: ({ status }) => status.state },
   { heading: 'NODES', cell: ({ status }) => status.nodes },
   { heading: 'WRITER', cell: ({ spec, status }) => spec.external?.host ?? status.writer },
   { heading: 'SIZE', cell: ({ status }) => sizeText(status.sizeBytes) },
+  { heading: 'LAG', cell: ({ status }) => formatLag(status.standby?.lagSeconds ?? null) },
   { heading: 'REASON', cell: ({ status }) => status.reason },
 ];
 

@@ -32,7 +32,7 @@ const CANDIDATES: readonly Column<Schemas['RoleCandidateView']>[] = [
   { heading: 'RANK', cell: ({ rank }) => rank },
   { heading: 'STATE', cell: ({ state }) => state },
   { heading: 'READY', cell: ({ isReady }) => isReady },
-  { heading: 'WHY NOT', cell: ({ reason }) => reason },
+  { heading: 'WHY NOT', cell: ({ reason, delay }) => reason ?? delay },
 ];
 const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
   { heading: 'AT', cell: ({ at }) => at },

@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { z } from 'zod';
 import { DATABASE_PORT, databaseHost, id, ip, line } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
@@ -6,6 +6,7 @@ import type { KindApi } from '../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { hiddenSecret, writtenSecret } from '../../platform/schemas/written.js';
 import { SERVICE_STATES } from '../status/service-conditions.js';
+import { DatabaseStandbyView } from '../status/standby.dto.js';
 
 const fields = {
   nodeId: id.describe('The node that runs MariaDB, or that manages the external server. Required for a new service.'),
@@ -61,7 +62,7 @@ const shown = z.strictObject({
 export type WrittenService = z.input<typeof written>;
 
 export class DatabaseServiceStatusView {
-  /** `degraded`: the writer of a pair works, but its standby could not take over. */
+  /** `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB. */
   @ApiProperty({ enum: SERVICE_STATES, enumName: 'DatabaseServiceState' })
   state!: (typeof SERVICE_STATES)[number];
 
@@ -75,6 +76,10 @@ export class DatabaseServiceStatusView {
   writer!: string | null;
 
   version!: string | null;
+
+  /** Absent unless a node reports that it replicates. */
+  @ApiPropertyOptional({ type: DatabaseStandbyView })
+  standby?: DatabaseStandbyView;
 
   /** The size of all its databases, including those that were removed but not purged. */
   @ApiProperty({ type: 'integer', nullable: true })

@@ -22,7 +22,8 @@ import {
   nodeIdsOf,
   readDatabaseServices,
 } from '../model/database-service.entity.js';
-import { type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
+import { describeForAdmins, type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
+import { toStandbyView } from '../status/standby.dto.js';
 import { databaseServiceApi, type DatabaseServiceStatusView, type WrittenService } from './database-service.dto.js';
 import { startAloneOn } from './lost-service.js';
 import { findServiceFaults, type Surroundings } from './service-faults.js';
@@ -131,13 +132,16 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
   }
 }
 
-function toStatusView({ state, reason, nodes, writer, sizes }: ServiceCondition): DatabaseServiceStatusView {
+function toStatusView(condition: ServiceCondition): DatabaseServiceStatusView {
+  const { state, nodes, writer, sizes } = condition;
+  const standby = toStandbyView(condition);
   return {
     state,
-    reason,
+    reason: describeForAdmins(condition),
     nodes: [...nodes],
     writer: writer?.node.name ?? null,
     version: writer?.server.version ?? null,
+    ...(standby && { standby }),
     sizeBytes: writer === null ? null : [...sizes.values()].reduce((sum, bytes) => sum + bytes, 0),
     freeBytes: writer?.server.freeBytes ?? null,
   };

@@ -11,7 +11,8 @@ import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { type DatabaseMeasure, DatabaseMeasures } from './database-measures.js';
-import type { ServiceCondition } from './service-conditions.js';
+import { describeForAdmins, type ServiceCondition } from './service-conditions.js';
+import { StandbyAlarms } from './standby-alarms.js';
 
 const INTERVAL_MS = 15_000;
 /** Gives the nodes time to report after a start of the manager. */
@@ -24,6 +25,7 @@ const NEARLY_FULL = 0.9;
 export class DatabaseWatch extends ReportWatch {
   /** The services that had no writer at the last check. A start or a failover is usually over by the next one. */
   private unservedIds = new Set<string>();
+  private readonly standbyAlarms = new StandbyAlarms();
 
   constructor(
     private readonly measures: DatabaseMeasures,
@@ -43,6 +45,8 @@ export class DatabaseWatch extends ReportWatch {
     this.unservedIds = new Set(known.filter(({ writer }) => writer === null).map(({ service }) => service.id));
     const unsettledIds = services.filter((one) => !settled.includes(one)).map(({ service }) => service.id);
     await this.keepRaised('database-service', settled.flatMap(toServiceAlarm), unsettledIds);
+    const standbys = this.standbyAlarms.judge(services, this.clock.now().getTime());
+    await this.keepRaised('database-standby', standbys.alarms, standbys.unsettledIds);
     const unmeasuredIds = databases.filter(({ sizeBytes }) => sizeBytes === null).map(({ siteId }) => siteId);
     const bySite = [...groupBy(databases, ({ siteId }) => siteId).values()];
     await this.keepRaised('database-quota', bySite.flatMap(toQuotaAlarm), unmeasuredIds);
@@ -72,11 +76,20 @@ export class DatabaseWatch extends ReportWatch {
   }
 }
 
-function toServiceAlarm({ service: { id, name }, writer, reason }: ServiceCondition): NewAlarm[] {
+function toServiceAlarm(condition: ServiceCondition): NewAlarm[] {
+  const { service, writer } = condition;
+  const { id, name } = service;
   const common = { code: 'database-service', subject: { type: 'database-service', id, name } } as const;
   if (writer === null) {
     const hint = `"directorate database-services show ${name}" shows the current state.`;
-    return [{ ...common, severity: 'error', message: `No node serves the database service ${name}. ${reason}`, hint }];
+    return [
+      {
+        ...common,
+        severity: 'error',
+        message: `No node serves the database service ${name}. ${describeForAdmins(condition)}`,
+        hint,
+      },
+    ];
   }
   if ((writer.server.freeBytes ?? Infinity) >= LOW_SPACE_BYTES) return [];
   const message = `The database service ${name} has less than 1 GiB of free space on ${writer.node.name}.`;

@@ -1,24 +1,40 @@
 import { Injectable } from '@nestjs/common';
-import type { ObservedDatabaseServer } from '#libs/contracts';
+import {
+  describeBacklog,
+  describeOlderStandby,
+  isBehind,
+  type ObservedDatabaseServer,
+  type ObservedStandby,
+} from '#libs/contracts';
 import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { readClaims } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
 
 export const SERVICE_STATES = ['up', 'degraded', 'starting', 'down', 'unknown'] as const;
 
 /** A standby's report can be older than the trouble that the writer has already noticed. */
 const STANDING_BY = 'It last reported that it was standing by.';
+const TAKING_OVER = 'It is taking over, and first applies the writes that it has received.';
+
+export interface StandbyCondition extends ObservedStandby {
+  readonly node: string;
+  /** The site that owns the database `busyWith`. */
+  readonly site: string | null;
+}
 
 /** What the nodes of a database service report. */
 export interface ServiceCondition {
   readonly service: DatabaseServiceEntity;
   readonly state: (typeof SERVICE_STATES)[number];
-  /** Empty while the service is up. */
+  /** Empty while the service is up. Without a writer it names no database, because the owners of all sites see it. */
   readonly reason: string;
   /** The names of its nodes. */
   readonly nodes: readonly string[];
   /** Null if no node serves it. */
   readonly writer: { readonly node: ReportingNode; readonly server: ObservedDatabaseServer } | null;
+  /** Null if no node reports that it replicates. */
+  readonly standby: StandbyCondition | null;
   /** A node that sends no reports still holds the role, so it may be serving. That node has an alarm of its own. */
   readonly isHolderSilent?: boolean;
   /** The size in bytes of each database, by name. */
@@ -36,11 +52,35 @@ export class ServiceConditions {
   async read(services?: readonly DatabaseServiceEntity[]): Promise<Map<string, ServiceCondition>> {
     const all = services ?? (await readDatabaseServices(this.transactor.reader));
     const nodes = all.length === 0 ? [] : await this.reports.readAll();
-    return new Map(all.map((service) => [service.id, judgeService(service, nodes)]));
+    const isAnyBusy = nodes.some(({ report }) => report?.databaseServers?.some(({ standby }) => standby?.busyWith));
+    const claims = isAnyBusy ? await readClaims(this.transactor.reader, 'database') : [];
+    const sitesByDatabase = new Map(claims.map(({ name, site }) => [name, site]));
+    return new Map(all.map((service) => [service.id, judgeService(service, nodes, sitesByDatabase)]));
   }
 }
 
-export function judgeService(service: DatabaseServiceEntity, all: readonly ReportingNode[]): ServiceCondition {
+/** Returns the reason for admins, which also names the database that a failover waits for. */
+export function describeForAdmins({ reason, writer, standby }: ServiceCondition): string {
+  return writer === null ? [reason, ...describeLag(standby)].join(' ') : reason;
+}
+
+/** Null if it is unknown: a standby that has not received everything is behind even with nothing left to apply. */
+export function findLagSeconds({ writer, standby }: ServiceCondition): number | null {
+  return standby !== null && (standby.lagSeconds > 0 || writer?.server.isProtected === true)
+    ? standby.lagSeconds
+    : null;
+}
+
+function describeLag(standby: StandbyCondition | null): string[] {
+  if (standby === null || !isBehind(standby)) return [];
+  return [`${standby.node} must catch up before it can serve. ${describeBacklog(standby, standby.site)}`];
+}
+
+export function judgeService(
+  service: DatabaseServiceEntity,
+  all: readonly ReportingNode[],
+  sitesByDatabase: ReadonlyMap<string, string | null> = new Map(),
+): ServiceCondition {
   const members = nodeIdsOf(service.spec)
     .flatMap((nodeId) => all.filter(({ id }) => id === nodeId))
     .map((node) => ({
@@ -57,18 +97,30 @@ export function judgeService(service: DatabaseServiceEntity, all: readonly Repor
     .map(({ node, server, role }) => {
       if (node.report === null) return node.silence;
       const trouble = server?.state === 'failed' ? server.detail : role?.trouble;
+      if (role?.state === 'starting' && server?.standby) return `${node.name}: ${TAKING_OVER}`;
       const activity = server?.state === 'standby' ? STANDING_BY : 'It is starting.';
       return `${node.name}: ${trouble ?? (server?.detail || activity)}`;
     });
+  const [standby = null] = members.flatMap(({ node, server }) =>
+    server?.standby
+      ? { ...server.standby, node: node.name, site: sitesByDatabase.get(server.standby.busyWith ?? '') ?? null }
+      : [],
+  );
   const common = {
     service,
+    standby,
     writer,
     nodes: members.map(({ node }) => node.name),
     sizes: new Map(writer?.server.sizes.map(({ name, bytes }) => [name, bytes])),
   };
   if (writer !== null) {
-    if (service.spec.standbyNodeId === null || writer.server.isProtected) return { ...common, state: 'up', reason: '' };
-    return { ...common, state: 'degraded', reason: ['No standby is current.', ...reasons].join(' ') };
+    if (service.spec.standbyNodeId === null) return { ...common, state: 'up', reason: '' };
+    const faults = [
+      ...(writer.server.isProtected ? [] : ['No standby is current.', ...reasons]),
+      ...describeLag(standby),
+      describeOlderStandby(standby?.version ?? '', writer.server.version ?? ''),
+    ].filter((fault) => fault !== null);
+    return { ...common, state: faults.length === 0 ? 'up' : 'degraded', reason: faults.join(' ') };
   }
   if (members.length === 0) return { ...common, state: 'down', reason: 'Its node has left the cluster.' };
   const silentHolder = findSilentHolder(

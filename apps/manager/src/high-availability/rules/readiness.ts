@@ -2,6 +2,7 @@ import { replicaStatus } from '../../storage/stores/replica-status.js';
 import { livingReplica } from '../../storage/model/replica.js';
 import { handoverObstacle } from '../../load-balancing/failover/director-readiness.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
+import { listDelays } from '../../redundancy/roles/status/role-views.js';
 import type { Facts } from './facts.js';
 import { whyNotServing } from './judge-serving.js';
 import { getNode, type Situation } from './verdict.js';
@@ -11,7 +12,7 @@ const firstReason = (reasons: readonly (string | null)[]): string | null => reas
 /** `isProtected` cannot be used here, because a role of two servers without a witness is never protected. */
 export function whyRoleUnready(role: WriterRoleView | undefined): string | null {
   if (role === undefined) return 'The writer role does not exist yet.';
-  if (role.move !== null) return `${role.name} is moving to ${role.move.name}.`;
+  if (role.move !== null) return [`${role.name} is moving to ${role.move.name}.`, ...listDelays(role)].join(' ');
   const troubles = role.candidates.flatMap(({ reason }) => reason ?? []);
   return [...(role.state === 'active' ? [] : [role.reason]), ...troubles].join(' ') || null;
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { DatabaseMeasures } from '../../databases/status/database-measures.js';
+import { findLagSeconds } from '../../databases/status/service-conditions.js';
 import type { Family } from './exposition.js';
 import { gauge } from './gauge.js';
 
@@ -23,6 +24,26 @@ export class DatabaseFamilies {
           { database_service: service.name },
           Number(writer?.server.isProtected ?? false),
         ]),
+      ),
+      gauge(
+        'database_service_standby_lag_seconds',
+        'Age of the oldest transaction that the standby has received but not applied. Absent if the lag is unknown.',
+        services.map((one) => [{ database_service: one.service.name }, findLagSeconds(one)]),
+      ),
+      gauge(
+        'database_service_standby_pending_transactions',
+        'Transactions that the standby has received but not applied.',
+        services.map(({ service, standby }) => [
+          { database_service: service.name },
+          standby?.pendingTransactions ?? null,
+        ]),
+      ),
+      gauge(
+        'site_database_delays_standby',
+        "1 while the site's database holds up the standby of its service. Absent otherwise.",
+        services.flatMap(({ standby }) =>
+          standby?.busyWith ? [[{ site: standby.site ?? '', database: standby.busyWith }, 1] as const] : [],
+        ),
       ),
       gauge(
         'database_service_free_bytes',

@@ -63,12 +63,19 @@ export function decideReadiness(
 }
 
 /** A drained node is still not safe to reboot if the cluster would lose something without it. */
-export function applyForecast(drained: Readiness, { consequences, hazards, movingRoles }: ShutdownForecast): Readiness {
+export function applyForecast(drained: Readiness, forecast: ShutdownForecast): Readiness {
+  const { consequences, hazards, movingRoles, delays } = forecast;
   const losses = describeLosses(consequences);
   if (losses !== null || hazards.length > 0) {
     // The progress of the drain stays visible for an admin who accepts the loss.
-    return { ...drained, stage: 'never', reason: `${losses ?? hazards.join(' ')} ${drained.reason}` };
+    return {
+      ...drained,
+      stage: 'never',
+      reason: `${losses ?? hazards.join(' ')} ${[drained.reason, ...delays].join(' ')}`,
+    };
   }
+  if (delays.length > 0 && drained.stage !== 'never')
+    return { ...drained, stage: 'stopping', reason: delays.join(' ') };
   if (drained.stage !== 'safe' || movingRoles.length === 0) return drained;
   return { ...drained, stage: 'stopping', reason: `Waiting for another node to serve ${movingRoles.join(', ')}.` };
 }

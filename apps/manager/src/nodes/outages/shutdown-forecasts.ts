@@ -15,6 +15,8 @@ export interface ShutdownForecast {
   readonly heldRoles: readonly string[];
   /** The names of the node's writer roles that another node is about to serve, but does not serve yet. */
   readonly movingRoles: readonly string[];
+  /** Sentences about successors that must catch up before they can serve the node's writer roles. */
+  readonly delays: readonly string[];
 }
 
 type Forecaster = (tx: EntityManager, nodeId: string) => Promise<ShutdownForecast>;

@@ -35,6 +35,7 @@ export const ALARM_CODES = [
   'database-service',
   'database-backup',
   'database-quota',
+  'database-standby',
   'site-cron',
   'site-limit',
   'mail-relay',

@@ -330,6 +330,19 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Both nodes of a pair need the same destination. "directorate backups enable" sets one for all nodes.',
     ],
   },
+  'database-standby': {
+    meaning:
+      'The standby of a database service has fallen a minute or more behind, or has an older MariaDB than the writer.',
+    effect:
+      'Sites keep working. Planned moves wait for the standby. After a failover, all databases of the service are unavailable until it has caught up.',
+    steps: [
+      'See the lag, the database and its site with "directorate database-services show SERVICE".',
+      'Let the standby catch up. A restart makes it begin the same statement again.',
+      'Ask the owner of the site to give each large table a primary key. Without one, the standby may read the whole table for each changed row.',
+      'If the versions differ, upgrade MariaDB on the standby, and reboot that node.',
+      'The alarm ends when the service has been up for five minutes.',
+    ],
+  },
   'database-quota': {
     meaning: 'A database of a site uses more than 90% of its quota, or is over it.',
     effect: 'A database that is over its quota refuses INSERT, UPDATE and CREATE. Reading and deleting still work.',

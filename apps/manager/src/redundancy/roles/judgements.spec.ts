@@ -8,7 +8,7 @@ import {
 } from '#libs/contracts';
 import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
 import { judgeMove } from './orders/judge-move.js';
-import { chooseSuccessor } from './orders/pre-check.js';
+import { chooseSuccessor, forecastOf } from './orders/pre-check.js';
 import { type Move, NO_ORDERS, type Orders } from '../model/orders.js';
 import type { RedundancySettingsEntity } from '../model/settings.entity.js';
 import { heartbeatViews } from './status/heartbeat-views.js';
@@ -147,6 +147,34 @@ describe(roleViews.name, () => {
   ])('reports the state of a role when %s', (_what, given, ...expected) => {
     const [role] = roleViews(sceneOf(given));
     expect([role?.state, role?.holder?.name, role?.isProtected]).toEqual(expected);
+  });
+});
+
+describe('a standby that is behind', () => {
+  const b = { delay: 'The database shop holds it up.' };
+  const move: Move = {
+    to: { nodeId: 'b', name: 'b' },
+    fromEpoch: 5,
+    back: null,
+    isDrill: false,
+    orderedAt: at(0),
+    by: 'admin',
+    operationId: null,
+  };
+
+  it('is named by the dry run of a handover, and when the handover is cancelled', () => {
+    const roles = roleViews(sceneOf({ b, orders: { move } }));
+    expect(roles.map(forecastOf).join()).toMatch(/shop holds it up.*keeps serving.*after 5 min/);
+    expect(judgeMove(move, roles[0], new Date(at(4)))).toBeNull();
+    expect(judgeMove(move, roles[0], new Date(at(5)))?.failure).toContain(b.delay);
+  });
+
+  it("postpones the weekly drill and explains the holder's drain, but would still take over", () => {
+    const snapshot = sceneOf({ b });
+    expect(dueDrill(snapshot, roleViews(snapshot))).toBeUndefined();
+    const { delays, consequences } = forecastRoles(snapshot, 'a');
+    expect(delays.join()).toContain(b.delay);
+    expect(consequences.find(({ name }) => name === 'mail')?.outcome).toBe('moves');
   });
 });
 

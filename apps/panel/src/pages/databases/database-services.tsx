@@ -42,6 +42,11 @@ const COLUMNS: readonly Column<Service>[] = [
       <div>
         {describeServers(service)}
         <div className="soft">{service.status.version}</div>
+        {service.status.standby && (
+          <div className="soft">
+            {t.progress(service.status.standby.lagSeconds, service.status.standby.appliedPosition)}
+          </div>
+        )}
       </div>
     ),
   },

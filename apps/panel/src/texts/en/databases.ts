@@ -18,6 +18,8 @@ export const databases = {
     size: 'Size',
     free: (space: string) => `${space} free`,
     writer: (name: string) => `${name} (writer)`,
+    progress: (lagSeconds: number | null, position: string) =>
+      `Standby lag: ${lagSeconds === null ? 'unknown' : `${lagSeconds} s`}. Applied up to GTID ${position}.`,
     managedBy: (host: string, node: string) => `${host}, managed by ${node}`,
     place: 'Server',
     places: { cluster: 'In the cluster', external: 'External' },

@@ -48,6 +48,10 @@ export class RoleCandidateView extends RoleNodeView {
   /** Why the node is not ready; null if it is. */
   @ApiProperty({ type: 'string', nullable: true })
   reason!: string | null;
+
+  /** On the holder: why a planned move waits. On another node: how far it is behind. Absent if there is no delay. */
+  @ApiPropertyOptional()
+  delay?: string;
 }
 
 /** A handover or drill in progress, and the node that the role is moving to. */

@@ -1,12 +1,13 @@
 import { durationText } from '#libs/domain';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import type { Move } from '../../model/orders.js';
+import { listDelays } from '../status/role-views.js';
 
 /**
  * How long a move may take before it counts as failed. A holder may need a minute to stop. In a drill, the original
  * holder must also catch up before the role can return to it.
  */
-const PATIENCE_MS = 5 * 60_000;
+export const MOVE_PATIENCE_MS = 5 * 60_000;
 /**
  * How long a move may take while the new holder is starting the role. This limit is longer than the ten minutes after
  * which the agent itself gives up the start.
@@ -34,10 +35,10 @@ export function judgeMove(
           `${role.name} went to ${role.holder.name} instead of ${successor.name}. ${successor.reason ?? ''}`.trim(),
       };
   }
-  const patienceMs = hasIt && role.state === 'moving' ? STARTING_PATIENCE_MS : PATIENCE_MS;
+  const patienceMs = hasIt && role.state === 'moving' ? STARTING_PATIENCE_MS : MOVE_PATIENCE_MS;
   if (now.getTime() - Date.parse(move.orderedAt) < patienceMs) return null;
   return {
     failure:
-      `${successor.name} did not take ${role.name} over within ${durationText(patienceMs)}. ${successor.reason ?? ''}`.trim(),
+      `${successor.name} did not take ${role.name} over within ${durationText(patienceMs)}. ${successor.reason ?? successor.delay ?? listDelays(role).join(' ')}`.trim(),
   };
 }

@@ -1,7 +1,9 @@
+import { durationText } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { lockText } from '../status/role-views.js';
+import { MOVE_PATIENCE_MS } from './judge-move.js';
 
 /**
  * Lists every reason, apart from locks, why a candidate could not take over a role now. `all` is every role of the
@@ -85,7 +87,10 @@ export function forecastOf({
   const regular = candidates.find(({ rank }) => rank === 'regular');
   const returns = !move.isDrill && fallback === 'automatic' && regular !== undefined && regular.nodeId !== move.nodeId;
   const afterwards = returns ? [`It returns to ${regular.name} automatically unless you lock it.`] : [];
+  const delay = candidates.find(({ nodeId }) => nodeId === move.nodeId)?.delay;
+  const wait = `The holder keeps serving until then, and the move is cancelled after ${durationText(MOVE_PATIENCE_MS)}.`;
   return [
+    ...(delay === undefined ? [] : [delay, wait]),
     `${name} moves to ${move.name}${move.isDrill ? ' and back. Each time it' : '. It'} is unreachable ${gap}, and open connections end.`,
     ...(staysWith === undefined
       ? afterwards

@@ -7,7 +7,7 @@ import { OperationsService } from '../../../records/operations/operations.servic
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { type Move, NO_ORDERS, readOrders, writeOrders } from '../../model/orders.js';
 import { roleAmong } from '../status/role-status.js';
-import { roleViews } from '../status/role-views.js';
+import { listDelays, roleViews } from '../status/role-views.js';
 import { type RolesSnapshot, roleReportIn } from '../status/roles-snapshot.js';
 import { judgeMove, stepOf } from './judge-move.js';
 import { OrderChanges, type OrderedRole } from './order-changes.js';
@@ -55,7 +55,12 @@ export class RoleMoves {
   async advance(snapshot: RolesSnapshot, roleId: string, move: Move, role: WriterRoleView | undefined): Promise<void> {
     const ending = judgeMove(move, role, snapshot.now);
     const { operationId, back, to, isDrill } = move;
-    if (ending === null || operationId === null) return;
+    if (operationId === null) return;
+    if (ending === null) {
+      const delays = role === undefined ? [] : listDelays(role);
+      if (delays.length > 0) await this.operations.explain(operationId, stepOf(move), delays.join(' '));
+      return;
+    }
     const { failure } = ending;
     const at = snapshot.now.toISOString();
     const { name = roleId, epoch = 0 } = role ?? {};

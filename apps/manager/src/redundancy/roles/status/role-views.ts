@@ -69,6 +69,9 @@ export function fatesWithout(
   return whatIf(snapshot.section, known, nodeId);
 }
 
+/** Says why a planned move waits, and which candidates are behind. */
+export const listDelays = ({ candidates }: BaseRoleView): string[] => candidates.flatMap(({ delay }) => delay ?? []);
+
 export function lockText({ name, lock }: BaseRoleView): string[] {
   if (lock === null) return [];
   return [endSentence(`${lock.by} has locked ${name} to ${lock.name} until ${minuteText(lock.until)}: ${lock.reason}`)];
@@ -82,8 +85,10 @@ export function disabledText({ settings, now }: Pick<RolesSnapshot, 'settings' |
 
 function whyUnprotected(snapshot: RolesSnapshot, role: BaseRoleView, fates: Fates): string[] {
   const fate = fates.find(({ roleId }) => roleId === role.id);
+  const backlogs = role.candidates.flatMap(({ state, delay }) => (state === 'standby' ? (delay ?? []) : []));
   if (role.state === 'active' && isOnPartnerDisk(snapshot, role.holder?.nodeId ?? '', role.id)) return [role.reason];
-  if (role.state === 'active' && fate?.outcome === 'moves') return snapshot.shortfalls(role.id, fate.toMachineId ?? '');
+  if (role.state === 'active' && fate?.outcome === 'moves')
+    return [...backlogs, ...snapshot.shortfalls(role.id, fate.toMachineId ?? '')];
   const reasons = new Set([
     ...(role.state === 'active' ? [] : [role.reason]),
     ...disabledText(snapshot),
@@ -91,8 +96,8 @@ function whyUnprotected(snapshot: RolesSnapshot, role: BaseRoleView, fates: Fate
     ...role.candidates.flatMap(({ reason }) => reason ?? []),
   ]);
   return reasons.size > 0
-    ? [...reasons]
-    : [endSentence(`${role.name} would be lost with its holder: ${fate?.reason ?? ''}`)];
+    ? [...reasons, ...backlogs]
+    : [endSentence(`${role.name} would be lost with its holder: ${fate?.reason ?? ''}`), ...backlogs];
 }
 
 function baseViewOf(snapshot: RolesSnapshot, role: WriterRole): BaseRoleView {
@@ -132,8 +137,8 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
     return { state: 'unknown', reason: `${name} holds ${role.name}, but does not report its state.` };
   if (own.state === 'stopping') return { state: 'moving', reason: `${name} is giving ${role.name} up.` };
   if (own.state !== 'active' || own.epoch < roleReport.epoch)
-    return { state: 'moving', reason: `${name} is starting ${role.name}.` };
-  if (own.trouble === null) return { state: 'active', reason: own.reason };
+    return { state: 'moving', reason: `${name} is starting ${role.name}. ${own.delay ?? ''}`.trim() };
+  if (own.trouble === null) return { state: 'active', reason: own.delay ?? own.reason };
   if (isOnPartnerDisk(snapshot, roleReport.holderId, role.id))
     return {
       state: 'active',
@@ -154,8 +159,11 @@ const troubleText = (node: string, { name }: WriterRole, trouble: string): strin
 function candidateView(snapshot: RolesSnapshot, role: WriterRole, candidate: RoleCandidate): RoleCandidateView {
   const { machineId, name, rank } = candidate;
   const reason = whyUnready(snapshot, role, candidate);
-  const state = roleReportIn(snapshot, machineId, role.id)?.state ?? 'unknown';
-  return { nodeId: machineId, name, rank, state, isReady: reason === null, reason };
+  const { state = 'unknown', delay } = roleReportIn(snapshot, machineId, role.id) ?? {};
+  const view: RoleCandidateView = { nodeId: machineId, name, rank, state, isReady: reason === null, reason };
+  if (delay !== undefined)
+    view.delay = state === 'active' ? delay : `${name} must catch up before it can serve ${role.name}. ${delay}`;
+  return view;
 }
 
 function whyUnready(snapshot: RolesSnapshot, role: WriterRole, { machineId, name }: RoleCandidate): string | null {

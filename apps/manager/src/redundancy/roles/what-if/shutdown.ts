@@ -9,7 +9,7 @@ import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts
 import { groupBy } from '../../../platform/common/group-by.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { continuesWithout, partnerOf } from '../status/partnership-views.js';
-import { type Assumptions, roleViews } from '../status/role-views.js';
+import { type Assumptions, listDelays, roleViews } from '../status/role-views.js';
 import { hasAddress, nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { describeLoss, voterViews } from '../status/voter-views.js';
 import { forRoles, forVoters } from './consequences.js';
@@ -20,7 +20,7 @@ const MANAGER_PAUSES = 'The panel and the API pause for a few seconds.';
 /** Predicts what a planned shutdown of a node means for the voters and the writer roles. */
 export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): ShutdownForecast {
   const roles = roleViews(snapshot);
-  if (roles.length === 0) return { consequences: [], hazards: [], heldRoles: [], movingRoles: [] };
+  if (roles.length === 0) return { consequences: [], hazards: [], heldRoles: [], movingRoles: [], delays: [] };
   const heldRoles = roles.flatMap(({ name, holder }) => (holder?.nodeId === nodeId ? name : []));
   const assumed = assumeShutdown(snapshot, nodeId, heldRoles.length > 0);
   const absentVoters = voterViews(snapshot).flatMap((voter) =>
@@ -54,6 +54,7 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
     hazards: [...majority, ...roles.flatMap((role) => describeLastCopy(role, nodeId, assumed))],
     heldRoles,
     movingRoles: roles.flatMap((role) => (isMovingAway(role, nodeId) ? role.name : [])),
+    delays: roles.filter((role) => role.holder?.nodeId === nodeId || isMovingAway(role, nodeId)).flatMap(listDelays),
   };
 }
 

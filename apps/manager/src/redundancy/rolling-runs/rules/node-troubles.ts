@@ -36,7 +36,8 @@ function inRedundancy({ nodeId, voters, roles, report }: NodeEvidence): Trouble[
     const own = candidates.find((candidate) => candidate.nodeId === nodeId);
     if (own === undefined) return [];
     const make = kind === 'identity' ? tolerable : intolerable;
-    if (own.reason !== null) return [make(`candidate ${id}`, own.reason)];
+    const fault = own.reason ?? own.delay;
+    if (fault !== undefined) return [make(`candidate ${id}`, fault)];
     return state === 'active' ? [] : [(state === 'moving' ? intolerable : make)(`role ${id}`, reason)];
   });
   return [
