@@ -3,6 +3,7 @@ import type { Suite } from '../support/scenario.js';
 import { acme } from '../https/acme.js';
 import { cpanelImport } from '../site-imports/cpanel-import.js';
 import { databaseFailover } from '../databases/database-failover.js';
+import { standbyLag } from '../databases/standby-lag.js';
 import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailFailover } from '../mail/mail-failover.js';
@@ -23,6 +24,7 @@ export const hosting: Suite<HostingCluster> = {
     { ...acme, covers: [...HOSTING, 'libs/acme'] },
     wordpress,
     databaseFailover,
+    standbyLag,
     { ...mailFailover, covers: [...HOSTING, 'libs/mail'] },
     { ...mailAbuse, covers: [...HOSTING, 'libs/mail'] },
   ],
