@@ -12,9 +12,11 @@ import {
   renderBlockedAddresses,
   renderMailFiles,
 } from '#libs/mail';
+import { readFileId } from '../shared/file-id.js';
 import type { Log } from '../shared/log.js';
 import { LoginBrake } from '../shared/login-brake.js';
 import { ConfigFiles } from './config-files.js';
+import { DOVECOT_PROGRAM } from './mail-daemons.js';
 import {
   type MailGroups,
   type MailHost,
@@ -65,10 +67,12 @@ export class MailConfiguration {
       brake: this.createBrake(),
     };
     await this.prepared.brake.check();
-    const inputs = [section, served, JSON.stringify(faults)];
+    // An upgrade can install a Dovecot that does not read the files of the former version.
+    const dovecotId = readFileId(DOVECOT_PROGRAM);
+    const inputs = [section, served, JSON.stringify(faults), dovecotId];
     if (inputs.every((input, index) => input === this.inputs[index])) return false;
     const sites = toMailSites(section, served, places.stores, faults);
-    if (isDeepStrictEqual([section, sites], this.rendered)) {
+    if (isDeepStrictEqual([section, sites, dovecotId], this.rendered)) {
       this.inputs = inputs;
       return false;
     }
@@ -76,7 +80,7 @@ export class MailConfiguration {
     [this.inputs, this.rendered] = [[], []];
     const plan = planMail(section, sites);
     const hasChanged = await this.write(plan, this.prepared.groups);
-    [this.plan, this.inputs, this.rendered] = [plan, inputs, [section, sites]];
+    [this.plan, this.inputs, this.rendered] = [plan, inputs, [section, sites, dovecotId]];
     return hasChanged;
   }
 

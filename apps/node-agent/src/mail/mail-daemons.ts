@@ -7,6 +7,7 @@ import { guardScriptOf, RSPAMD_USER } from './mail-directories.js';
 export type MailDaemons = Readonly<Record<MailProgram | 'mail-guard', Daemon>>;
 export type MailPlacement = Pick<MailSection, 'address' | 'hostName'>;
 
+export const DOVECOT_PROGRAM = '/usr/sbin/dovecot';
 const STOP_SECONDS = 3;
 /**
  * The role moves to a standby long before these limits. At its first start, rspamd compiles its rules, which takes
@@ -48,7 +49,7 @@ export function createMailDaemons(home: DaemonHome, places: MailPlaces, placemen
       name: 'dovecot',
       title: 'Dovecot',
       command: () => ({
-        argv: ['/usr/sbin/dovecot', '-F', '-c', paths.dovecotConfig],
+        argv: [DOVECOT_PROGRAM, '-F', '-c', paths.dovecotConfig],
         // Dovecot then takes the lock files of a dead holder for its own, and does not wait two minutes for them.
         env: { DOVECOT_HOSTNAME: placement().hostName },
       }),

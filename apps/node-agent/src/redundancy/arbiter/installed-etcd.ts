@@ -1,7 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { etcdVersion } from '#libs/contracts';
 import type { CommandRunner } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
+import { readFileId } from '../../shared/file-id.js';
 
 export const ETCD_PROGRAM = '/usr/bin/etcd';
 /** etcd 3.4 refuses to start on ARM without this variable. */
@@ -24,9 +25,8 @@ export class InstalledEtcd {
 
   /** Returns undefined if etcd is not installed, or did not print its version. */
   async readVersion(): Promise<string | undefined> {
-    const file = statSync(ETCD_PROGRAM, { throwIfNoEntry: false });
-    if (file === undefined) return undefined;
-    const fileId = `${file.ino} ${file.mtimeMs}`;
+    const fileId = readFileId(ETCD_PROGRAM);
+    if (fileId === undefined) return undefined;
     if (fileId !== this.fileId) {
       this.fileId = fileId;
       const finished = new AbortController();
