@@ -22,7 +22,7 @@ export function redundancyFeature(
 ) {
   const { config, member, clock, log } = context;
   const lostMajority = (): string | null => redundancy.describeLostMajority();
-  const managerPair = composeManagerPair({ config, clock, log, lostMajority, member });
+  const managerPair = composeManagerPair({ config, clock, log, lostMajority, member, onService: context.onService });
   const redundancy = composeRedundancy({
     ...context,
     ...dependencies,

@@ -18,10 +18,10 @@ import { oneLine } from '../../shared/one-line.js';
 import { connectionTo } from './database-settings.js';
 import { examine } from './examine.js';
 import { ManagerDriver } from './manager-driver.js';
-import { type Pair, PairMachine } from './pair-machine.js';
+import { type Pair, PairMachine, type PairMachineOptions } from './pair-machine.js';
 import { digestSharedSettings } from './shared-settings.js';
 
-interface PairContext {
+interface PairContext extends Pick<PairMachineOptions, 'onService'> {
   readonly config: Pick<AgentConfig, 'pairDir' | 'managerSettingsFile'>;
   readonly clock: Clock;
   readonly log: Log;
@@ -49,7 +49,7 @@ export interface ManagerPair {
 const COPIES_REPORTED = 16;
 const INSPECT_MS = 10_000;
 
-export const pairMachineOf = ({ config, clock, log }: PairContext): PairMachine =>
+export const pairMachineOf = ({ config, clock, log, onService }: PairContext): PairMachine =>
   new PairMachine({
     dir: config.pairDir,
     managerSettingsFile: config.managerSettingsFile,
@@ -57,6 +57,7 @@ export const pairMachineOf = ({ config, clock, log }: PairContext): PairMachine 
     port: PAIR_DATABASE_PORT,
     clock,
     log,
+    onService,
   });
 
 /** Returns the connection string for the partner's PostgreSQL; null if there is no partner. */

@@ -370,6 +370,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     const serve = () => b.driver.serve(ROLE, term);
     expect(await survives(pid, 250, clock, serve)).toBe(true);
     expect(await isKilledWhenHung(pid, clock, serve)).toBe(true);
+    expect(b.logged.at(-1)).toContain('did not answer');
     await inSync(b, a);
     expect(await notes(b)).toBe('1 2 3 4');
   });

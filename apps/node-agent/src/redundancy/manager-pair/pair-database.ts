@@ -9,6 +9,7 @@ import { HangWatch } from '../../daemons/hang-watch.js';
 import { askSocket, CHEAP_RESTART, COSTLY_RESTART, type Probe } from '../../daemons/probe.js';
 import type { Clock } from '../../shared/clock.js';
 import { accessText, type DatabasePlace, type Duty, MANAGER, settingsText } from './database-settings.js';
+import { describeFullDisk } from './full-disk.js';
 import type { ManagerFiles } from './manager-files.js';
 
 const DUMPS_KEPT = 10;
@@ -40,9 +41,15 @@ export class PairDatabase {
   constructor(
     readonly place: DatabasePlace,
     private readonly clock: Clock,
+    private readonly onHang: (reason: string) => void,
   ) {
     this.dataDir = this.path('data');
-    const ask = askSocket({ path: this.path('run', `.s.PGSQL.${place.port}`) }, { request: SSL_REQUEST });
+    const askServer = askSocket({ path: this.path('run', `.s.PGSQL.${place.port}`) }, { request: SSL_REQUEST });
+    const ask: Probe['ask'] = async (timeout, postmaster) => {
+      const result = await askServer(timeout, postmaster);
+      // After a kill, PostgreSQL could not recover on a full disk.
+      return result !== 'answered' && (await describeFullDisk([place.dir])) !== null ? 'excused' : result;
+    };
     const probe: Probe = { ...COSTLY_RESTART, excusedBy: 'main', ask };
     this.watches = {
       primary: new HangWatch(probe, clock),
@@ -94,7 +101,11 @@ export class PairDatabase {
     const isStandby = duty.kind === 'standby';
     const postmaster = await this.server.findProcess();
     const watch = this.watches[isStandby ? 'standby' : 'primary'];
-    if (postmaster !== null && (await watch.killIfHung(postmaster)) === null) return;
+    if (postmaster !== null) {
+      const hang = await watch.killIfHung(postmaster);
+      if (hang === null) return;
+      this.onHang(hang);
+    }
     if (!isStandby) return this.server.start();
     await this.server.start(STANDBY_START_SECONDS).catch(async (error: unknown) => {
       if (!(await this.server.isRunning())) throw error;

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PairOrder } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { ownerOf } from '#libs/installation';
+import type { SupervisionOptions } from '../../daemons/supervised-program.js';
 import type { Membership } from '../../identity/identity.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
@@ -17,6 +18,8 @@ export interface PairMachineOptions extends DatabasePlace {
   readonly managerSettingsFile: string;
   readonly clock: Clock;
   readonly log: Log;
+  /** Absent outside the running agent, where no events are sent. */
+  readonly onService?: SupervisionOptions['onChange'] | undefined;
 }
 
 /** The pair as this node's document describes it. */
@@ -41,9 +44,12 @@ export class PairMachine {
   private published: ManagerFiles | null = null;
 
   constructor(private readonly options: PairMachineOptions) {
-    const { dir, listenAddress, port, clock } = options;
+    const { dir, listenAddress, port, clock, log, onService } = options;
     this.state = new PairStateFile(dir);
-    this.database = new PairDatabase({ dir: join(dir, 'postgres'), listenAddress, port }, clock);
+    this.database = new PairDatabase({ dir: join(dir, 'postgres'), listenAddress, port }, clock, (detail) => {
+      log.error("the manager pair's PostgreSQL hung, and is restarted", { detail });
+      onService?.({ name: 'postgresql', state: 'failed', detail, since: clock.now().toISOString() }, 'running');
+    });
     this.manager = new LocalManager(options.managerSettingsFile);
   }
 
