@@ -9,6 +9,7 @@ import { freePort } from '#libs/testing';
 import { systemClock } from '../shared/clock.js';
 import { FakeClock } from '../testing/fake-clock.js';
 import { survives } from '../testing/hangs.js';
+import { createSkippingClock } from '../testing/skipping-clock.js';
 import { createDaemonHome, Daemon, type DaemonDefinition } from './daemon.js';
 import { askSocket, CHEAP_RESTART, type Probe } from './probe.js';
 
@@ -187,11 +188,24 @@ describe(Daemon.name, { timeout: 120_000 }, () => {
     expect(restarted.recordedProcess()?.pid).toBe(pid());
   });
 
+  it('prepares no start while it waits after a crash', async () => {
+    let starts = 0;
+    const command: DaemonDefinition['command'] = () => {
+      starts += 1;
+      return { argv: ['/usr/bin/false'] };
+    };
+    const { daemon } = await createRig({ clock: { ...systemClock, monotonicMs: () => 0 } }, { command });
+    await expect.poll(async () => (await daemon.run())[0]?.message).toContain('restarted soon');
+    expect(starts).toBe(1);
+  });
+
   it('rotates the output of a running program', async () => {
-    const { cwd, daemon, pid, serve } = await createRig({ onSignal: 'console.log("later")' });
+    const clock = createSkippingClock();
+    const { cwd, daemon, pid, serve } = await createRig({ onSignal: 'console.log("later")', clock });
     const log = `${cwd}/log/web.log`;
     await serve();
     await truncate(log, 33 * 2 ** 20);
+    clock.skip(30_000);
     await daemon.run();
     process.kill(pid(), 'SIGUSR2');
     await expect.poll(() => readFile(log, 'utf8')).toBe('later\n');

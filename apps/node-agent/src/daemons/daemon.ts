@@ -51,6 +51,7 @@ export function createDaemonHome(stateDir: string, context: DaemonContext): Daem
 }
 
 const LOG_MAX_BYTES = 32 * 2 ** 20;
+const LOG_CHECK_MS = 30_000;
 
 /** A program that the agent supervises. It keeps running while the agent is stopped. */
 export class Daemon {
@@ -59,6 +60,7 @@ export class Daemon {
   private readonly watch: HangWatch;
   private readonly conflicts: readonly PortConflict[];
   private readonly mutex = new Mutex();
+  private logsDueAtMs = -Infinity;
 
   constructor(
     private readonly home: DaemonHome,
@@ -86,11 +88,8 @@ export class Daemon {
    */
   run(): Promise<Failure[]> {
     return this.change(async () => {
-      const { program, definition } = this;
-      // A log that cannot be rotated is no reason to leave the program stopped.
-      await Promise.allSettled(
-        [program.logFile, ...(definition.logs ?? [])].map((log) => rotateIfLarge(log, LOG_MAX_BYTES)),
-      );
+      const { program } = this;
+      await this.rotateLogsIfDue();
       const process = await program.findOrAdoptProcess();
       if (process === null) return this.revive();
       program.setStatus('running', `pid ${process.pid}`);
@@ -167,6 +166,15 @@ export class Daemon {
     return message === null ? [] : [{ subject: `service ${this.definition.name}`, message }];
   }
 
+  private async rotateLogsIfDue(): Promise<void> {
+    const nowMs = this.home.clock.monotonicMs();
+    if (nowMs < this.logsDueAtMs) return;
+    this.logsDueAtMs = nowMs + LOG_CHECK_MS;
+    const logs = [this.program.logFile, ...(this.definition.logs ?? [])];
+    // A log that cannot be rotated is no reason to leave the program stopped.
+    await Promise.allSettled(logs.map((log) => rotateIfLarge(log, LOG_MAX_BYTES)));
+  }
+
   private async revive(): Promise<string | null> {
     const { command, stopTimeoutSeconds } = this.definition;
     await this.program.killLeftovers();
@@ -174,7 +182,7 @@ export class Daemon {
       const holder = await conflict.find();
       if (holder !== null) return holder;
     }
-    const fault = await this.program.revive({ ...(await command()), stopTimeoutSeconds });
+    const fault = await this.program.revive(async () => ({ ...(await command()), stopTimeoutSeconds }));
     return fault === null ? null : `${this.title}: ${fault}`;
   }
 

@@ -184,7 +184,7 @@ export class ServiceSupervisor {
       program.setStatus('failed', "not in this node's catalogue");
       return "it is enabled, but not in this node's catalogue";
     }
-    if (running === null) return program.revive(definition);
+    if (running === null) return program.revive(() => definition);
     program.setStatus('running', `pid ${running.pid}`);
     return null;
   }

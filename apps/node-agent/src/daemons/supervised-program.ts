@@ -102,7 +102,7 @@ export class SupervisedProgram {
   }
 
   /** Starts a program that is not running, unless its last crash is too recent. Returns why it does not run, or null. */
-  async revive(start: Start): Promise<string | null> {
+  async revive(prepareStart: () => Start | Promise<Start>): Promise<string | null> {
     const { records, processes, clock } = this.options;
     const nowMs = clock.monotonicMs();
     const record = records.process(this.name);
@@ -111,7 +111,7 @@ export class SupervisedProgram {
       await this.recordExit(`exited unexpectedly: ${how}`);
     }
     if (nowMs < this.notBeforeMs) return `${this.status?.detail ?? 'exited'}; it will be restarted soon`;
-    await this.start(start);
+    await this.start(await prepareStart());
     return this.status?.state === 'failed' ? this.status.detail : null;
   }
 
