@@ -27,7 +27,6 @@ export interface HealthStatus {
   readonly reason: string;
   /** The reason without the count of failures, which changes with every probe of a server that is down. */
   readonly lastingReason: string;
-  /** The `answer` of the newest probe. */
   readonly answer?: string | undefined;
   readonly since: Date;
   /** The number of consecutive equal results, including the newest. */

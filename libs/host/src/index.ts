@@ -30,7 +30,7 @@ export {
   type BackgroundStart,
   readProcessState,
 } from './processes/background-processes.js';
-export { hasWaitingClient, type ProcessActivity, readActivity, readWakeCount } from './processes/process-activity.js';
+export { hasWaitingClient, type ProcessActivity, readActivity } from './processes/process-activity.js';
 export { portHolders } from './sites/port-holders.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
@@ -40,7 +40,8 @@ export { embedFile, inlineEmbeddedFiles } from './files/embed-file.js';
 export { syncDirectory, writeWhole } from './files/whole-file.js';
 export { isOutdated } from './processes/outdated.js';
 export { isSystemStopping } from './systemd/system-state.js';
-export { type MemberStatus, ProcessTree } from './processes/process-tree.js';
+export { ProcessTree } from './processes/process-tree.js';
+export { type ProcessStatus, readProcessStatus } from './processes/process-status.js';
 export { ADDRESS_GUARD_SCRIPT } from './processes/address-guard.js';
 export { killProftpdSession, listProftpdSessions, readProftpdSession } from './processes/proftpd-sessions.js';
 export { PostgresServer } from './postgres/postgres-server.js';

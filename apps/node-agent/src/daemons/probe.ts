@@ -1,5 +1,5 @@
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
-import { type BackgroundProcess, readWakeCount } from '#libs/host';
+import { type BackgroundProcess, readProcessStatus } from '#libs/host';
 
 /**
  * - `answered`: the program has reacted. A refusal or an error page counts, because a restart cures no overload.
@@ -78,7 +78,7 @@ export function askMainLoop(): Probe['ask'] {
   let lastCount: number | undefined;
   return async (_timeout, { pid }) => {
     const previous = lastCount;
-    lastCount = await readWakeCount(pid);
+    lastCount = (await readProcessStatus(pid)).wakeCount;
     return lastCount === previous ? 'silent' : 'answered';
   };
 }

@@ -9,6 +9,10 @@ export interface Failure {
   readonly isPending?: boolean;
 }
 
+export function throwFirstFailure([failure]: readonly Failure[]): void {
+  if (failure !== undefined) throw new Error(failure.message);
+}
+
 /** A failure, with the part of the node in which it happened. */
 export interface PartFailure extends Failure {
   readonly part?: MachinePartId;

@@ -1,10 +1,10 @@
 import { SITE_UIDS } from '#libs/domain';
-import { type BackgroundProcesses, type MemberStatus, ProcessTree } from '#libs/host';
+import { type BackgroundProcesses, type ProcessStatus, ProcessTree } from '#libs/host';
 import type { MailPlaces, MailProgram } from '#libs/mail';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { createDaemonHome, type DaemonContext, type DaemonHome } from '../daemons/daemon.js';
 import type { ProcessPort } from '../daemons/supervised-program.js';
-import type { Failure } from '../machine-state/part.js';
+import { type Failure, throwFirstFailure } from '../machine-state/part.js';
 import { until } from '../shared/until.js';
 import { createMailDaemons, type MailDaemons, type MailPlacement } from './mail-daemons.js';
 
@@ -61,8 +61,7 @@ export class MailServers {
 
   async stopServing(): Promise<void> {
     this.service = null;
-    const [failure] = await this.settle(OF_HOLDER.toReversed());
-    if (failure !== undefined) throw new Error(failure.message);
+    throwFirstFailure(await this.settle(OF_HOLDER.toReversed()));
   }
 
   isRunning(program: MailProgram): Promise<boolean> {
@@ -120,7 +119,7 @@ export class MailServers {
     return failures;
   }
 
-  private async killInDovecot(isDoomed: (member: MemberStatus) => boolean): Promise<void> {
+  private async killInDovecot(isDoomed: (member: ProcessStatus) => boolean): Promise<void> {
     const process = this.daemons.dovecot.recordedProcess();
     if (process !== null) await (await ProcessTree.find(process)).killMembers(isDoomed);
   }

@@ -9,7 +9,7 @@ import {
   type WebPrograms,
 } from '#libs/host';
 import { HEALTH_PATH, mailDirectoryOf, type WebPlaces } from '#libs/sites';
-import type { Failure } from '../machine-state/part.js';
+import { type Failure, throwFirstFailure } from '../machine-state/part.js';
 import { createDaemonHome, Daemon, type DaemonContext } from '../daemons/daemon.js';
 import { askMainLoop, askSocket, CHEAP_RESTART, httpGet, type Probe } from '../daemons/probe.js';
 import type { ServiceRecords } from '../daemons/service-records.js';
@@ -199,8 +199,7 @@ export class WebServers {
     this.wanted.clear();
     await this.endSharedPhp();
     for (const name of NAMES) {
-      const [failure] = await this.daemons[name].stop();
-      if (failure !== undefined) throw new Error(failure.message);
+      throwFirstFailure(await this.daemons[name].stop());
     }
     for (const { file } of Object.values(SERVERS)) await this.folder.remove(file);
     this.texts.clear();

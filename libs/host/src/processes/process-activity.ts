@@ -37,11 +37,6 @@ export async function readActivity(pids: readonly number[]): Promise<ProcessActi
   };
 }
 
-/** How often the process has waited and been woken. The count stands still in a blocked process and in an endless loop. */
-export async function readWakeCount(pid: number): Promise<number> {
-  return Number(/^voluntary_ctxt_switches:\s+(\d+)/m.exec(await readProcFile(`${pid}/status`))?.[1]);
-}
-
 /** Whether a client of this Unix socket waits to be accepted. Such a connection has the state 02 in proc_net(5). */
 export async function hasWaitingClient(socketPath: string): Promise<boolean> {
   const lines = (await readProcFile('self/net/unix')).split('\n');

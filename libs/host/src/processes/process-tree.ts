@@ -1,23 +1,13 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type BackgroundProcess, type ProcessStat, statOf } from './background-processes.js';
+import { type ProcessStatus, readProcessStatus } from './process-status.js';
 
 const POLL_MS = 50;
 /** A process that waits for a hung disk outlasts SIGKILL, but it runs no more of its own code. */
 const KILL_WAIT_MS = 2000;
 
 type Member = ProcessStat & { readonly pid: number };
-
-export interface MemberStatus {
-  readonly pid: number;
-  readonly name: string;
-  /** The user that the process acts as, even if it could still become root again. */
-  readonly uid: number;
-  /** How often the process has waited and been woken. */
-  readonly wakeCount: number;
-}
-
-const STATUS_FIELDS = [/^Name:\s+(.*)/m, /^Uid:\s+\d+\s+(\d+)/m, /^voluntary_ctxt_switches:\s+(\d+)/m];
 
 const isRunning = ({ state }: ProcessStat): boolean => state !== 'Z' && state !== 'X';
 
@@ -64,11 +54,9 @@ export class ProcessTree {
   }
 
   /** Kills the members for which `isDoomed` returns true. */
-  async killMembers(isDoomed: (member: MemberStatus) => boolean): Promise<void> {
+  async killMembers(isDoomed: (member: ProcessStatus) => boolean): Promise<void> {
     for (const { pid } of await this.members()) {
-      const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
-      const [name = '', uid, wakeCount] = STATUS_FIELDS.map((field) => field.exec(status)?.[1]);
-      if (isDoomed({ pid, name, uid: Number(uid), wakeCount: Number(wakeCount) })) sendSignal(pid, 'SIGKILL');
+      if (isDoomed(await readProcessStatus(pid))) sendSignal(pid, 'SIGKILL');
     }
   }
 

@@ -2,7 +2,7 @@ import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import { type BackgroundProcess, type ProcessUser, writeWhole } from '#libs/host';
 import { createDaemonHome, Daemon, type DaemonContext } from '../../daemons/daemon.js';
-import type { Failure } from '../../machine-state/part.js';
+import { throwFirstFailure } from '../../machine-state/part.js';
 import { isMissing, type StateDirectory } from '../../shared/state-directory.js';
 import { createEtcdProbe } from './etcd-probe.js';
 import { asUser, etcdUser, handOver } from './etcd-user.js';
@@ -118,7 +118,7 @@ export class EtcdServer {
   }
 
   async stop(): Promise<void> {
-    throwFirst(await this.daemon.stop());
+    throwFirstFailure(await this.daemon.stop());
   }
 
   private async start(self: Voter, args: readonly string[]): Promise<void> {
@@ -136,7 +136,7 @@ export class EtcdServer {
       this.user = await etcdUser();
       if (this.user !== null) await handOver(this.user, ...[CA, OWN, DATA].map((name) => folder.pathOf(name)));
     }
-    throwFirst(await this.daemon.run());
+    throwFirstFailure(await this.daemon.run());
   }
 
   private argsFor(self: Voter, peers: readonly Peer[], state: 'new' | 'existing', clientPort: number): string[] {
@@ -194,10 +194,6 @@ export class EtcdServer {
     this.electionSeconds.started = 1;
     this.arbiterId = null;
   }
-}
-
-function throwFirst([failure]: readonly Failure[]): void {
-  if (failure !== undefined) throw new Error(failure.message);
 }
 
 const argsOf = (prefix: string, flags: object): string[] =>
