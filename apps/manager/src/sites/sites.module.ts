@@ -38,6 +38,7 @@ import { TrafficCollector } from './logs/traffic-collector.js';
 import { HostingMeasures } from './measures.js';
 import { SiteEntity } from './model/site.entity.js';
 import { LimitWatch } from './php/limit-watch.js';
+import { PhpVersionWatch } from './php/version-watch.js';
 import { PoolGate } from './rolling/pool-gate.js';
 import { RollWatch } from './rolling/roll-watch.js';
 import { RollingNodes } from './rolling/rolling-nodes.js';
@@ -78,6 +79,7 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     TrafficCollector,
     HostingMeasures,
     LimitWatch,
+    PhpVersionWatch,
     NewSiteNodes,
     SitesService,
     SiteRows,

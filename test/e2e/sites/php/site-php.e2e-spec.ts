@@ -2,12 +2,13 @@ import { writeFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import type { MachineReport, MachineState, ServedSite } from '#libs/contracts';
 import { run } from '../../../../apps/cli/src/run.js';
 import { MailRelayWatch } from '../../../../apps/manager/src/mail/relays/relay-watch.js';
 import { LimitWatch } from '../../../../apps/manager/src/sites/php/limit-watch.js';
+import { PhpVersionWatch } from '../../../../apps/manager/src/sites/php/version-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
@@ -264,5 +265,33 @@ describe('the mail relay', () => {
     await directorate('sites', 'mail-relays', 'remove', 'provider');
     expect(await readAlarms()).toEqual([]);
     await expect.poll(relay).toBeUndefined();
+  });
+});
+
+describe('app servers with different versions of PHP', () => {
+  it('raise an alarm only while a site follows the newest version', async () => {
+    const second = await HandMachine.join(manager, stores, 'node-2');
+    onTestFinished(() => second.leave());
+    const redis = await second.connect();
+    await setAgentVersion('0.3.0');
+    const alarmsWith = async (...versions: string[]): Promise<string[]> => {
+      await report({ php: PHP });
+      await second.report(
+        redis,
+        second.machineReport({ agentVersion: '0.3.0', sections: SECTIONS, php: { ...PHP, versions } }),
+      );
+      await manager.app.get(PhpVersionWatch, { strict: false }).work();
+      const { items } = (await admin.get('/alarms')).body as { items: Schemas['AlarmView'][] };
+      return items.flatMap(({ code, clearedAt, message }) =>
+        code === 'site-php-version' && !clearedAt ? message : [],
+      );
+    };
+    const raised = ['These sites run with PHP 8.4 on node-2, but with 8.2 on node-1: shop.'];
+    await patch({ phpSettings: { version: null } });
+    await expect.poll(() => alarmsWith('8.2', '8.4')).toEqual(raised);
+    await expect.poll(() => alarmsWith('8.2')).toEqual([]);
+    await expect.poll(() => alarmsWith('8.2', '8.4')).toEqual(raised);
+    await patch({ phpSettings: { version: '8.2' } });
+    await expect.poll(() => alarmsWith('8.2', '8.4')).toEqual([]);
   });
 });

@@ -38,6 +38,7 @@ export const ALARM_CODES = [
   'database-standby',
   'site-cron',
   'site-limit',
+  'site-php-version',
   'mail-relay',
   'mail-service',
   'site-https',

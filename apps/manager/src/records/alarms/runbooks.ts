@@ -381,6 +381,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'For a long queue, run "directorate sites mail-services queue". If one mailbox sends spam, change its password.',
     ],
   },
+  'site-php-version': {
+    meaning: 'An app server has a newer PHP than another one, and some sites have not chosen a version.',
+    effect:
+      'The version depends on which node gets a request. A site that needs the older PHP fails for some visitors.',
+    steps: [
+      'Keep a site on the older version with "directorate sites update SITE --php-version 8.2".',
+      'Or install the newer version, with the same extensions, on all app servers.',
+    ],
+  },
   'site-limit': {
     meaning: 'A site has reached its limit on memory, processes or mail within the last hour.',
     effect: 'Some requests, cron jobs or messages of this site failed. Other sites are not affected.',
