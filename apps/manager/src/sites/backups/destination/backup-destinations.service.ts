@@ -31,7 +31,7 @@ interface Request {
 interface Edit {
   readonly action: string;
   readonly title: string;
-  /** What the recipients of alarms are told. */
+  /** The notice for the recipients of alarms. */
   readonly message: string;
   readonly fields: Partial<Pick<Row, 'isEnabled' | 'location' | 'markerId' | 'warnings' | 'testedNodeIds'>>;
 }

@@ -53,6 +53,7 @@ const MISTAKES: readonly (readonly [BackupLocation['kind'] | 'any', RegExp, stri
     "has refused the request. Check the host and the bucket's region",
   ],
   ['s3', /Stat.*Access Denied/i, 'has refused the access. Check the access key, its secret and its permissions'],
+  ['s3', /MakeBucket/, 'has no such bucket, and it could not be created. Check its name, or create it'],
 ];
 
 export function explainTestFailure(error: unknown, location: BackupLocation): unknown {

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import { type DestinationTest, type DestinationTestResult, MARKER_REPOSITORY } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, messageOf } from '#libs/errors';
 import { resticFaultOf, ResticProgram, retryAfterUnlock } from '#libs/host';
 import type { Clock } from '../../../shared/clock.js';
 import { withTimeLimit } from '../../../shared/time-limit.js';
@@ -84,10 +84,19 @@ class Trial {
     try {
       const warnings =
         location.kind === 'folder' ? await examineDirectory(location.path, this.node.stateDir, this.signal) : [];
-      return { warnings, foundId: await this.readId(MARKER_REPOSITORY).catch(nullIfMissing) };
+      return { warnings, foundId: await this.findMarker() };
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  private findMarker(retries = MAX_RETRIES): Promise<string | null> {
+    return this.readId(MARKER_REPOSITORY).catch((error: unknown) => {
+      // Sometimes restic exits before it has passed on why ssh failed.
+      const lacksReason =
+        messageOf(error).includes('unable to start the sftp session') && !messageOf(error).includes('subprocess ssh');
+      return lacksReason && retries > 0 ? this.findMarker(retries - 1) : nullIfMissing(error);
+    });
   }
 
   private async assertOpens(repository: string): Promise<void> {
@@ -135,16 +144,17 @@ class Trial {
     args: readonly string[],
     { input = '', program = this.program }: { input?: string | undefined; program?: ResticProgram } = {},
   ): Promise<string> {
+    const failing = new AbortController();
     let [printed, retries] = ['', 0];
     await program.pipe(repository, [...args, '--no-cache'], {
-      signal: this.signal,
+      signal: AbortSignal.any([this.signal, failing.signal]),
       input: Readable.from([input]),
       output: async (from) => void (printed = await text(from)),
       onErrorLine: (line) => {
         if (line.includes('returned error, retrying')) retries += 1;
         // restic only warns of a file that it cannot delete.
         if (retries === MAX_RETRIES || /^(unable to remove|error while unlocking)/.test(line))
-          this.givingUp.abort(new Error(line));
+          failing.abort(new Error(line));
       },
     });
     return printed;
@@ -152,6 +162,7 @@ class Trial {
 }
 
 function nullIfMissing(error: unknown): null {
-  if (resticFaultOf(error) === 'missing') return null;
+  // Newer versions of restic take a missing bucket for a passing fault, although `init` creates it.
+  if (resticFaultOf(error) === 'missing' || messageOf(error).includes('bucket does not exist')) return null;
   throw error;
 }
