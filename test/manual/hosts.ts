@@ -134,9 +134,9 @@ export class Hosts {
     return stdout.trim();
   }
 
-  /** Repeats a script on the manager's host until it succeeds. */
-  async waitFor(script: string): Promise<void> {
-    await eventually(script, PATIENCE_MS, () => this.mustRun(this.manager, script).then(() => true), 2000);
+  /** Repeats a script until it succeeds. */
+  async waitFor(script: string, host = this.manager): Promise<void> {
+    await eventually(script, PATIENCE_MS, () => this.mustRun(host, script).then(() => true), 2000);
   }
 
   /** Does what `systemctl restart directorate-agent` would do. */

@@ -3,6 +3,7 @@ import { LAYOUTS } from './tours/deployment.js';
 import { FAILOVER, TWO_NODES } from './tours/failover.js';
 import { DNS, MAIL, SITES, STORAGE } from './tours/hosting.js';
 import { BALANCING, OPERATION } from './tours/load-balancing.js';
+import { LOST_NODES } from './tours/lost-nodes.js';
 import { SMS } from './tours/sms.js';
 
 export const TOURS: readonly Tour[] = [
@@ -15,5 +16,6 @@ export const TOURS: readonly Tour[] = [
   STORAGE,
   FAILOVER,
   TWO_NODES,
+  LOST_NODES,
   ...LAYOUTS,
 ];

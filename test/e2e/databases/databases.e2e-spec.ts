@@ -14,6 +14,7 @@ import {
 } from '#libs/contracts';
 import { hashDatabasePassword } from '#libs/pki';
 import { DatabaseWatch } from '../../../apps/manager/src/databases/status/database-watch.js';
+import { Reports } from '../../../apps/manager/src/fleet/node-reports/reports.js';
 import { FailedInstallations } from '../../../apps/manager/src/sites/wordpress/failed-installations.js';
 import { DatabaseFamilies } from '../../../apps/manager/src/monitoring/metrics/database-families.js';
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
@@ -503,6 +504,10 @@ describe('a database service', () => {
   });
 
   it('becomes a pair under a writer role, which no undo takes away', async () => {
+    await Promise.all([one.report(), two.report({ id: serverOn(one)?.id ?? '', state: 'starting' })]);
+    await expect
+      .poll(() => manager.app.get(Reports).readAll(), PATIENT)
+      .toMatchObject([{ silence: '' }, { silence: '' }]);
     const { revision } = await accepted(change({ standbyNodeId: two.machine.id, address: '10.77.0.60' }));
     await expect
       .poll(() => two.document?.sections, PATIENT)

@@ -31,7 +31,7 @@ export const LAYOUTS: readonly Tour[] = [
     name: 'one-director',
     network,
     managers: ['node-1'],
-    hosts: { 'node-1': [], 'node-2': [], 'storage-1': ['storage'], 'storage-2': ['storage'] },
+    hosts: { 'node-1': [], 'node-2': [], 'storage-1': ['storage'] },
     pages: [...followLayout('Load balancing'), SITE_BACKUPS],
   },
   {

@@ -4,7 +4,6 @@ import { OUTSIDE, startSshServer } from '../outside.js';
 /** The day comes from the list, because midnight may have passed since the backup. */
 const NEWEST_DAY = `directorate sites backups list shop | grep -m 1 -oE '^[0-9-]{10} ' | tr -d ' '`;
 const ON_FIRST_NODE: Step = { on: 'storage-1' };
-const ON_SECOND_NODE: Step = { on: 'storage-2' };
 
 const BACKUP_HOST = `install -d -o backup /srv/backup-home /srv/sites
   usermod --home /srv/backup-home --shell /bin/sh backup
@@ -15,7 +14,7 @@ const READ_WITH_KIT = `grep '"password"' recovery-kit.json | cut -d '"' -f 4 >ba
   test -f ~/.ssh/id_ed25519 || ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
   cat ~/.ssh/id_ed25519.pub >>/srv/backup-home/.ssh/authorized_keys`;
 
-/** It needs a virtual IP, an app server, and the nodes `storage-1` and `storage-2`. */
+/** It needs a virtual IP, an app server, and the node `storage-1`. */
 export const SITE_BACKUPS: PageFixture = {
   page: 'backup.md',
   before: (hosts) => hosts.mustRun(OUTSIDE, BACKUP_HOST),
@@ -38,13 +37,6 @@ export const SITE_BACKUPS: PageFixture = {
     'directorate sites backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
     // `--day` selects the last backup up to that day, so any later day will do.
     'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: { '2026-12-20': 'date -d tomorrow +%F' } },
-    'directorate nodes remove': {
-      before: async (hosts) => {
-        await hosts.powerOff('storage-1');
-        await hosts.mustRun('storage-2', 'rm -r /srv/exported-stores/main/*');
-      },
-    },
-    'directorate-agent restore --all': ON_SECOND_NODE,
     'restic ': { on: OUTSIDE, before: READ_WITH_KIT, env: { RESTIC_PASSWORD_FILE: 'backup-password' } },
   },
 };

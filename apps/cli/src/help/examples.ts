@@ -32,6 +32,7 @@ export const EXAMPLES: readonly string[] = [
   'nodes network confirm node-1',
   'nodes network undo node-1',
   'nodes install-packages node-1 --wait',
+  'nodes recover node-4 --wait',
   `nodes test --request ${ID} --roles app-server`,
   `nodes add --request ${ID} --roles app-server --wait`,
   'nodes add - --roles director --name director-2 --wait',

@@ -12,7 +12,15 @@ import { namesIn } from '../platform/common/names-in.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
 import { OperationsService } from '../records/operations/operations.service.js';
 import { networkOf } from '../redundancy/groups/networks.js';
-import { listHeldSiteIds, type Part, readRecoveries, type Recovery, saveRecovery, titleOf } from './model/recovery.js';
+import {
+  listHeldSiteIds,
+  type Part,
+  readOpenRecoveries,
+  readRecoveries,
+  type Recovery,
+  saveRecovery,
+  titleOf,
+} from './model/recovery.js';
 import { readItems, readParts } from './read-parts.js';
 import { listMissingRoles, reassignServices, reassignStores } from './reassign-parts.js';
 import type { RecoverNode, RecoveryPlanView } from './recovery.dto.js';
@@ -60,7 +68,7 @@ export class Recoveries {
     const earlier = await readRecoveries(tx);
     const all = await readParts(tx, members, earlier);
     const parts = selectParts(all, machine.id, request);
-    const running = findRunning(earlier, parts, request);
+    const running = findRepeated(await readOpenRecoveries(tx), parts, request);
     if (running[0] !== undefined) return { operationId: running[0].operationId, plan: toPlan(running, [], []) };
 
     const node = requireAbleNode(machine, members);
@@ -115,9 +123,9 @@ function requireAbleNode({ id, name }: Machine, members: readonly ReportingNode[
 }
 
 /** Returns the recoveries of a running operation that the request only repeats. Refuses to change their terms. */
-function findRunning(earlier: readonly Recovery[], parts: readonly PlacedPart[], request: RecoverNode): Recovery[] {
-  const meant = earlier.filter(({ id }) => parts.some((part) => part.id === id && !isLost(part)));
-  const running = meant.find(({ phase }) => phase === 'running');
+function findRepeated(open: readonly Recovery[], parts: readonly PlacedPart[], request: RecoverNode): Recovery[] {
+  const meant = open.filter(({ id }) => parts.some((part) => part.id === id));
+  const [running] = meant;
   if (running === undefined) return [];
   const { day = running.day, acceptDataLoss = running.acceptsDataLoss } = request;
   const same = meant.filter(({ operationId }) => operationId === running.operationId);

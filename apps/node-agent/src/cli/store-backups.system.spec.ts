@@ -162,7 +162,7 @@ describe.runIf(process.getuid?.() === 0)('backups of stores', { timeout: 300_000
 
       await expect(rig.backUp()).rejects.toThrow(`Put your copy of the password in ${rig.passwordFile}`);
       await writeFile(rig.passwordFile, password);
-      await expect(rig.backUp()).rejects.toThrow('restore --all --replace');
+      await expect(rig.backUp()).rejects.toThrow('directorate nodes recover');
       await rig.restore({ all: true });
       expect(await rig.read('shop', 'html/index.html')).toBe('shop');
       expect(await rig.read('shop', 'private/key')).toBe('outside of html');

@@ -27,7 +27,7 @@ export class SiteReports {
   ): void {
     const next = new Map<string, ObservedSite>();
     for (const site of served) {
-      const fault = failing(site);
+      const fault = site.awaitsRecovery === true ? 'its lost data has not been recovered yet' : failing(site);
       const calm = site.state === 'active' ? 'serving' : site.state;
       const state = fault === null ? calm : 'failed';
       const detail = oneLine(fault ?? DETAILS[calm], 300);

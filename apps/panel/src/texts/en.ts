@@ -26,6 +26,7 @@ import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
 import { backups } from './en/backups.js';
+import { recovery } from './en/recovery.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteImports } from './en/site-imports.js';
 import { sitePhp } from './en/site-php.js';
@@ -49,6 +50,7 @@ export const en = {
   ...clustering,
   ...backups,
   ...siteBackups,
+  ...recovery,
   ...siteLogs,
   ...uploads,
   ...dns,

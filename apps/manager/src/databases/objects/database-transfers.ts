@@ -13,6 +13,7 @@ import { readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { type Database, Databases } from './databases.service.js';
 import { describeTransfer, nameTransfer } from './transfer-operation.js';
+import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
 
 /** Starts dumps and imports on the node that serves a database. */
 @Injectable()
@@ -44,6 +45,7 @@ export class DatabaseTransfers {
         await assertNoTransfer(tx, writer.node);
         await assertDatabaseIsIdle(tx, database);
         const site = (await readOwningSites(tx, [database]))(database);
+        await assertSitesAreRecovered(tx, [site]);
         const transfer = describeTransfer(actor, site.name, database, file);
         const { subject, title } = transfer;
         const operation = await this.operations.create(tx, transfer);

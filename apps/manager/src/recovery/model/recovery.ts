@@ -40,6 +40,12 @@ export async function readRecoveries(tx: EntityManager): Promise<Recovery[]> {
   return rows.map(({ record }) => record);
 }
 
+/** Reads the recoveries whose operation is still running. */
+export async function readOpenRecoveries(tx: EntityManager): Promise<Recovery[]> {
+  const sql = `SELECT record FROM recovery r JOIN operation o ON o.id = record ->> 'operationId' WHERE o.state = 'running' ORDER BY r.id`;
+  return (await preparedRows<{ record: Recovery }>(tx, sql)).map(({ record }) => record);
+}
+
 export async function saveRecovery(tx: EntityManager, recovery: Recovery): Promise<void> {
   await tx.query('INSERT INTO recovery VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET record = $2', [
     recovery.id,
@@ -65,9 +71,14 @@ export const isQueueHeld = (recoveries: readonly Recovery[]): boolean =>
   recoveries.some(({ isInUse, items }) => !isInUse && items.some(({ name }) => name === MAIL_QUEUE_OWNER));
 
 /** Whatever is written into such a site would later count as its live data, and keep the backup from being restored. */
-export async function assertSiteIsRecovered(tx: EntityManager, { id, name }: Pick<Part, 'id' | 'name'>): Promise<void> {
-  if (!listHeldSiteIds(await readRecoveries(tx)).has(id)) return;
-  throw new DomainError('conflict', `The data of ${name} has not been recovered yet.`, {
+export async function assertSitesAreRecovered(
+  tx: EntityManager,
+  sites: readonly Pick<Part, 'id' | 'name'>[],
+): Promise<void> {
+  const heldIds = listHeldSiteIds(await readRecoveries(tx));
+  const held = sites.find(({ id }) => heldIds.has(id));
+  if (held === undefined) return;
+  throw new DomainError('conflict', `The data of ${held.name} has not been recovered yet.`, {
     hint: 'An admin can finish the recovery with "directorate nodes recover".',
   });
 }

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readOpenMoves } from '../../storage/model/site-move.repository.js';
-import { assertSiteIsRecovered } from '../../recovery/model/recovery.js';
+import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
 
 /** An import, a restore or a dump that uses a site's directory, and that a node has not finished yet. */
 export interface OpenImport {
@@ -24,7 +24,7 @@ export async function assertSiteIsIdle(
   tx: EntityManager,
   { id, name }: { readonly id: string; readonly name: string },
 ): Promise<void> {
-  await assertSiteIsRecovered(tx, { id, name });
+  await assertSitesAreRecovered(tx, [{ id, name }]);
   if ((await readOpenMoves(tx)).some(({ siteId }) => siteId === id)) {
     const hint = `Wait for the move to finish, or cancel it: POST /api/v1/sites/${id}/move/cancel.`;
     throw new DomainError('conflict', `The site ${name} is being moved to another store.`, { hint });

@@ -14,6 +14,7 @@ import { copierBetween, isOutside } from './copier.js';
 import { forecastMove, type MoveForecast, type SiteSize } from './move-forecast.js';
 import { assertFewEnough } from './together.js';
 import { SiteMoveRepository } from '../model/site-move.repository.js';
+import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
 
 /** A request to move either the listed sites or all sites of one store. */
 export interface MoveWish {
@@ -121,6 +122,7 @@ export class MoveStart {
       throw new DomainError('conflict', `The site ${first.name} is already being moved.`, { hint });
     }
     const archived = found.filter(({ state }) => state === 'archived');
+    await assertSitesAreRecovered(tx, found);
     const filled = await this.findImporting(tx, found, isWholeStore);
     return {
       sites: found.filter((site) => ![...busy, ...archived, ...filled].includes(site)),

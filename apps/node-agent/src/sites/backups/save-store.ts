@@ -167,6 +167,6 @@ export async function refuseRecreatedStore(root: string, newest: Snapshot | unde
   if (newest === undefined || birthtime <= newest.at || birthtime > new Date()) return;
   throw new DomainError(
     'conflict',
-    'Backups are paused because the store was created after its last backup. Restore its sites with "directorate-agent restore --all --replace", then run "directorate-agent backup --resume".',
+    'Backups are paused because the store was created after its last backup. Restore its sites with "directorate nodes recover NODE --stores NAME". To back it up as it is, run "directorate-agent backup --resume".',
   );
 }

@@ -42,7 +42,7 @@ export function Field({ label, help, pointer, fault = null, isRequired = false, 
 interface TextFieldProps extends Omit<FieldProps, 'children'> {
   readonly value: string;
   readonly onChange: (value: string) => void;
-  readonly type?: 'text' | 'number' | 'password' | 'email' | 'url' | 'search' | 'datetime-local';
+  readonly type?: 'text' | 'number' | 'password' | 'email' | 'url' | 'search' | 'date' | 'datetime-local';
   readonly min?: number;
   readonly max?: number;
   readonly placeholder?: string;

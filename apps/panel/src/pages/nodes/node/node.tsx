@@ -22,9 +22,10 @@ import { NodeServices } from './services.js';
 import { NodeSettings } from './settings.js';
 import { EditDialog } from '../edit-dialog.js';
 import { RemoveDialog } from '../remove-dialog.js';
+import { RecoverDialog } from '../../recovery/recover-dialog.js';
 
 type Node = Schemas['NodeView'];
-type Asked = 'edit' | 'maintenance' | 'remove';
+type Asked = 'edit' | 'maintenance' | 'recover' | 'remove';
 const t = texts.nodes;
 
 function Actions({ node }: { node: Node }): ReactElement {
@@ -57,12 +58,16 @@ function Actions({ node }: { node: Node }): ReactElement {
       <ActionButton {...right} variant="secondary" onClick={open('edit')}>
         {t.edit}
       </ActionButton>
+      <ActionButton scope="cluster:write" variant="secondary" onClick={open('recover')}>
+        {texts.recovery.open}
+      </ActionButton>
       <ActionButton {...right} variant="secondary" isDanger onClick={open('remove')}>
         {t.remove}
       </ActionButton>
       {readmit.error !== null && <ProblemCard error={readmit.error} />}
       {asked === 'edit' && <EditDialog node={node} onClose={close} />}
       {asked === 'maintenance' && <MaintenanceDialog nodes={[node]} onClose={close} />}
+      {asked === 'recover' && <RecoverDialog node={node} onClose={close} />}
       {asked === 'remove' && <RemoveDialog nodes={[node]} onClose={close} />}
     </>
   );
