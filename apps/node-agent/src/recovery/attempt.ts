@@ -1,4 +1,5 @@
 import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
+import { errorOutputOf, resticFaultOf } from '#libs/host';
 import { oneLine } from '../shared/one-line.js';
 import { formatLocalTime, parseEndOfLocalDay } from '../sites/backups/local-time.js';
 import type { Snapshot } from '../sites/backups/snapshots.js';
@@ -31,6 +32,13 @@ export class Attempt {
   /** Whether the snapshot was made by the end of the requested day. */
   allows({ at }: Snapshot): boolean {
     return this.order.day === null || at <= parseEndOfLocalDay(this.order.day);
+  }
+
+  fail(name: string, error: unknown): void {
+    // The usual advice is about the backup disk, to which a recovery writes nothing.
+    const isFull = resticFaultOf(error) === 'full';
+    const place = this.order.kind === 'store' ? 'The store' : 'The disk of the databases';
+    this.failed.set(name, isFull ? `${place} has too little free space. Enlarge it.` : errorOutputOf(error));
   }
 
   failAsMissing(name: string): void {

@@ -1,14 +1,17 @@
 import { mkdir, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { HostedDatabase } from '#libs/contracts';
-import { errorOutputOf } from '#libs/host';
+import type { Databases } from '../databases/compose-databases.js';
+import { isIncomplete, readCheckpoints } from '../databases/server/checkpoint-records.js';
+import { withSql } from '../databases/server/sql.js';
 import type { DatabaseTransfers } from '../databases/transfers/database-transfers.js';
 import { isDatabaseEmpty } from '../databases/transfers/dump-database.js';
 import { withDumpDirectory, writeDumpFile } from '../databases/transfers/temporary-dumps.js';
-import type { ServedService } from '../sites/backups/database-backups.js';
+import { listServedServices, type ServedService } from '../sites/backups/database-backups.js';
 import type { Snapshot } from '../sites/backups/snapshots.js';
 import type { Attempt } from './attempt.js';
 import type { BackupRepository } from './backup-repository.js';
+import type { RecoveryTarget } from './recoveries.js';
 
 /** Dumps are fetched ahead of their turn only while most of the disk stays free for the databases themselves. */
 const PREFETCH_SHARE = 0.1;
@@ -20,8 +23,24 @@ interface SavedDump {
   readonly path: string;
 }
 
+/** Throws while the service is not ready for its data. */
+export async function prepareService(
+  attempt: Attempt,
+  { part, transfers }: Databases,
+  directory: string,
+): Promise<RecoveryTarget> {
+  const { id, items } = attempt.order;
+  const service = listServedServices(part).find((one) => one.id === id);
+  if (service === undefined) throw new Error(part.find(id)?.report().detail || 'MariaDB is not serving yet.');
+  // Half of a dump would look like live data.
+  const checkpoints = await withSql(service.access, readCheckpoints);
+  if (items.some(({ name }) => isIncomplete(checkpoints, name)))
+    throw new Error('An interrupted restore is being rolled back.');
+  return { repository: service.name, work: new DatabaseRecovery(attempt, service, transfers, directory) };
+}
+
 /** Loads the newest dump into each empty database of a service. */
-export class DatabaseRecovery {
+class DatabaseRecovery {
   private readonly dumps: SavedDump[] = [];
   /** Whether all needed dumps of a snapshot were fetched together. */
   private readonly prefetched = new Map<Snapshot, boolean>();
@@ -67,7 +86,7 @@ export class DatabaseRecovery {
       for (const { database, snapshot } of dumps) this.attempt.restored.set(database.name, snapshot.at);
     } catch (error) {
       await repository.assertReadable();
-      for (const name of files.keys()) this.attempt.failed.set(name, errorOutputOf(error));
+      for (const name of files.keys()) this.attempt.fail(name, error);
     } finally {
       for (const file of files.values()) await rm(file, { force: true });
     }

@@ -3,16 +3,13 @@ import { missingPackagesOf } from '#libs/host';
 import { keptAt } from '#libs/storage';
 import type { FeatureContext } from '../context.js';
 import type { Databases } from '../databases/compose-databases.js';
-import { isIncomplete, readCheckpoints } from '../databases/server/checkpoint-records.js';
-import { withSql } from '../databases/server/sql.js';
 import type { Feature } from '../feature.js';
 import { neededIf } from '../machine/missing-packages.js';
 import { findDestination, resticOf } from '../sites/backups/compose-backups.js';
-import { listServedServices } from '../sites/backups/database-backups.js';
 import type { Restic } from '../sites/backups/restic.js';
 import type { Storage } from '../storage/compose-storage.js';
 import type { Attempt } from './attempt.js';
-import { DatabaseRecovery } from './database-recovery.js';
+import { prepareService } from './database-recovery.js';
 import { Recoveries, type RecoveryTarget } from './recoveries.js';
 import { StoreRecovery } from './store-recovery.js';
 
@@ -53,19 +50,4 @@ function prepareStore(attempt: Attempt, storage: Storage): RecoveryTarget {
   const store = storage.listReady().find(isMeant);
   if (store === undefined) throw new Error(storage.report().stores?.find(isMeant)?.detail ?? 'The store is not ready.');
   return { repository: store.name, work: new StoreRecovery(attempt, store, keptAt) };
-}
-
-async function prepareService(
-  attempt: Attempt,
-  { part, transfers }: Databases,
-  directory: string,
-): Promise<RecoveryTarget> {
-  const { id, items } = attempt.order;
-  const service = listServedServices(part).find((one) => one.id === id);
-  if (service === undefined) throw new Error(part.find(id)?.report().detail || 'MariaDB is not serving yet.');
-  // Half of a dump would look like live data.
-  const checkpoints = await withSql(service.access, readCheckpoints);
-  if (items.some(({ name }) => isIncomplete(checkpoints, name)))
-    throw new Error('An interrupted restore is being rolled back.');
-  return { repository: service.name, work: new DatabaseRecovery(attempt, service, transfers, directory) };
 }

@@ -110,10 +110,19 @@ it('lets backups resume, which do not hide the backup of a site that is still mi
   expect(await rig.read('blog', 'html/index.html')).toBe('blog');
 });
 
-it('names the site whose backup is damaged, leaves it empty, and restores the others', async () => {
+it('names the site that does not fit into the store, and restores the others', async () => {
   await recover();
   await rig.write('blog', 'html/large', randomBytes(300_000));
   await rig.backUp();
+  await run('mount', ['-t', 'tmpfs', '-o', 'size=200k,mode=755', 'small', rig.root]);
+  onTestFinished(async () => {
+    await run('umount', [rig.root]);
+  });
+  await shell('mkdir -p {shop,blog,post}/html');
+  expect((await recover()).detail).toMatch(/2 of 3.*Not restored: blog\. The store has too little free space/);
+});
+
+it('names the site whose backup is damaged, leaves it empty, and restores the others', async () => {
   await shell(`rm -r {shop,blog,post}/*
     dd if=/dev/zero of=$(find ${rig.repository}/data -type f -size +250k) bs=1k seek=100 count=1 conv=notrunc`);
   const outcome = await recover();

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { lstat, mkdir, readdir, rename } from 'node:fs/promises';
 import type { KeptStore, LostItem, StoreDirectory } from '#libs/contracts';
-import { errorOutputOf, pipeProgram, setProject, SpawnRunner } from '#libs/host';
+import { pipeProgram, setProject, SpawnRunner } from '#libs/host';
 import { ARCHIVE, RECOVERED } from '#libs/storage';
 import { withScratchDirectory } from '../sites/backups/extraction/scratch.js';
 import { formatLocalDay } from '../sites/backups/local-time.js';
@@ -47,7 +47,7 @@ export class StoreRecovery {
         else bySnapshot.set(saved.snapshot, [...(bySnapshot.get(saved.snapshot) ?? []), { ...saved, ...folder }]);
       } catch (error) {
         attempt.signal.throwIfAborted();
-        attempt.failed.set(item.name, errorOutputOf(error));
+        attempt.fail(item.name, error);
       }
     }
     if (attempt.failed.size > 0) await repository.assertReadable();
@@ -104,16 +104,19 @@ export class StoreRecovery {
   private async restoreBatch(batch: readonly LostDirectory[]): Promise<void> {
     const [first] = batch;
     if (first === undefined) return;
-    const { failed } = this.attempt;
+    const { attempt } = this;
     try {
       await withScratchDirectory(this.root, async (scratch) => {
         await this.extract(first, batch, scratch);
         for (const lost of batch)
-          await this.place(lost, scratch).catch((error: unknown) => failed.set(lost.name, errorOutputOf(error)));
+          await this.place(lost, scratch).catch((error: unknown) => attempt.fail(lost.name, error));
       });
     } catch (error) {
       await first.repository.assertReadable();
-      if (batch.length === 1) return void failed.set(first.name, errorOutputOf(error));
+      if (batch.length === 1) {
+        attempt.fail(first.name, error);
+        return;
+      }
       const half = Math.ceil(batch.length / 2);
       await this.restoreBatch(batch.slice(0, half));
       await this.restoreBatch(batch.slice(half));

@@ -10,8 +10,8 @@ export const storeKind = (stores: StoresService): ConfigurationKind => ({
   unset: null,
   machineColumn: 'node_id',
   // An undo or restore must not change these columns. They say where the store's newest files are, and an undo does not
-  // move files.
+  // move files. A store cannot shrink either, and its size from before a recovery may not fit its new node.
   unrecorded: ['replica'],
-  unrestored: ['node_id', 'device'],
+  unrestored: ['node_id', 'device', 'size_bytes'],
   edits: editsOf(stores, CreateStore, PatchStore),
 });
