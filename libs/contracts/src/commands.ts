@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { backupStatusQuestion, verificationRequest } from './backup-verification.js';
 import { destinationTest } from './backup-destination.js';
 import { PACKAGE_SETS } from './package-sets.js';
 import { backupBrowsing, siteBackup, siteParts, siteRestore } from './backups.js';
@@ -141,6 +142,10 @@ export const commandPayloads = {
   'backup.create': siteBackup,
   /** Replace a site's pages and databases with those of a backup. Never repeated after an interruption. */
   'backup.restore': siteRestore,
+  /** Read repositories back, repair them, and restore sites into a scratch place. Never repeated after an interruption. */
+  'backup.verify': verificationRequest,
+  /** Report when each site's files or databases were last backed up and verified. Repeatable. */
+  'backup.status': backupStatusQuestion,
   /** Install the renewed certificate that the node requested in its reports, and the current CA. Repeatable. */
   'certificate.install': z.strictObject({ certificatePem: z.string().max(16_384), caPem: z.string().max(16_384) }),
   /**

@@ -4,6 +4,7 @@ export * from './health-check.js';
 export * from './backup-destination.js';
 export * from './backups.js';
 export * from './recovery.js';
+export * from './backup-verification.js';
 export * from './check-transport.js';
 export * from './pool.js';
 export * from './database-standby.js';

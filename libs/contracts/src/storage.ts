@@ -1,5 +1,6 @@
 import { SITE_UIDS } from '#libs/domain';
 import { z } from 'zod';
+import { repositoryVerification } from './backup-verification.js';
 import { id, instant, ip, line, name, port } from './values.js';
 
 /** A name that is used as a directory, as an export and in paths. It cannot point outside its parent directory. */
@@ -13,6 +14,10 @@ export const backupStatus = z.object({
   detail: line(300),
   /** When the last successful backup started. Null if there is none. */
   at: instant.nullable(),
+  /** What needs an admin although the backup was made, such as a failed prune. */
+  warning: line(500).optional(),
+  /** Absent before release 0.4. */
+  verification: repositoryVerification.optional(),
 });
 export type BackupStatus = z.infer<typeof backupStatus>;
 

@@ -9,3 +9,4 @@ export * from './is-within.js';
 export * from './duration.js';
 export * from './byte-size.js';
 export * from './decode-text.js';
+export * from './group-by.js';

@@ -60,6 +60,8 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'backup.run': true,
   'backup.list': true,
   'backup.browse': true,
+  'backup.status': true,
+  'backup.verify': false,
   'backup.create': true,
   'backup.restore': false,
   'packages.install': true,

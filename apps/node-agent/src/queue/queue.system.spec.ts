@@ -70,6 +70,8 @@ class Rig {
     'backup.test': () => Promise.resolve(null),
     'backup.run': () => Promise.resolve(null),
     'backup.list': () => Promise.resolve(null),
+    'backup.status': () => Promise.resolve(null),
+    'backup.verify': () => Promise.resolve(null),
     'backup.create': () => Promise.resolve(null),
     'backup.restore': () => Promise.resolve(null),
     'node.reboot': () => Promise.resolve(null),

@@ -9,7 +9,8 @@ import { DocumentStore } from '../machine-state/document.store.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import type { BackupConsent } from '../sites/backups/nightly-backups.js';
+import { composeBackups, findDestination } from '../sites/backups/compose-backups.js';
+import type { BackupConsent, BackupOptions } from '../sites/backups/nightly-backups.js';
 import { documentOf } from './machine-rig.js';
 
 export const run = (program: string, args: readonly string[]): Promise<CommandResult> =>
@@ -102,6 +103,21 @@ export class BackupRig {
       replaces: true,
       all: false,
       ...asked,
+    });
+  }
+
+  /** What the running agent's backups are made of. */
+  composeOptions(clock = systemClock): BackupOptions {
+    const destination = findDestination(this.config, null);
+    if (destination === null) throw new Error('The rig has no backup destination');
+    const ignore = (): void => undefined;
+    return composeBackups(destination, {
+      folder: this.state,
+      document: () => null,
+      clock,
+      log: quiet,
+      onChange: ignore,
+      onPassword: ignore,
     });
   }
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rename } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import type { BackupPlace } from '#libs/config';
 import type { BackupLocation } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -7,6 +8,7 @@ import { writeWhole } from '../files/whole-file.js';
 import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
 import { wrapCommand } from '../processes/run-as.js';
 import { stopFutileRetries } from './futile-retries.js';
+import { renameObject } from './s3-objects.js';
 
 /**
  * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
@@ -68,6 +70,17 @@ export class ResticProgram {
       ...io,
       ...stopFutileRetries(io),
     });
+  }
+
+  /** Renames a file of a repository, for which restic has no command. */
+  async renameFile(repository: string, from: string, name: string, signal: AbortSignal): Promise<void> {
+    this.restrict(['rename']);
+    const { to } = this.access;
+    const [source, target] = [`${repository}/${from}`, `${repository}/${name}`];
+    if (to.kind === 's3') return renameObject(to, source, target, signal);
+    if (to.kind === 'folder') return rename(`${to.path}/${source}`, `${to.path}/${target}`);
+    const input = Readable.from([`rename "${to.path}/${source}" "${to.path}/${target}"\n`]);
+    await pipeProgram({ program: 'sftp', args: ['-b', '-', '-D', await this.renderSshCommand(to)], input, signal });
   }
 
   private restrict(args: readonly string[]): readonly string[] {

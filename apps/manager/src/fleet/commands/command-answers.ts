@@ -38,6 +38,7 @@ const ASKED: readonly CommandType[] = [
   'mail.test',
   'mail.examine-cpanel',
   'backup.test',
+  'backup.status',
   'backup.list',
   'backup.browse',
 ];

@@ -8,6 +8,7 @@ export const OUTWARD_COMMANDS: Partial<Record<CommandType, string>> = {
   'backup.create': 'make backups',
   'backup.run': 'make backups',
   'backup.test': 'write to a backup destination',
+  'backup.verify': 'verify and repair backups',
   'filer.examine': 'contact external NFS servers',
   'health.trial': 'check virtual IPs or real servers',
 };

@@ -14,6 +14,7 @@ import { DestinationSwitch } from './destination/destination-switch.js';
 import { testDestination } from './destination/test-destination.js';
 import { runBackups } from './run-backups.js';
 import { StoreBackups } from './store-backups.js';
+import { verificationCommands } from './verification/verification-commands.js';
 
 const DESTINATION_POLL_MS = 2000;
 
@@ -46,7 +47,7 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
   return {
     start: { duringApply: () => loop.start() },
     stop: { loops: () => loop.stop().then(() => backups.current?.stop()) },
-    commands: backups.wrapCommands({ ...backupCommands(parts), ...clusterCommands }),
+    commands: backups.wrapCommands({ ...backupCommands(parts), ...verificationCommands(parts), ...clusterCommands }),
     packages: ({ backupDestination }) => {
       const kind = (ownPlace ?? backupDestination?.location)?.kind;
       return {

@@ -1,25 +1,26 @@
-import { rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { DatabaseServer, HostedDatabase } from '#libs/contracts';
+import { z } from 'zod';
+import type { DatabaseServer, HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { errorOutputOf } from '#libs/host';
+import { resticOutputOf } from '#libs/host';
 import { readOwnedIds } from '../../databases/accounts/observe-accounts.js';
 import type { DatabasesPart } from '../../databases/databases.part.js';
-import { isIncomplete, readCheckpoints } from '../../databases/server/checkpoint-records.js';
-import { type SqlAccess, withSql } from '../../databases/server/sql.js';
-import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty } from '../../databases/transfers/dump-database.js';
+import type { SqlAccess } from '../../databases/server/sql.js';
+import { assertClientInstalled, isDatabaseEmpty } from '../../databases/transfers/dump-database.js';
 import { withDumpDirectory, writeDumpFile } from '../../databases/transfers/temporary-dumps.js';
-import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
+import { HOUR_MS } from '../../shared/time-limit.js';
 import { nameSnapshots } from './backup-names.js';
 import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
 import { type BackupLabel, type Snapshot } from './snapshots.js';
 import { selectExpiredDumps } from './retention.js';
+import { namesOmission, objectListOf } from './saving/object-list.js';
+import { dumpFileIn, type DumpPatience, saveDumps } from './saving/save-dumps.js';
+import type { BackupPart, SavedPart } from './verification/site-rotation.js';
+import { type FetchedDump, verifyDatabases } from './verification/verify-databases.js';
 
-/** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
-const SNAPSHOT_BYTES = 1024 ** 3;
-const SNAPSHOT_DATABASES = 500;
-/** The time limit for one dump, and for one snapshot. */
-const LIMIT_MS = 4 * HOUR_MS;
+const SNAPSHOT_MS = 4 * HOUR_MS;
+const NIGHTLY_PATIENCE: DumpPatience = { lockWaitSeconds: 600, stallMs: HOUR_MS };
+/** A node runs one requested backup or restore at a time, so other sites may be waiting. */
+const REQUEST_PATIENCE: DumpPatience = { lockWaitSeconds: 30, stallMs: 600_000 };
 
 /** A database service whose writer is this node. */
 export interface ServedService {
@@ -27,18 +28,13 @@ export interface ServedService {
   /** The name of its repository. */
   readonly name: string;
   readonly databases: readonly HostedDatabase[];
+  readonly users: readonly HostedDatabaseUser[];
   readonly access: SqlAccess;
 }
 
 export interface DatabaseBackupsOptions extends BackupOptions {
   readonly services: () => readonly ServedService[];
   readonly databasesDir: string;
-}
-
-interface Tally {
-  count: number;
-  bytes: number;
-  readonly failures: string[];
 }
 
 export const listServedServices = (part: DatabasesPart): ServedService[] =>
@@ -51,19 +47,13 @@ export const listServedServices = (part: DatabasesPart): ServedService[] =>
     );
 
 /** The repository is named after the id, because a service can be renamed. No store can have such a name. */
-export const toServedService = ({ id, databases }: DatabaseServer, access: SqlAccess): ServedService => ({
+export const toServedService = ({ id, databases, users }: DatabaseServer, access: SqlAccess): ServedService => ({
   id,
   name: `databases-${id}`,
   databases,
+  users,
   access,
 });
-
-const fileIn = (directory: string, { name }: HostedDatabase): string => join(directory, `${name}.sql`);
-
-async function assertComplete(access: SqlAccess, name: string): Promise<void> {
-  if (isIncomplete(await withSql(access, readCheckpoints), name))
-    throw new DomainError('conflict', 'It was being imported or restored.');
-}
 
 /** Lists the snapshots that have a dump of the database by their names, in the same order. */
 export const nameDumps = (snapshots: readonly Snapshot[], databaseId: string): Map<string, Snapshot> =>
@@ -87,9 +77,9 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
   /** Backs up the selected databases now, and returns a summary. */
   async backUpSelected(selection: ServedService, backupName: string): Promise<string> {
     await this.prepareRepository(selection);
-    const { detail, isPartial } = await this.saveDumps(selection, { backupName });
+    const { detail, isPartial, omissions = '' } = await this.saveDumps(selection, { backupName }, REQUEST_PATIENCE);
     if (isPartial) throw new DomainError('command-failed', detail);
-    return detail;
+    return `${detail} ${omissions}`.trim();
   }
 
   /** Calls `use` with the path of each database's dump, by its name, and deletes the dumps afterwards. */
@@ -98,23 +88,21 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     backupName: string,
     use: (paths: ReadonlyMap<string, string>) => Promise<void>,
   ): Promise<void> {
-    const { restic, databasesDir } = this.options;
+    const { databasesDir } = this.options;
     const snapshots = await this.listSnapshots(selection);
     await withDumpDirectory(databasesDir, async (directory) => {
       for (const database of selection.databases) {
         const snapshot = nameDumps(snapshots, database.id).get(backupName);
         if (snapshot === undefined)
           throw new DomainError('not-found', `The backup ${backupName} does not have the database ${database.name}.`);
-        await restic.dump(selection.name, snapshot.id, fileIn(snapshot.path, database), (sql) =>
-          writeDumpFile(sql, fileIn(directory, database)),
-        );
+        await this.fetchDump(selection, snapshot, database, directory);
       }
-      await use(new Map(selection.databases.map((database) => [database.name, fileIn(directory, database)])));
+      await use(new Map(selection.databases.map((database) => [database.name, dumpFileIn(directory, database)])));
     });
   }
 
   protected save(service: ServedService, label: BackupLabel): Promise<SavedBackup> {
-    return this.saveDumps(service, label);
+    return this.saveDumps(service, label, NIGHTLY_PATIENCE);
   }
 
   protected async isCovered({ access, databases }: ServedService, snapshots: readonly Snapshot[]): Promise<boolean> {
@@ -127,58 +115,90 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     return selectExpiredDumps(snapshots, { databaseIds: databases.map(({ id }) => id), ...this.options.schedule() });
   }
 
-  private async saveDumps({ name, access, databases }: ServedService, label: BackupLabel): Promise<SavedBackup> {
-    const { restic, databasesDir } = this.options;
+  /** Leaves out the databases that were skipped because they are empty. */
+  protected async listParts(
+    { access, databases }: ServedService,
+    snapshots: readonly Snapshot[],
+  ): Promise<BackupPart[]> {
+    const newest = new Map(
+      snapshots.toReversed().flatMap((one) => (one.databaseIds ?? []).map((id) => [id, one] as const)),
+    );
+    const parts: BackupPart[] = [];
+    for (const { id, name, siteId } of databases) {
+      const snapshot = newest.get(id);
+      const isCurrent = snapshot !== undefined && snapshot.backupName === snapshots[0]?.backupName;
+      if (isCurrent || !(await isDatabaseEmpty(access, name))) parts.push({ key: id, name, site: siteId, snapshot });
+    }
+    return parts;
+  }
+
+  protected testRestore(service: ServedService, parts: readonly SavedPart[], signal: AbortSignal): Promise<void> {
+    const { databasesDir, clock } = this.options;
+    return withDumpDirectory(databasesDir, async (directory) => {
+      const dumps: FetchedDump[] = [];
+      for (const database of service.databases) {
+        const snapshot = parts.find(({ key }) => key === database.id)?.snapshot;
+        if (snapshot === undefined) continue;
+        await this.fetchDump(service, snapshot, database, directory);
+        const objects = await this.fetchObjectList(service, snapshot, database);
+        dumps.push({ database, path: dumpFileIn(directory, database), objects });
+      }
+      const users = service.users.filter(({ siteId }) => siteId === parts[0]?.site);
+      await verifyDatabases({ directory, dumps, users, clock, signal });
+    });
+  }
+
+  private fetchDump(
+    { name }: ServedService,
+    { id, path }: Snapshot,
+    database: HostedDatabase,
+    directory: string,
+  ): Promise<void> {
+    return this.options.restic.dump(name, id, dumpFileIn(path, database), (sql) =>
+      writeDumpFile(sql, dumpFileIn(directory, database)),
+    );
+  }
+
+  private async fetchObjectList(
+    { name }: ServedService,
+    { id, path }: Snapshot,
+    database: HostedDatabase,
+  ): Promise<string[]> {
+    let list = '';
+    try {
+      await this.options.restic.read(name, ['dump', id, objectListOf(dumpFileIn(path, database))], {
+        onLine: (line) => (list += line),
+      });
+    } catch (error) {
+      // Release 0.3 saved no list.
+      if (resticOutputOf(error).includes('not found in snapshot')) return [];
+      throw error;
+    }
+    return z.array(z.string()).parse(JSON.parse(list));
+  }
+
+  private async saveDumps(service: ServedService, label: BackupLabel, patience: DumpPatience): Promise<SavedBackup> {
+    const { restic, databasesDir, clock, log } = this.options;
+    const { access } = service;
+    const begunAt = clock.now();
     await assertClientInstalled();
     // An external server can have a database of the same name that belongs to someone else.
     const ownedIds = await readOwnedIds(access);
-    const waiting = databases.filter(({ id }) => ownedIds.has(id));
-    const tally: Tally = { count: 0, bytes: 0, failures: [] };
-    while (waiting.length > 0) {
-      await withDumpDirectory(databasesDir, async (path) => {
-        const databaseIds = await this.dumpNext(access, waiting, path, tally);
-        if (databaseIds.length === 0) return;
-        const whole = { without: [], skipped: [], parentId: undefined, limitMs: LIMIT_MS };
-        const saved = await restic.save(name, { ...whole, ...label, path, databaseIds });
-        if (saved.files !== databaseIds.length) throw new Error('restic could not read all dumps');
-      });
-    }
-    const { count, bytes, failures } = tally;
+    const databases = service.databases.filter(({ id }) => ownedIds.has(id));
+    const saveSnapshot = async (path: string, databaseIds: readonly string[], fileCount: number): Promise<void> => {
+      const whole = { without: [], skipped: [], parentId: undefined, limitMs: SNAPSHOT_MS };
+      const { files, readErrors } = await restic.save(service.name, { ...whole, ...label, path, databaseIds });
+      if (files !== fileCount || readErrors.size > 0) throw new Error('restic could not read all dumps');
+      await this.verifications.recordBackup(service.id, databaseIds, begunAt);
+    };
+    const { count, bytes, failures, notes } = await withDumpDirectory(databasesDir, (directory) =>
+      saveDumps({ ...patience, access, databases, directory, saveSnapshot, clock, log }),
+    );
     const summary = `Backed up ${count} database${count === 1 ? '' : 's'} (${Math.ceil(bytes / 1024 ** 2)} MiB) to ${restic.place}.`;
-    return { detail: [summary, ...failures].join(' '), isPartial: failures.length > 0 };
-  }
-
-  /** Takes databases from `waiting` until the directory has enough for a snapshot. Returns the ids of the dumped ones. */
-  private async dumpNext(
-    access: SqlAccess,
-    waiting: HostedDatabase[],
-    directory: string,
-    tally: Tally,
-  ): Promise<string[]> {
-    const { clock, log } = this.options;
-    const ids: string[] = [];
-    const maxBytes = tally.bytes + SNAPSHOT_BYTES;
-    while (ids.length < SNAPSHOT_DATABASES && tally.bytes < maxBytes) {
-      const database = waiting.shift();
-      if (database === undefined) break;
-      const [name, path] = [database.name, fileIn(directory, database)];
-      try {
-        await assertComplete(access, name);
-        // After the loss of a disk, all databases are empty. Their dumps must not hide or expire the real backups.
-        if (await isDatabaseEmpty(access, name)) continue;
-        await withTimeLimit(clock, LIMIT_MS, 'The dump', (signal) =>
-          dumpAsAdmin({ access, name, signal, output: (sql) => writeDumpFile(sql, path) }),
-        );
-        await assertComplete(access, name);
-        tally.bytes += (await stat(path)).size;
-        tally.count += 1;
-        ids.push(database.id);
-      } catch (error) {
-        await rm(path, { force: true });
-        log.error('a database was not backed up', { database: name, error: errorOutputOf(error) });
-        tally.failures.push(`The backup lacks ${name}: ${errorOutputOf(error)}`);
-      }
-    }
-    return ids;
+    return {
+      detail: [summary, ...failures, ...notes.filter((note) => !namesOmission(note))].join(' '),
+      isPartial: failures.length > 0,
+      omissions: notes.filter(namesOmission).join(' '),
+    };
   }
 }

@@ -90,7 +90,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   return {
     files: saved.reduce((sum, { files }) => sum + files, 0),
     bytes: saved.reduce((sum, { bytes }) => sum + bytes, 0),
-    isWhole: saved.every(({ isWhole }) => isWhole),
+    readErrors: new Map(saved.flatMap(({ readErrors }) => [...readErrors])),
     skipped,
     failures,
   };

@@ -36,9 +36,9 @@ export class SiteSnapshots {
   }
 
   /** Reads the snapshots that all small sites share, so that no user has to wait for that. */
-  async readAhead(store: string, root: string, all: readonly Snapshot[]): Promise<void> {
+  readAhead(store: string, root: string, all: readonly Snapshot[]): Promise<Owners> {
     const shared = all.filter(({ path }) => path === root);
-    await this.read(store, root, all, shared);
+    return this.read(store, root, all, shared);
   }
 
   private read(store: string, root: string, all: readonly Snapshot[], wanted: readonly Snapshot[]): Promise<Owners> {

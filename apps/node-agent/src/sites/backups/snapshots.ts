@@ -17,6 +17,8 @@ export interface Snapshot {
    * in the form of a name.
    */
   readonly occasion?: string | undefined;
+  /** Directories of the store in which restic could not read some files. */
+  readonly incomplete?: readonly string[];
   /** The databases whose dumps the snapshot has. */
   readonly databaseIds?: readonly string[];
 }
@@ -29,3 +31,6 @@ export const backupNameOf = ({ backupName, at }: Snapshot): string => backupName
 /** Whether a snapshot is a backup of this directory of the store at `root`. */
 export const coversDirectory = ({ path, without }: Snapshot, root: string, name: string): boolean =>
   path === `${root}/${name}` || (path === root && !without.includes(name));
+
+export const coversAllOf = (snapshot: Snapshot, root: string, name: string): boolean =>
+  coversDirectory(snapshot, root, name) && snapshot.incomplete?.includes(name) !== true;

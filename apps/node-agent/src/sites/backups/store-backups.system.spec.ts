@@ -97,10 +97,13 @@ describe(StoreBackups.name, () => {
         readRepositoryId: () => Promise.resolve('id'),
         createRepository: () => Promise.resolve(),
         snapshots: () => Promise.resolve([]),
-        save: () => Promise.resolve({ files: 3, bytes: 4_000_000, isWhole: true }),
+        save: () => Promise.resolve({ files: 3, bytes: 4_000_000, readErrors: new Map() }),
         forget: () => Promise.resolve(),
         dump: () => Promise.resolve(),
         read: () => Promise.resolve(),
+        run: () => Promise.resolve(),
+        setAside: () => Promise.resolve(),
+        clearCache: () => Promise.resolve(),
         clock,
         ...restic,
       },
@@ -125,13 +128,17 @@ describe(StoreBackups.name, () => {
     expect(good.statusOf(STORE.id)).toMatchObject({ state: 'waiting', at: null });
     await good.make(STORE);
     const at = clock.now().toISOString();
-    expect(good.statusOf(STORE.id)).toEqual({ state: 'done', detail: 'Backed up 3 files (4 MiB) to /mnt/disk.', at });
+    expect(good.statusOf(STORE.id)).toMatchObject({
+      state: 'done',
+      detail: 'Backed up 3 files (4 MiB) to /mnt/disk.',
+      at,
+    });
     clock.pass(86_400_000);
     const ending = { exitCode: 1, signal: null, output: 'Fatal: no space' };
     const failure = new CommandFailed('/usr/bin/nice: exit 1: Fatal: no space', ending);
     const bad = await make({ save: () => Promise.reject(failure) });
     await bad.make(STORE);
-    expect(bad.statusOf(STORE.id)).toEqual({ state: 'failed', detail: 'Fatal: no space', at });
+    expect(bad.statusOf(STORE.id)).toMatchObject({ state: 'failed', detail: 'Fatal: no space', at });
   });
 
   it('notices a backup that was made from the command line in the meantime', async () => {
@@ -145,10 +152,20 @@ describe(StoreBackups.name, () => {
   });
 
   it('reports a backup as successful even if older backups could not be pruned', async () => {
-    const backups = await make({ forget: () => Promise.reject(new Error('locked')) });
-    await backups.make(STORE);
+    const snapshots = Array.from({ length: 31 }, (_, age) => ({
+      id: `${age}`,
+      at: new Date(2026, 0, 31 - age),
+      path: root,
+      without: [],
+    }));
+    const backups = await make({
+      snapshots: () => Promise.resolve(snapshots),
+      forget: () => Promise.reject(new Error('locked')),
+    });
+    await backups.make(STORE, { newRepository: false, resume: true });
     expect(backups.statusOf(STORE.id)).toMatchObject({
       state: 'done',
+      warning: 'Old backups were not removed: locked',
       detail: expect.stringContaining('not removed: locked') as string,
     });
   });

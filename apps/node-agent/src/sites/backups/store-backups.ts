@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { BackupDirectory, CommandPayload, KeptStore, StoreDirectory } from '#libs/contracts';
-import { messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
+import { Mutex } from '../../shared/mutex.js';
 import { nameSnapshots } from './backup-names.js';
 import { browseDirectory } from './extraction/browse-directory.js';
 import { removeAbandonedScratch } from './extraction/scratch.js';
@@ -10,9 +11,11 @@ import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
 import { restoreSite, type SiteRestore } from './restore-site.js';
 import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
 import { SiteSnapshots } from './site-snapshots.js';
-import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
+import { type BackupLabel, coversAllOf, type Snapshot } from './snapshots.js';
 import { selectExpired } from './retention.js';
 import { UnfinishedRestores } from './unfinished-restores.js';
+import type { BackupPart, SavedPart } from './verification/site-rotation.js';
+import { verifyFiles } from './verification/verify-files.js';
 
 type Store = Pick<KeptStore, 'id' | 'name' | 'folders'>;
 
@@ -27,6 +30,8 @@ export interface StoreBackupsOptions extends BackupOptions {
 export class StoreBackups extends NightlyBackups<Store> {
   private readonly unfinished: UnfinishedRestores;
   private readonly siteSnapshots: SiteSnapshots;
+  /** The stores of a node usually share its disks, so they are read one at a time. */
+  private readonly saving = new Mutex();
 
   constructor(protected override readonly options: StoreBackupsOptions) {
     super(options, 'store', options.stores);
@@ -55,7 +60,11 @@ export class StoreBackups extends NightlyBackups<Store> {
     const { restic, clock } = this.options;
     const { store, root } = this.findSite(storeName, site);
     await this.prepareRepository(store);
-    return this.describe(await saveSite({ restic, clock, store, root, site, backupName }));
+    const begunAt = clock.now();
+    const saved = await saveSite({ restic, clock, store, root, site, backupName });
+    if (saved.readErrors.size > 0) throw new DomainError('command-failed', this.describe(saved));
+    await this.verifications.recordBackup(store.id, [site], begunAt);
+    return this.describe(saved);
   }
 
   /** Replaces files of the site, adds its lost mail, or both, and returns a summary. */
@@ -81,25 +90,27 @@ export class StoreBackups extends NightlyBackups<Store> {
 
   protected async save(store: Store, label: BackupLabel, { resume }: BackupConsent): Promise<SavedBackup> {
     const { restic, clock, log, rootOf } = this.options;
-    const saved = await saveStore({
-      restic,
-      clock,
-      store,
-      root: rootOf(store.name),
-      resume,
-      ...label,
-    });
-    await this.readOwnersAhead(store.name);
+    const saved = await this.saving.run(() =>
+      saveStore({
+        restic,
+        clock,
+        store,
+        root: rootOf(store.name),
+        resume,
+        ...label,
+      }),
+    );
     for (const path of saved.skipped) log.warn('a sparse file was not backed up', { store: store.name, path });
     for (const { name, reason } of saved.failures) log.error('a site was not backed up', { site: name, error: reason });
-    return { detail: this.describe(saved), isPartial: saved.failures.length > 0 };
+    for (const [site, error] of saved.readErrors) log.error('a file was not backed up', { site, error });
+    return { detail: this.describe(saved), isPartial: saved.failures.length + saved.readErrors.size > 0 };
   }
 
   protected async isCovered({ name, folders }: Store, snapshots: readonly Snapshot[]): Promise<boolean> {
     const root = this.options.rootOf(name);
     await refuseRecreatedStore(root, snapshots[0]);
     return folders.every(
-      (folder) => folder.state !== 'present' || snapshots.some((one) => coversDirectory(one, root, folder.name)),
+      (folder) => folder.state !== 'present' || snapshots.some((one) => coversAllOf(one, root, folder.name)),
     );
   }
 
@@ -108,12 +119,25 @@ export class StoreBackups extends NightlyBackups<Store> {
     return selectExpired(snapshots, { root: this.options.rootOf(name), sites, ...this.options.schedule() });
   }
 
-  private async readOwnersAhead(store: string): Promise<void> {
-    const { restic, rootOf, log } = this.options;
-    try {
-      await this.siteSnapshots.readAhead(store, rootOf(store), await restic.snapshots(store));
-    } catch (error) {
-      log.warn('the sites in the backups were not listed', { store, error: messageOf(error) });
+  protected async listParts(store: Store, snapshots: readonly Snapshot[]): Promise<BackupPart[]> {
+    const root = this.options.rootOf(store.name);
+    const owners = await this.siteSnapshots.readAhead(store.name, root, snapshots);
+    const served = store.folders.filter(({ state, isCopy }) => state === 'present' && !isCopy);
+    return served.map(({ name, uid }) => ({
+      key: name,
+      name,
+      site: name,
+      snapshot: snapshots.find(
+        (one) => coversAllOf(one, root, name) && (one.path !== root || owners[one.id]?.[name] === uid),
+      ),
+    }));
+  }
+
+  protected async testRestore(store: Store, parts: readonly SavedPart[], signal: AbortSignal): Promise<void> {
+    const { restic, rootOf } = this.options;
+    for (const { name, snapshot } of parts) {
+      const source = { restic, repository: store.name, snapshotId: snapshot.id };
+      await verifyFiles(source, `${rootOf(store.name)}/${name}`, this.scratchRoot, signal);
     }
   }
 
@@ -131,12 +155,12 @@ export class StoreBackups extends NightlyBackups<Store> {
     return { store, root: this.options.rootOf(storeName), directory };
   }
 
-  private describe({ files, bytes, isWhole, skipped, failures }: SavedStore): string {
+  private describe({ files, bytes, readErrors, skipped, failures }: SavedStore): string {
     const sentences = [
       `Backed up ${files} files (${Math.ceil(bytes / 1024 ** 2)} MiB) to ${this.options.restic.place}.`,
     ];
     for (const { name, reason } of failures) sentences.push(`The backup lacks ${name}: ${reason}`);
-    if (!isWhole) sentences.push('Some files changed during the backup and are missing.');
+    for (const [name, reason] of readErrors) sentences.push(`The backup lacks files of ${name}: ${reason}.`);
     if (skipped.length > 0) {
       sentences.push(`Skipped ${skipped.length} sparse file${skipped.length === 1 ? '' : 's'}: ${skipped.join(', ')}.`);
     }

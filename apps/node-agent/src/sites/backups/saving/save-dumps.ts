@@ -1,0 +1,135 @@
+import { mkdtemp, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { HostedDatabase } from '#libs/contracts';
+import { groupBy } from '#libs/domain';
+import { DomainError } from '#libs/errors';
+import { errorOutputOf } from '#libs/host';
+import { isIncomplete, readCheckpoints } from '../../../databases/server/checkpoint-records.js';
+import { type SqlAccess, withSql } from '../../../databases/server/sql.js';
+import { dumpAsAdmin, isDatabaseEmpty } from '../../../databases/transfers/dump-database.js';
+import { writeDumpFile } from '../../../databases/transfers/temporary-dumps.js';
+import type { Clock } from '../../../shared/clock.js';
+import { withHalfOfFreeSpace } from '../../../shared/free-space.js';
+import type { Log } from '../../../shared/log.js';
+import { Mutex } from '../../../shared/mutex.js';
+import { HOUR_MS, withTimeLimit } from '../../../shared/time-limit.js';
+import { runDumpQueue } from './dump-queue.js';
+import { isOmitted, listObjects, objectListOf } from './object-list.js';
+
+/** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
+const SNAPSHOT_BYTES = 1024 ** 3;
+const SNAPSHOT_DATABASES = 500;
+const DUMP_MS = 4 * HOUR_MS;
+
+export const dumpFileIn = (directory: string, { name }: Pick<HostedDatabase, 'name'>): string =>
+  join(directory, `${name}.sql`);
+
+export interface DumpPatience {
+  readonly lockWaitSeconds: number;
+  readonly stallMs: number;
+}
+
+export interface DumpsToSave extends DumpPatience {
+  readonly access: SqlAccess;
+  readonly databases: readonly HostedDatabase[];
+  /** An empty temporary directory. */
+  readonly directory: string;
+  readonly saveSnapshot: (path: string, databaseIds: readonly string[], fileCount: number) => Promise<void>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface SavedDumps {
+  count: number;
+  bytes: number;
+  readonly failures: string[];
+  /** What the dumps lack or change. */
+  readonly notes: string[];
+}
+
+/** Dumps the databases and saves them in as few snapshots as possible. A dump that fails does not stop the others. */
+export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
+  const { databases, directory, stallMs, clock, log } = wanted;
+  const saved: SavedDumps = { count: 0, bytes: 0, failures: [], notes: [] };
+  const saving = new Mutex();
+  const finished: { database: HostedDatabase; bytes: number }[] = [];
+  const sumBytes = (): number => finished.reduce((sum, { bytes }) => sum + bytes, 0);
+  const measureBytes = (database: HostedDatabase): Promise<number> =>
+    stat(dumpFileIn(directory, database)).then(
+      ({ size }) => size,
+      () => 0,
+    );
+  const flush = (): Promise<void> =>
+    saving.run(async () => {
+      saved.bytes += sumBytes();
+      const batch = finished.splice(0).map(({ database }) => database);
+      if (batch.length > 0) await saveBatch(wanted, batch);
+      saved.count += batch.length;
+    });
+  const dump = async (database: HostedDatabase, signal: AbortSignal): Promise<void> => {
+    const { name } = database;
+    try {
+      const notes = await writeDump(wanted, name, signal);
+      if (notes === null) return;
+      for (const note of notes) log.warn('a dump differs from its database', { database: name, note });
+      saved.notes.push(...notes.map((note) => `${name}: ${note}`));
+      finished.push({ database, bytes: await measureBytes(database) });
+    } catch (error) {
+      await rm(dumpFileIn(directory, database), { force: true });
+      log.error('a database was not backed up', { database: name, error: errorOutputOf(error) });
+      saved.failures.push(`The backup lacks ${name}: ${errorOutputOf(error)}`);
+    }
+    if (finished.length >= SNAPSHOT_DATABASES || sumBytes() >= SNAPSHOT_BYTES) await flush();
+  };
+  const sites = [...groupBy(databases, ({ siteId }) => siteId).values()];
+  const waitForFlush = (): Promise<void> => saving.run(() => Promise.resolve());
+  await runDumpQueue({ clock, sites, stallMs, measureBytes, dump, flush, waitForFlush });
+  return saved;
+}
+
+async function saveBatch(
+  { directory, saveSnapshot }: DumpsToSave,
+  databases: readonly HostedDatabase[],
+): Promise<void> {
+  const path = await mkdtemp(join(directory, 'batch-'));
+  const files = databases.map((database) => dumpFileIn('', database)).flatMap((file) => [file, objectListOf(file)]);
+  for (const file of files) await rename(join(directory, file), join(path, file));
+  await saveSnapshot(
+    path,
+    databases.map(({ id }) => id),
+    files.length,
+  );
+  await rm(path, { recursive: true });
+}
+
+/** Returns the dump's notes, or null if the database is empty. */
+async function writeDump(
+  { access, directory, lockWaitSeconds, clock }: DumpsToSave,
+  name: string,
+  stalled: AbortSignal,
+): Promise<string[] | null> {
+  const path = dumpFileIn(directory, { name });
+  await assertComplete(access, name);
+  // After the loss of a disk, all databases are empty. Their dumps must not hide or expire the real backups.
+  if (await isDatabaseEmpty(access, name)) return null;
+  const formerObjects = new Set(await listObjects(access, name));
+  // Dumps can run side by side, so the limit that `writeDumpFile` sets for each is not enough.
+  const notes = await withHalfOfFreeSpace({ directory, what: 'The dump' }, (full) =>
+    withTimeLimit(clock, DUMP_MS, 'The dump', (late) => {
+      const signal = AbortSignal.any([stalled, full, late]);
+      return dumpAsAdmin({ access, name, signal, lockWaitSeconds, output: (sql) => writeDumpFile(sql, path) });
+    }),
+  );
+  // The site may have created or dropped objects meanwhile.
+  const objects = (await listObjects(access, name)).filter(
+    (object) => formerObjects.has(object) && !isOmitted(object, notes),
+  );
+  await assertComplete(access, name);
+  await writeFile(objectListOf(path), JSON.stringify(objects));
+  return notes;
+}
+
+async function assertComplete(access: SqlAccess, name: string): Promise<void> {
+  if (isIncomplete(await withSql(access, readCheckpoints), name))
+    throw new DomainError('conflict', 'It was being imported or restored.');
+}
