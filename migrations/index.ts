@@ -85,6 +85,7 @@ import { TableChanges1799000500000 } from './1799000500000-table-changes.js';
 import { EventState1799000600000 } from './1799000600000-event-state.js';
 import { BackupDestination1799100100000 } from './1799100100000-backup-destination.js';
 import { Rehearsal1799100200000 } from './1799100200000-rehearsal.js';
+import { BackupVerification1799100300000 } from './1799100300000-backup-verification.js';
 import { Recovery1799100400000 } from './1799100400000-recovery.js';
 import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
 
@@ -177,6 +178,7 @@ export const MIGRATIONS = [
   EventState1799000600000,
   BackupDestination1799100100000,
   Rehearsal1799100200000,
+  BackupVerification1799100300000,
   Recovery1799100400000,
   MailPlacement1799100700000,
 ];

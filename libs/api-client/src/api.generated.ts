@@ -4508,6 +4508,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backup-destination/verifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reads the repositories back, repairs them, and restores the sites into a scratch place. Live data is not changed. */
+        post: operations["backupVerifications.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/commands": {
         parameters: {
             query?: never;
@@ -7721,6 +7738,26 @@ export interface components {
              */
             nextCheckAt: string | null;
         };
+        BackupTimesView: {
+            /**
+             * Format: date-time
+             * @description When the last complete backup was made. Null if there is none, or if the node's agent is older than 0.4.
+             */
+            backedUpAt: string | null;
+            /**
+             * Format: date-time
+             * @description When a backup was last restored as a test, and found to be complete. Null if that has never happened.
+             */
+            verifiedAt: string | null;
+            /** @description Whether the last test restore failed. The alarm `backup-unverified` has the reason. */
+            hasFailedVerification: boolean;
+        };
+        SiteBackupStatusView: {
+            /** @description The oldest times of the site's databases. Empty databases are not backed up. Null if the site has no database. */
+            databases: components["schemas"]["BackupTimesView"] | null;
+            /** @description The site's files and mail. */
+            files: components["schemas"]["BackupTimesView"];
+        };
         SiteStatusView: {
             /** @description `degraded` means that only some nodes serve the site, or that its store reports a problem with its directory. */
             state: components["schemas"]["ObservedState"];
@@ -7746,6 +7783,7 @@ export interface components {
             reason: string;
             php: components["schemas"]["SitePhpStatusView"];
             automaticHttps: components["schemas"]["HttpsStatusView"];
+            backup: components["schemas"]["SiteBackupStatusView"];
             /**
              * Format: date-time
              * @description When the site was deleted. Null unless it is archived.
@@ -12722,8 +12760,16 @@ export interface components {
             /** @description Whether to back up the manager too. The default is true. */
             manager?: boolean;
         };
+        VerifyBackups: {
+            /** @description Restore only this site, and read only its repositories. The default is all sites. */
+            siteId?: string;
+            /** @description Read all data of each repository back, instead of a thirtieth. */
+            readAll?: boolean;
+            /** @description Delete the snapshots that lack data, with all sites in them. This needs the scope `backups:write`. */
+            discardDamaged?: boolean;
+        };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "backup.verify" | "backup.status" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -12793,7 +12839,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-overdue" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "router-check" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -42743,6 +42789,98 @@ export interface operations {
             400: components["responses"]["InvalidInputOrMalformedJson"];
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "backupVerifications.create": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VerifyBackups"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["BackupDestinationView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
             409: components["responses"]["ConflictOrIdempotencyInProgress"];
             413: components["responses"]["PayloadTooLarge"];

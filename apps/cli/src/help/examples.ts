@@ -183,6 +183,8 @@ export const EXAMPLES: readonly string[] = [
   'backups kit recovery-kit.json',
   'backups run --wait',
   'backups status',
+  'backups verify --wait',
+  'backups verify shop --read-all --wait',
   'backups disable',
   'sites backups list shop',
   'sites backups create shop --wait',

@@ -62,7 +62,7 @@ export class DatabaseWatch extends ReportWatch {
     );
     const unknown = services.filter(({ writer }) => writer === null || writer.server.backup?.state === 'running');
     const alarms = services
-      .filter((one) => !unknown.includes(one))
+      .filter(({ writer }) => writer !== null)
       .flatMap((one) => toBackupAlarm(one, areExpected ? nodes : [], this.clock.now()));
     await this.keepRaised(
       'database-backup',

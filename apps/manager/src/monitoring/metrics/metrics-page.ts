@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { HealthService } from '../health/health.service.js';
+import { BackupFamilies } from './backup-families.js';
 import { clusterFamilies } from './cluster-families.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { DatabaseFamilies } from './database-families.js';
@@ -24,6 +25,7 @@ export class MetricsPage {
     private readonly manager: ManagerFamilies,
     private readonly hosting: HostingFamilies,
     private readonly databases: DatabaseFamilies,
+    private readonly backups: BackupFamilies,
     private readonly serving: ServingFamilies,
     private readonly mail: MailFamilies,
     private readonly sms: SmsFamilies,
@@ -45,6 +47,7 @@ export class MetricsPage {
       ...(await this.hosting.read()),
       ...(await this.serving.read()),
       ...(await this.databases.read()),
+      ...(await this.backups.read()),
       ...(await this.mail.read()),
       ...(await this.sms.read()),
       ...(await this.redundancy.read()),

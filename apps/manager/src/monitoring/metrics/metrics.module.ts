@@ -12,6 +12,8 @@ import { HealthModule } from '../health/health.module.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
+import { BackupDestinationModule } from '../../sites/backups/destination/backup-destination.module.js';
+import { BackupFamilies } from './backup-families.js';
 import { DatabaseFamilies } from './database-families.js';
 import { MailFamilies } from './mail-families.js';
 import { ServingFamilies } from './serving-families.js';
@@ -27,6 +29,7 @@ import { ProcessMetrics } from './process-metrics.js';
 @Module({
   imports: [
     AuthModule,
+    BackupDestinationModule,
     DatabaseModule,
     FailoverModule,
     HealthModule,
@@ -42,6 +45,7 @@ import { ProcessMetrics } from './process-metrics.js';
   ],
   controllers: [MetricsController],
   providers: [
+    BackupFamilies,
     ClusterSnapshots,
     DatabaseFamilies,
     MailFamilies,

@@ -2,7 +2,10 @@ import type { OperationActor } from '../../platform/actor/actor.js';
 import type { EventSubject } from '../events/event.js';
 
 export const ALARM_CODES = [
+  'backup-damage',
   'backup-overdue',
+  'backup-unverified',
+  'backup-warning',
   'certificate-authority',
   'certificate-expiry',
   'copied-machine',

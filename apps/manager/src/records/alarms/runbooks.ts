@@ -321,9 +321,36 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'To free space, purge the data that "directorate sites databases removed" lists.',
     ],
   },
+  'backup-damage': {
+    meaning: 'A file in the backup repository of a store or a database service is, or was, missing or corrupt.',
+    effect: 'Visitors are not affected. The node repairs the repository, but older backups may lack data for good.',
+    steps: [
+      'Check the disks of the backup destination, and whether anything else deletes files there.',
+      'If you have a copy of a missing file, put it back.',
+      'Run "directorate backups verify --read-all --wait". The alarm ends if every backup is complete.',
+      'If backups still lack data, restore what you need from them, then run "directorate backups verify --discard-damaged --wait".',
+    ],
+  },
+  'backup-unverified': {
+    meaning: 'A test restore has failed or could not be made, or backups have not been verified for too long.',
+    effect: 'Visitors are not affected. The backups may be intact, but that is not proven.',
+    steps: [
+      'If space is short, free some in the directory that the alarm names, or mount a larger disk there.',
+      'If a database does not load or differs, correct the table that the alarm names, and make a new backup.',
+      'Run "directorate backups verify --wait".',
+    ],
+  },
+  'backup-warning': {
+    meaning: 'A backup was made, but a dump left something out, or expired backups could not be removed.',
+    effect: 'A restore lacks what the dump left out. If expired backups stay, the destination fills up.',
+    steps: [
+      'Ask the owner of the site to repair or drop the object that the alarm names.',
+      'The node retries the removal every hour. It cannot succeed while the alarm backup-damage names backups that lack data.',
+    ],
+  },
   'database-backup': {
     meaning:
-      'The databases of a service have not been backed up for several days, or one of its nodes makes no backups.',
+      'The last backup of a database service failed, was partial or was missed, or one of its nodes makes no backups.',
     effect: 'Visitors are not affected. Data that is deleted or damaged now cannot be restored to yesterday’s version.',
     steps: [
       'On the node that serves the databases, run "directorate-agent backup". It makes a backup or prints why it cannot.',
@@ -514,7 +541,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     ],
   },
   'store-backup': {
-    meaning: 'The site files on a store have not been backed up for several days.',
+    meaning: 'The last backup of the site files on a store failed, was partial or was missed.',
     effect:
       'Visitors are not affected. Files that are deleted or damaged now cannot be restored to yesterday’s version.',
     steps: [

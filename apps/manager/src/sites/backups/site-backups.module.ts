@@ -18,6 +18,7 @@ import { FormerObjects } from './former-objects.js';
 import { SiteBackupsController } from './site-backups.controller.js';
 import { SiteBackups } from './site-backups.service.js';
 import { SiteHolders } from './site-holders.js';
+import { BackupVerificationModule } from './verification/verification.module.js';
 import { ManagerBackupsModule } from './manager/manager-backups.module.js';
 
 const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has changed' };
@@ -26,6 +27,7 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
 @Module({
   imports: [
     BackupDestinationModule,
+    BackupVerificationModule,
     ManagerBackupsModule,
     SiteObjectsModule,
     SitesModule,

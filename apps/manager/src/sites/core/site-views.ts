@@ -13,6 +13,8 @@ import { PhpReports } from '../php/php-reports.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { forecastOf } from '../../storage/stores/forecast.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
+import { readBackupTimes } from '../model/backup-times.js';
+import { toBackupStatusView } from './backup-times.dto.js';
 import { statusOfCertificate } from './certificate.js';
 import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
@@ -78,6 +80,8 @@ export class SiteViews {
       this.transactor.reader,
       sites.map(({ id }) => id),
     );
+    const siteIds = sites.map(({ id }) => id);
+    const backups = groupBy(await readBackupTimes(this.transactor.reader, siteIds), ({ siteId }) => siteId);
     const hasAuthority = (await readThumbprint(this.transactor.reader)) !== null;
     const storeName = (id: string): string => stores.get(id)?.name ?? '';
     return sites.map((site) => {
@@ -124,6 +128,7 @@ export class SiteViews {
           usedBytes,
           usedFiles,
           archivedAt,
+          backup: toBackupStatusView(backups.get(id)),
           forecast: usedBytes === null ? null : outlook(site, usedBytes),
           certificate: certificateInUse(site, records.get(id)),
           automaticHttps: siteHttpsStatusOf(site, records.get(id), hasAuthority, this.clock.now()),

@@ -31,6 +31,7 @@ import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
+import { SiteBackupStatusView } from './backup-times.dto.js';
 
 const DOMAINS_MAX = 100;
 const BULK_MAX = 1000;
@@ -373,6 +374,8 @@ export class SiteStatusView {
   certificate!: CertificateStatusView | null;
 
   automaticHttps!: HttpsStatusView;
+
+  backup!: SiteBackupStatusView;
 
   /** When the site was deleted. Null unless it is archived. */
   archivedAt!: Date | null;

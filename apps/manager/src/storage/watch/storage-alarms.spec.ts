@@ -133,8 +133,11 @@ describe(backupMissing.name, () => {
   it.each([
     [undefined, null],
     [backup('waiting', null), null],
-    [backup('done', '2026-12-20T02:30:00Z'), null],
-    [backup('failed', '2026-12-20T02:30:00Z'), null],
+    [backup('done', '2026-12-21T02:30:00Z'), null],
+    [backup('running', '2026-12-20T02:30:00Z'), null],
+    [backup('running', '2026-12-19T23:30:00Z'), 'The store main has missed its nightly backup.'],
+    [backup('done', '2026-12-20T02:30:00Z'), 'The store main has missed its nightly backup.'],
+    [backup('failed', '2026-12-21T02:30:00Z'), 'The store main was not backed up completely: no space left'],
     [backup('failed', null), 'The store main has never been backed up: no space left'],
     [backup('failed', '2026-12-17T02:30:00Z'), 'The store main has not been backed up for 4 days: no space left'],
     [backup('done', '2026-12-10T02:30:00Z'), 'The store main has not been backed up for 11 days.'],

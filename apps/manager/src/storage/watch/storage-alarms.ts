@@ -157,19 +157,22 @@ export function siteOutOfFiles(
   };
 }
 
-const DAY_MS = 24 * 3600 * 1000;
+const HOUR_MS = 3600 * 1000;
 
-/** A backup is made each night, and two may fail before an admin is alerted. */
-const BACKUP_DAYS = 3;
+/** How old the last backup may be. A day can have 25 hours, and the backup of a large store takes many. */
+const BACKUP_AGE_HOURS = { done: 26, running: 36, waiting: Infinity };
 
-/** Returns the end of a sentence about a store or a database service whose backups have stopped, or null. */
+/** Returns the end of a sentence about a store or a database service whose backup failed or was missed, or null. */
 export function describeMissingBackup(backup: ObservedStore['backup'], isRaised: boolean, now: Date): string | null {
-  if (backup === undefined || (backup.at === null && backup.state !== 'failed')) return null;
-  const days = backup.at === null ? null : Math.floor((now.getTime() - Date.parse(backup.at)) / DAY_MS);
-  if (days !== null && days < BACKUP_DAYS) return null;
+  if (backup === undefined) return null;
+  const { state, detail, at } = backup;
+  const hours = at === null ? 0 : Math.floor((now.getTime() - Date.parse(at)) / HOUR_MS);
+  let gap = at === null ? 'has never been backed up' : 'was not backed up completely';
+  if (hours >= 48) gap = `has not been backed up for ${Math.floor(hours / 24)} days`;
+  if (state === 'failed') return `${gap}: ${detail}`;
+  if (hours >= BACKUP_AGE_HOURS[state]) return hours >= 48 ? `${gap}.` : 'has missed its nightly backup.';
   // Keep the alarm raised while another attempt is running.
-  const why = backup.state === 'failed' ? `: ${backup.detail}` : isRaised ? '; another attempt is running.' : '.';
-  return days === null ? `has never been backed up${why}` : `has not been backed up for ${days} days${why}`;
+  return isRaised && state === 'running' ? `${gap}; another attempt is running.` : null;
 }
 
 /** Returns an alarm if the backups of a store have stopped. A store without configured backups raises none. */

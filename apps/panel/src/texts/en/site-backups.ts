@@ -1,5 +1,13 @@
 export const siteBackups = {
   siteBackups: {
+    times: {
+      files: 'Files',
+      databases: 'Databases',
+      backedUp: (part: string) => `${part} backed up`,
+      verified: (part: string) => `${part} verified`,
+      never: 'Never',
+      failed: '(the last test restore failed)',
+    },
     title: 'Backups',
     about: 'A backup has the site’s files, mail and databases. Make one before a risky change, such as an update.',
     show: 'Show backups',

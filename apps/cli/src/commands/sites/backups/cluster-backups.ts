@@ -16,6 +16,7 @@ import type { Prompt } from '../../../prompt.js';
 import type { Session } from '../../../session.js';
 import { type DestinationOptions, readDestination, withDestinationOptions } from './destination-options.js';
 import { saveKit } from './kit-file.js';
+import { addVerifyBackups } from './verify-backups.js';
 
 type View = Schemas['BackupDestinationView'];
 
@@ -61,6 +62,7 @@ export function addClusterBackups(program: Command, sessionOf: SessionOf, prompt
     .action((options: ChangeOptions & { manager: boolean }, command: Command) =>
       runBackups(sessionOf(command), options),
     );
+  addVerifyBackups(backups, sessionOf);
 }
 
 function addDestinationCommands(backups: Command, sessionOf: SessionOf, prompt: Prompt): void {

@@ -40,6 +40,7 @@ const STEP = { command: 'update the backup destination', reason: 'it has changed
   ],
   controllers: [BackupDestinationController],
   providers: [BackupCoverage, BackupDestinations, BackupRuns, DestinationTests, RecoveryKits],
+  exports: [BackupCoverage],
 })
 export class BackupDestinationModule {
   constructor(view: ClusterViewReader) {

@@ -12,6 +12,7 @@ import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
 import { ExactTime } from '../../../ui/time.js';
+import { BackupTimes } from './backup-times.js';
 
 type Site = Schemas['SiteView'];
 type Backup = Schemas['SiteBackupView'];
@@ -107,6 +108,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
       <CardTitle component="h2">{t.title}</CardTitle>
       <CardBody className="stack">
         <p className="soft">{t.about}</p>
+        <BackupTimes backup={site.status.backup} />
         <div className="try-now">
           <ActionButton
             scope="sites:write"
