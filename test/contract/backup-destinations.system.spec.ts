@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -8,6 +9,7 @@ import { freePort } from '#libs/testing';
 import { createEd25519Key } from '#libs/uploads';
 import { systemClock } from '../../apps/node-agent/src/shared/clock.js';
 import { testDestination } from '../../apps/node-agent/src/sites/backups/destination/test-destination.js';
+import { Restic } from '../../apps/node-agent/src/sites/backups/restic.js';
 import { BackupRig, run } from '../../apps/node-agent/src/testing/backup-rig.js';
 import { S3_LOGIN, S3_READER_LOGIN, type S3Server, startS3Server } from '../shared/s3-server.js';
 import { startSftpServer } from '../shared/servers/sftp-server.js';
@@ -39,6 +41,17 @@ async function expectRestore(): Promise<void> {
   await rig.write('shop', 'html/index.html', 'defaced');
   await rig.restore({ site: 'shop' });
   expect(await rig.read('shop', 'html/index.html')).toBe('shop');
+}
+
+async function expectPackSetAside(to: BackupLocation): Promise<void> {
+  const restic = new Restic({ to, password }, rig.state.path, systemClock);
+  const listPacks = async (ids: string[] = []) =>
+    restic.read('aside', ['list', 'packs'], { onLine: (id) => ids.push(id) }).then(() => ids.sort());
+  await restic.createRepository('aside');
+  await restic.run('aside', ['backup', rig.root]);
+  const [first = '', ...others] = await listPacks();
+  await restic.setAside('aside', 'packs', first);
+  expect([first.length, await listPacks()]).toEqual([64, others]);
 }
 
 async function withSmallDisk(options: string, use: () => Promise<void>): Promise<void> {
@@ -139,6 +152,15 @@ describe('an SFTP host', SLOW, () => {
     await expect(test(await startHost(`ForceCommand ${command}`))).rejects.toThrow(reason);
   });
 
+  it('lets a corrupt pack be set aside', async () => expectPackSetAside(await startHost()));
+
+  it('is named when it fills up during a backup', () =>
+    withSmallDisk('size=4m', async () => {
+      await enable(await startHost());
+      await rig.write('shop', 'html/video', randomBytes(5_000_000));
+      await expect(rig.backUp()).rejects.toThrow('is full');
+    }));
+
   it('is refused if it is full', async () => {
     const location = await startHost();
     await withSmallDisk('size=64k', () => expect(test(location)).rejects.toThrow(/is (probably )?full/));
@@ -177,6 +199,8 @@ describe('an S3 server', SLOW, () => {
   ])('is refused with the login %j', async (login, reason) => {
     await expect(test(bucket(login))).rejects.toThrow(reason);
   });
+
+  it('lets a corrupt pack be set aside', () => expectPackSetAside(bucket()));
 
   it('is refused if it has no TLS', async () => {
     await expect(test(bucket({ url: `${server.url.replace('http', 'https')}/bucket` }))).rejects.toThrow(

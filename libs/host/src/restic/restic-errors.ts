@@ -4,7 +4,10 @@ import { CommandFailed, errorOutputOf } from '../command/command-failed.js';
 /** The first match counts. Exit statuses are of no use here, because restic before 0.17 has one for all of these. */
 const FAULTS = [
   ['not-installed', /failed to execute restic/],
-  ['full', /no space left on device|quota exceeded|minimum free (drive|disk) threshold|cap exceeded/i],
+  [
+    'full',
+    /no space left on device|quota exceeded|minimum free (drive|disk) threshold|cap exceeded|Save\(<.*SSH_FX_FAILURE/i,
+  ],
   ['password', /wrong password/],
   ['locked', /already locked/],
   ['invalid-lock', /invalid lock file/],
@@ -60,7 +63,9 @@ export function explainResticError(error: unknown, place: string, passwordFile: 
       const disk = output.includes('restic-temp-pack') ? 'The disk with /tmp' : `The backup disk (${place})`;
       const advice =
         'Free some space on it, or keep fewer days (the backup schedule, or DIRECTORATE_AGENT_BACKUP_DAYS).';
-      return explain(`${disk} is full. ${advice}`, 'capacity');
+      // OpenSSH has the same error for both.
+      const state = output.includes('SSH_FX_FAILURE') ? 'full, or mounted read-only' : 'full';
+      return explain(`${disk} is ${state}. ${advice}`, 'capacity');
     }
     case 'password': {
       const advice =

@@ -48,14 +48,18 @@ export function checkRepository(repository: Repository, depth: CheckDepth): Prom
 
 /** Checks the structure with the help of this node's cache, which is cheap enough to do before each backup. */
 export async function checkQuickly(repository: Repository): Promise<Findings | null> {
-  const findings = await runCheck(repository, ['--with-cache']);
+  const findings = await runCheck(repository, ['--with-cache'], HOUR_MS);
   if (findings?.hasBadFiles !== true) return findings;
   // The bad file may be in the cache, from which restic 0.14 never removes it.
   await repository.restic.clearCache(repository.name);
   return checkRepository(repository, 'structure');
 }
 
-async function runCheck({ restic, name }: Repository, options: readonly string[]): Promise<Findings | null> {
+async function runCheck(
+  { restic, name }: Repository,
+  options: readonly string[],
+  limitMs = CHECK_MS,
+): Promise<Findings | null> {
   const findings: Findings = { reason: '', hasBadFiles: false, corruptPacks: [], corruptSnapshots: [] };
   const decided = new AbortController();
   let unreadable = '';
@@ -67,7 +71,7 @@ async function runCheck({ restic, name }: Repository, options: readonly string[]
   };
   try {
     await restic.run(name, ['check', '--no-lock', ...options], {
-      limitMs: CHECK_MS,
+      limitMs,
       onErrorLine,
       signal: decided.signal,
     });
