@@ -1,4 +1,5 @@
 import { selectByName } from '../../units/runner.js';
+import { backupDamage } from '../sites/backups/backup-damage.js';
 import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
@@ -36,6 +37,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   servingStore,
   mailStore,
   storeFencing,
+  backupDamage,
   cronJobs,
   hosting,
 ];
