@@ -1,6 +1,7 @@
 /** Each layout of deployment.md starts on fresh hosts. Pages that build on a layout follow it. */
 import { type PageFixture, PASSWORD, type Step, TOLERATE_SLOW_NODES, type Tour, VERIFY_SITE } from '../fixture.js';
 import { DATABASES } from './databases.js';
+import { BACKUP_VERIFICATION } from './backup-verification.js';
 import { SITE_BACKUPS } from './site-backups.js';
 
 const network = '10.0.0';
@@ -32,7 +33,7 @@ export const LAYOUTS: readonly Tour[] = [
     network,
     managers: ['node-1'],
     hosts: { 'node-1': [], 'node-2': [], 'storage-1': ['storage'] },
-    pages: [...followLayout('Load balancing'), SITE_BACKUPS],
+    pages: [...followLayout('Load balancing'), SITE_BACKUPS, BACKUP_VERIFICATION],
   },
   {
     name: 'two-directors',
