@@ -11,6 +11,7 @@ import { StoreEntity } from '../storage/model/store.entity.js';
 import { Failover } from '../load-balancing/failover/failover.service.js';
 import { RealServerEntity } from '../load-balancing/services/real-server.entity.js';
 import { VirtualServiceEntity } from '../load-balancing/services/virtual-service.entity.js';
+import { MailConditions } from '../mail/status/mail-conditions.js';
 import { readEntities } from '../platform/database/prepared.js';
 import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
@@ -32,6 +33,7 @@ export class FactsReader {
     private readonly roles: RoleStatus,
     private readonly failover: Failover,
     private readonly databases: ServiceConditions,
+    private readonly mail: MailConditions,
     private readonly siteServices: SiteServices,
     private readonly transactor: Transactor,
   ) {}
@@ -54,6 +56,7 @@ export class FactsReader {
       nodes: await this.readNodes(),
       failover: await this.failover.view(),
       databases: [...(await this.databases.read()).values()],
+      mail: await this.mail.read(),
       services: await this.readServices(),
     };
   }

@@ -8,6 +8,7 @@ import { SitesModule } from '../sites/sites.module.js';
 import { DirectorSettingsModule } from '../load-balancing/director-settings/director-settings.module.js';
 import { FailoverModule } from '../load-balancing/failover/failover.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
+import { SiteMailModule } from '../mail/mail.module.js';
 import { NodesModule } from '../nodes/core/nodes.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
@@ -36,6 +37,7 @@ import { HighAvailabilityController } from './high-availability.controller.js';
     DirectorSettingsModule,
     FailoverModule,
     LoadBalancingModule,
+    SiteMailModule,
     NodesModule,
     DatabaseModule,
     SecretsModule,

@@ -6,6 +6,8 @@ import type { Feature } from '../feature.js';
 import { neededIf } from '../machine/missing-packages.js';
 import { DnsPart } from './dns.part.js';
 
+const SERVER = { knotd: 'knot' };
+
 /** The name server for the cluster's zones. */
 export function dnsFeature(context: FeatureContext) {
   const { host, directory, clock, random } = context;
@@ -27,7 +29,8 @@ export function dnsFeature(context: FeatureContext) {
     shutdown: { drain: [{ name: 'drain the name server', run: () => part.drain() }] },
     parts: [part],
     programs: () => part.programs(),
-    packages: ({ dns }) => neededIf(dns !== undefined, { knotd: 'knot' }),
+    packages: ({ dns }) => neededIf(dns !== undefined, SERVER),
+    packageSets: { dns: () => SERVER },
     unwantedUnits: { knot: ['knot.service'] },
     report: () => part.report(),
   } satisfies Feature;

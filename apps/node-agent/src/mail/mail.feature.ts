@@ -50,6 +50,7 @@ export function mailFeature(
     commands: mailCommands(part, options),
     programs: () => part.programs(),
     packages: ({ mail }) => (mail === undefined ? {} : listMailNeeds(mail)),
+    packageSets: { mail: () => listMailNeeds({ relay: null }) },
     unwantedUnits: { 'dovecot-imapd': ['dovecot.service'], postfix: ['postfix.service'], rspamd: ['rspamd.service'] },
     report: () => part.report(),
     managesAddress: (_device, address) => address === part.single.address.recorded,

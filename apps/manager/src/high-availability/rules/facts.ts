@@ -6,6 +6,7 @@ import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { FailoverView } from '../../load-balancing/failover/failover.dto.js';
 import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
+import type { MailCondition } from '../../mail/status/mail-conditions.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
 
 /** Marks the real servers that a run has taken out of service, so that any later run can put them back. */
@@ -44,6 +45,7 @@ export interface Facts {
   readonly failover: FailoverView;
   readonly stores: readonly StoreEntity[];
   readonly databases: readonly ServiceCondition[];
+  readonly mail: MailCondition | null;
   readonly services: readonly ServiceFacts[];
 }
 

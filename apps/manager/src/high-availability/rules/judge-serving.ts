@@ -1,12 +1,13 @@
 import { hasApplied } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { type Facts, listServersOn, type NodeFacts, PAUSED_TAG, type ServerFacts } from './facts.js';
+import { whyMailUnready } from './mail-readiness.js';
 import { act, addRoles, getNode, type Situation, type Verdict, waitFor } from './verdict.js';
 
 /** Browsers keep idle connections open for longer than this, and reconnect without an error. */
 const DRAIN_MS = 60_000;
 /** The parts of the agent that use a store's files. */
-const SITE_PARTS = ['mounts', 'uploads', 'sites'] as const;
+const SITE_PARTS = ['mounts', 'uploads', 'sites', 'mail'] as const;
 
 const describeDelay = ({ name, report }: NodeFacts): string =>
   `${name}: ${report?.failures[0]?.message ?? 'The new configuration is being applied.'}`;
@@ -56,7 +57,8 @@ export function judgeServing({ facts, firstId }: Situation, nodeId: string, role
     waitFor(whyNotServing(facts, node)) ??
     (model && act({ kind: 'add-server', nodeId, model: model.server })) ??
     (paused && act({ kind: 'set-server', server: paused.server, adminState: 'enabled' })) ??
-    waitFor(whyNoVisitors(facts, node))
+    waitFor(whyNoVisitors(facts, node)) ??
+    waitFor(whyMailUnready(facts, node))
   );
 }
 
@@ -81,7 +83,7 @@ export function judgeDrained({ facts, firstId, secondId }: Situation): Verdict {
 }
 
 /** Ends the first server's direct use of its store's disk, which would keep DRBD from taking the disk over. */
-export function judgeNotServing({ facts, firstId }: Situation): Verdict {
+export function judgeNotServing({ facts, firstId, secondId }: Situation): Verdict {
   // A server that only drains still gets its persistent clients.
   const paused = listSiteServers(facts, firstId).filter(({ server }) => server.tags.includes(PAUSED_TAG));
   const draining = paused.find(({ server }) => server.adminState !== 'disabled');
@@ -91,7 +93,10 @@ export function judgeNotServing({ facts, firstId }: Situation): Verdict {
   if (paused.some(({ status }) => (status?.kernel ?? null) !== null))
     return waitFor(`The director still uses ${name}.`);
   if (roles.includes('app-server'))
-    return act({ kind: 'set-roles', nodeId: firstId, roles: roles.filter((role) => role !== 'app-server') });
+    return (
+      waitFor(whyMailUnready(facts, getNode(facts, secondId))) ??
+      act({ kind: 'set-roles', nodeId: firstId, roles: roles.filter((role) => role !== 'app-server') })
+    );
   if (report === null) return waitFor(silence);
   const hasStopped = SITE_PARTS.every((part) => hasApplied(report, desiredRevision, { part }));
   return waitFor(hasStopped && (report.mounts ?? []).length === 0 ? null : describeDelay(node));

@@ -1,4 +1,4 @@
-import { HOSTING_PACKAGE_SETS, type PackageSet } from '#libs/contracts';
+import { HOSTING_PACKAGE_SETS, type PackageSet, ROLE_PACKAGE_SETS, ROLE_PACKAGE_SETS_VERSION } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { livingReplica } from '../../storage/model/replica.js';
@@ -7,6 +7,7 @@ import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles
 import type { Goal, PlannedStep } from './run.js';
 
 const STORE_PAUSE = 'Requests to sites wait while the store is mounted again, and some fail.';
+const MAIL_PAUSE = 'Mail pauses for some seconds.';
 const MANAGER_PAUSE = 'The panel and the API are unavailable while the manager restarts.';
 
 const step = (title: string, goal: Goal, impact?: string): PlannedStep => ({
@@ -41,13 +42,17 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
   ];
   const servesSites = roles.includes('app-server') && facts.stores.length > 0;
   const siteSets = HOSTING_PACKAGE_SETS.filter((set) => servesSites && set !== 'store' && set !== 'database');
+  // An older agent installs these when it has its roles.
+  const roleSets = ROLE_PACKAGE_SETS.filter(
+    (set) => roles.includes(set) && second.messages >= ROLE_PACKAGE_SETS_VERSION,
+  );
   return [
     ...removal,
     // Both hosts join before the long installations, because their keys expire.
     join(second, 'standby'),
     ...witnessSteps,
     install(first, sets),
-    install(second, [...sets, ...siteSets]),
+    install(second, [...sets, ...siteSets, ...roleSets]),
     ...(seconds === null ? [] : [step(`Set the outage tolerance to ${seconds} s`, { kind: 'tolerance', seconds })]),
     step(
       `Pair the managers at ${addressOf('manager')}`,
@@ -87,10 +92,15 @@ function planSites(
   roles: readonly MachineRole[],
   addressOf: (id: string) => string,
 ): PlannedStep[] {
+  const hasMail = facts.mail !== null && roles.includes('mail');
   const serve = ({ id, name }: Host): PlannedStep[] =>
     when(
       roles.length > 0,
-      step(`Serve clients on ${name}: ${roles.join(', ')}`, { kind: 'serving', nodeId: id, roles }),
+      step(
+        `Serve clients on ${name}: ${roles.join(', ')}`,
+        { kind: 'serving', nodeId: id, roles },
+        id === second.id && hasMail ? MAIL_PAUSE : undefined,
+      ),
     );
   const [store] = listStores(facts, first.id);
   if (store === undefined) return [...serve(second), ...serve(first)];
@@ -111,7 +121,7 @@ function planSites(
     step(
       `Stop the sites on ${first.name}`,
       { kind: 'not-serving' },
-      'Transfers and cron jobs that still run there are ended.',
+      ['Transfers and cron jobs that still run there are ended.', ...when(hasMail, MAIL_PAUSE)].join(' '),
     ),
     replicate,
     ...serve(first),
@@ -138,9 +148,9 @@ function planDrills(
     ...listStores(facts, first.id).map(({ id, name }) =>
       drill(`the store ${name}`, addressOf(id), 'Requests to sites wait twice.'),
     ),
-    ...facts.roles
-      .filter(({ kind }) => kind === 'mail' && roles.includes('mail'))
-      .map(({ addresses: [address = ''] }) => drill('the mail service', address, 'Mail clients reconnect twice.')),
+    ...(facts.mail !== null && roles.includes('mail')
+      ? [drill('the mail service', facts.mail.service.spec.address, 'Mail clients reconnect twice.')]
+      : []),
     drill('the manager', addressOf('manager'), MANAGER_PAUSE),
   ];
 }

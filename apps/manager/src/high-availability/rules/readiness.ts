@@ -5,6 +5,7 @@ import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.
 import { listDelays } from '../../redundancy/roles/status/role-views.js';
 import type { Facts } from './facts.js';
 import { whyNotServing } from './judge-serving.js';
+import { whyMailUnready } from './mail-readiness.js';
 import { getNode, type Situation } from './verdict.js';
 
 const firstReason = (reasons: readonly (string | null)[]): string | null => reasons.find((one) => one !== null) ?? null;
@@ -39,5 +40,6 @@ export function whyUnready({ facts, firstId, secondId }: Situation): string | nu
     ...facts.databases.map(({ service, state, reason }) => (state === 'up' || !isOwn(service) ? null : reason)),
     whyDirectorsUnready(facts),
     ...[firstId, secondId].map((id) => whyNotServing(facts, getNode(facts, id))),
+    ...[firstId, secondId].map((id) => whyMailUnready(facts, getNode(facts, id))),
   ]);
 }
