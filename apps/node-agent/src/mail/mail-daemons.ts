@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import type { MailSection } from '#libs/contracts';
 import { type MailPlaces, mailPathsOf, type MailProgram, POSTFIX_MASTER } from '#libs/mail';
 import { Daemon, type DaemonDefinition, type DaemonHome } from '../daemons/daemon.js';
@@ -48,11 +49,15 @@ export function createMailDaemons(home: DaemonHome, places: MailPlaces, placemen
     dovecot: createServer({
       name: 'dovecot',
       title: 'Dovecot',
-      command: () => ({
-        argv: [DOVECOT_PROGRAM, '-F', '-c', paths.dovecotConfig],
-        // Dovecot then takes the lock files of a dead holder for its own, and does not wait two minutes for them.
-        env: { DOVECOT_HOSTNAME: placement().hostName },
-      }),
+      command: async () => {
+        // A killed Dovecot leaves this file, and would not start while another process has the pid in it.
+        await rm(paths.dovecotPid, { force: true });
+        return {
+          argv: [DOVECOT_PROGRAM, '-F', '-c', paths.dovecotConfig],
+          // Dovecot then takes the lock files of a dead holder for its own, and does not wait two minutes for them.
+          env: { DOVECOT_HOSTNAME: placement().hostName },
+        };
+      },
       logs: [paths.dovecotLog],
       probe: { ...LIMITS, sessionPrograms: ['imap', 'pop3'], ask: askDovecot },
     }),

@@ -133,7 +133,8 @@ export class MailPart implements MachinePart {
       if ((this.isHolder || this.single.isInUse) && isSiteMoving)
         failures.push({ subject: this.name, message: this.fault });
     }
-    if (singleMail !== undefined) this.single.keepRunning({ ...singleMail, address: section.address });
+    if (singleMail !== undefined)
+      this.single.keepRunning({ ...singleMail, address: section.address, isOnHold: section.isOnHold });
     return { aim, steps, failures };
   }
 

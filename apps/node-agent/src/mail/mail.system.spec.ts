@@ -630,7 +630,9 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
       await expect.poll(async () => JSON.stringify(await listQueue()), SOON).toContain('Connection refused');
       const store = `${rig.places.stores}/main`;
       execFileSync('cp', ['-a', store, `${store}.copy`]);
-      await rig.apply(section, [shop, blog]);
+      runAlone({ ...section, isOnHold: true });
+      await expect.poll(() => rig.reconcile().then(listAddresses), SOON).toEqual([ADDRESSES.node]);
+      await expectStopped();
       await rm(store, { recursive: true });
       await rename(`${store}.copy`, store);
       const lastNight = new Date(Date.now() - 8 * 3_600_000);
@@ -653,6 +655,8 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     it('comes back after a restart of networking has removed the address', async () => {
       await rig.world.changeAddress('del', ADDRESSES.mail);
       await expect.poll(async () => Object.keys(await listPids()), SOON).toEqual(['rspamd']);
+      // The killed Dovecot has left its pid file, and the pid can be in use again.
+      await writeFile(mailPathsOf(rig.places).dovecotPid, `${process.pid}\n`);
       await expect.poll(() => rig.reconcile().then(() => receive('ada@shop.example', 'again')), SOON).toMatch(ACCEPTED);
     });
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { SingleMailSection } from '#libs/contracts';
+import type { MailSection, SingleMailSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { ServiceAddress, type ServiceAddressOptions } from './service-address.js';
@@ -24,7 +24,7 @@ export interface SingleServers {
   stop(): Promise<void>;
 }
 
-type Order = SingleMailSection & { readonly address: string };
+type Order = SingleMailSection & Pick<MailSection, 'address' | 'isOnHold'>;
 
 /**
  * Runs the mail service on its only node, without a writer role. The address is added before the servers start, and
@@ -89,11 +89,12 @@ export class SingleService {
     return this.step;
   }
 
-  private async serve({ address, prefixLength }: Order): Promise<string | null> {
+  private async serve({ address, prefixLength, isOnHold }: Order): Promise<string | null> {
     const { servers } = this;
     this.starting = new AbortController();
     const { signal } = this.starting;
     if (servers.isHeldByRole() || this.options.isRoleAddress(address)) return null;
+    if (isOnHold === true) return this.release();
     if ((this.servedAddress ?? this.address.recorded ?? address) !== address) await this.release();
     if (!servers.isReady()) {
       // A node that was removed while it was cut off has lost its store, and its successor has the address.
