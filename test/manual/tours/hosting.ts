@@ -102,6 +102,7 @@ export const MAIL: Tour = {
         'DNS records',
         'When mail does not arrive',
         'Import from cPanel',
+        'Add a standby',
       ],
       before: `${TOLERATE_SLOW_NODES}
         directorate addresses add 192.0.2.80 --wait
