@@ -16,6 +16,7 @@ import { tieBreakerCables } from '../redundancy/tie-breaker-cables.js';
 import { replicatedStore } from '../storage/replica/drbd-suite.js';
 import { storeFencing } from '../storage/replica/fencing-suite.js';
 import { mailStore } from '../mail/mail-suite.js';
+import { mailNodes } from '../mail/single-mail-node.js';
 import { servingStore } from '../storage/replica/serving-suite.js';
 import { balancing } from '../suites/balancing-suite.js';
 import type { Suite } from '../support/scenario.js';
@@ -36,6 +37,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   replicatedStore,
   servingStore,
   mailStore,
+  mailNodes,
   storeFencing,
   backupDamage,
   cronJobs,
