@@ -10968,7 +10968,7 @@ export interface components {
         };
         ConsequenceView: {
             /** @enum {string} */
-            kind: "writer-role" | "voters" | "manager" | "virtual-ip" | "virtual-service" | "store";
+            kind: "writer-role" | "voters" | "manager" | "virtual-ip" | "virtual-service" | "store" | "mail-service";
             /**
              * @description What would happen to the affected object. `degraded` means that the object keeps working, with less capacity or
              *     redundancy.

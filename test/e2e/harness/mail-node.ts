@@ -58,6 +58,8 @@ export class MailNode {
   mailServer: ObservedMailServer = { state: 'standby', detail: '', queuedCount: null };
   /** The holder of the role, as this node reports it. */
   holderId: string | null = null;
+  /** Set for a node that does not get its newest documents. */
+  stuckAt: { appliedRevision: number } | null = null;
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(readonly machine: HandMachine) {}
@@ -81,11 +83,15 @@ export class MailNode {
     const report = (): Promise<void> => {
       const { mailServer, document } = node;
       const id = document?.sections?.mail?.id;
-      const ofMail =
-        id === undefined
-          ? {}
-          : { mailServer, writerRoles: [observeRole(id, mailServer.state === 'serving', node.holderId)] };
-      return machine.report(redis, machine.machineReport({ ...facts, addresses: observed, ...ofMail }));
+      const writerRoles = document?.sections?.writerRoles?.roles.map((role) =>
+        observeRole(role.id, mailServer.state === 'serving', node.holderId),
+      );
+      const isSingle = document?.sections?.singleMail !== undefined;
+      const ofMail = id === undefined ? {} : { mailServer: { ...mailServer, isSingle }, writerRoles };
+      return machine.report(
+        redis,
+        machine.machineReport({ ...facts, addresses: observed, ...ofMail, ...node.stuckAt }),
+      );
     };
     await machine.work(async ({ commandId, type, payload }) => {
       if (type === 'machine-state.apply') node.document = machineState.parse((payload as { state: unknown }).state);

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { preparedRows } from '../../platform/database/prepared.js';
+import { readMailService } from './mail-service.entity.js';
 
 /** A node that may no longer run the service as it did, and has not confirmed that yet. */
 export interface DismissedNode {
@@ -33,6 +34,12 @@ export const NO_PLACEMENT: MailPlacement = {
 export async function readMailPlacement(tx: EntityManager): Promise<MailPlacement> {
   const [row] = await preparedRows<{ record: MailPlacement }>(tx, 'SELECT record FROM mail_placement');
   return row?.record ?? NO_PLACEMENT;
+}
+
+/** Names the mail service if this node runs it alone. */
+export async function listSingleMailServices(tx: EntityManager, nodeId: string): Promise<string[]> {
+  const service = (await readMailPlacement(tx)).singleId === nodeId ? await readMailService(tx) : undefined;
+  return service === undefined ? [] : [service.name];
 }
 
 export async function writeMailPlacement(tx: EntityManager, placement: MailPlacement): Promise<void> {

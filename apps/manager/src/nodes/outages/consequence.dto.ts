@@ -1,6 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 
-const KINDS = ['writer-role', 'voters', 'manager', 'virtual-ip', 'virtual-service', 'store'] as const;
+const KINDS = ['writer-role', 'voters', 'manager', 'virtual-ip', 'virtual-service', 'store', 'mail-service'] as const;
 /** The possible outcomes, ordered from worst to mildest. */
 export const OUTCOMES = ['lost', 'moves', 'degraded'] as const;
 

@@ -4,6 +4,7 @@ const NAMES: Partial<Record<ConsequenceView['kind'], (name: string) => string>> 
   voters: () => 'the majority of the voters',
   manager: () => 'the manager',
   store: (name) => `the store ${name}`,
+  'mail-service': (name) => `the mail service ${name}`,
   'writer-role': (name) => `the role ${name}`,
 };
 

@@ -5,6 +5,7 @@ import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { listSingleMailServices } from '../../mail/model/mail-placement.js';
 import { type ShutdownForecast, ShutdownForecasts } from '../outages/shutdown-forecasts.js';
 
 /** Works out what the cluster would lose without a node, or without its director role. */
@@ -26,6 +27,7 @@ export class RemovalImpact {
       ...(await this.lastDirector(tx, machine)),
       ...(await keptStores(tx, machine.id)),
       ...(await keptDatabaseServices(tx, machine.id)),
+      ...(await listSingleMailServices(tx, machine.id)).map((name) => `no node runs the mail service ${name}`),
       ...(await rolesAndVote(tx, machine.id, forecast)),
     ];
     if (losses.length > 0) throw refusal(machine.name, losses, forecast.hazards);

@@ -133,3 +133,10 @@ export const forStore = ({ name, sites }: { readonly name: string; readonly site
   outcome: 'lost',
   reason: `No other node has its files: ${sites} ${sites === 1 ? 'site is' : 'sites are'} down until it is back.`,
 });
+
+export const forSingleMail = (name: string): ConsequenceView => ({
+  kind: 'mail-service',
+  name,
+  outcome: 'lost',
+  reason: 'The mail service has no standby.',
+});

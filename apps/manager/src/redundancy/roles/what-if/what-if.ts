@@ -8,6 +8,7 @@ import { ObservationsService } from '../../../fleet/observations/observations.js
 import type { VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
 import { Failover } from '../../../load-balancing/failover/failover.service.js';
+import { listSingleMailServices } from '../../../mail/model/mail-placement.js';
 import { type ConsequenceView, OUTCOMES } from '../../../nodes/outages/consequence.dto.js';
 import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
 import { storesKeptBy } from '../../../nodes/removal/removal-impact.js';
@@ -15,7 +16,7 @@ import { Transactor } from '../../../platform/database/transactor.js';
 import type { WhatIfView } from '../api/what-if.dto.js';
 import { RoleStatus } from '../status/role-status.js';
 import { nodeIn, type RolesSnapshot } from '../status/roles-snapshot.js';
-import { forManager, forRoles, forService, forStore, forVirtualIps, forVoters } from './consequences.js';
+import { forManager, forRoles, forService, forSingleMail, forStore, forVirtualIps, forVoters } from './consequences.js';
 import { forecastRoles, forecastVirtualIps } from './shutdown.js';
 
 /** The state of the cluster that the predictions for all nodes share. */
@@ -66,6 +67,7 @@ export class WhatIf {
       ...forecast.consequences,
       ...(isDirector ? forecastVirtualIps(snapshot, await this.views.read(tx), nodeId) : []),
       ...(await storesKeptBy(tx, nodeId)).filter(({ sites }) => sites > 0).map(forStore),
+      ...(await listSingleMailServices(tx, nodeId)).map(forSingleMail),
     ];
     return { ...forecast, consequences: consequences.sort(worstFirst) };
   }
@@ -99,6 +101,7 @@ export class WhatIf {
       ...addressed.map(({ addresses: _addresses, ...consequence }) => consequence),
       ...affected.flatMap(({ service, status }) => forService(service, status, fates, nodeId)),
       ...(await storesKeptBy(this.transactor.reader, nodeId)).map(forStore),
+      ...(await listSingleMailServices(this.transactor.reader, nodeId)).map(forSingleMail),
     ].sort(worstFirst);
     return {
       ...nodeIn(snapshot, nodeId),
