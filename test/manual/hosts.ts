@@ -139,14 +139,6 @@ export class Hosts {
     await eventually(script, PATIENCE_MS, () => this.mustRun(host, script).then(() => true), 2000);
   }
 
-  /** Does what `systemctl restart directorate-agent` would do. */
-  async restartAgent(name: string): Promise<void> {
-    const agent = this.cluster.agent({ name });
-    await agent.stopForRestart();
-    await agent.launch({ prefix: ['sh', '-c', `${READ_SETTINGS}; exec "$@"`, 'agent'] });
-    await agent.untilReady();
-  }
-
   async powerOff(name: string): Promise<void> {
     const machine = this.cluster.machine({ name });
     await unplug(machine);
