@@ -10,7 +10,7 @@ let page: Page;
 let stop: () => Promise<void>;
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
-const reminder = () => page.getByRole('link', { name: 'Download the recovery kit' });
+const reminder = () => page.getByText('only with the current recovery kit');
 
 beforeAll(async () => {
   const cluster = await playCluster({});
@@ -43,7 +43,7 @@ describe('the page Backups', () => {
 
   it('asks for the kit on other pages until it is downloaded, and again after a change', async () => {
     await page.goto('/panel/nodes');
-    await reminder().click();
+    await reminder().getByRole('link').click();
     const [download] = await Promise.all([page.waitForEvent('download'), button('Download the recovery kit').click()]);
     const kit = recoveryKit.parse(JSON.parse(await readFile(await download.path(), 'utf8')));
     expect(kit.location).toMatchObject({ host: 'nas.example' });

@@ -61,11 +61,11 @@ export function BackupsPage(): ReactElement {
     <Page title={t.title} about={t.about} actions={query.data?.isEnabled === true ? runButton : undefined}>
       <Loaded query={query}>
         {(destination) => (
-          <div className="stack">
+          <>
             {run.error !== null && <ProblemCard error={run.error} />}
             <DestinationCard destination={destination} />
             {destination.place !== null && <KitCard downloadedAt={destination.kitDownloadedAt} />}
-            <Card isCompact component="section" aria-label={t.coverage.title}>
+            <Card className="below" isCompact component="section" aria-label={t.coverage.title}>
               <CardTitle component="h2">{t.coverage.title}</CardTitle>
               <CardBody>
                 <ColumnTable<Row>
@@ -76,7 +76,7 @@ export function BackupsPage(): ReactElement {
                 />
               </CardBody>
             </Card>
-          </div>
+          </>
         )}
       </Loaded>
       <SingleObjectCard<Schemas['BackupScheduleView']>

@@ -30,8 +30,14 @@ export function DestinationCard({ destination }: { destination: Schemas['BackupD
       <CardBody className="stack">
         {isEnabled ? (
           <DescriptionList orientation={{ md: 'horizontal' }} isCompact>
-            <Fact term={t.place}>{place}</Fact>
-            {hostKey !== null && <Fact term={t.hostKey}>{hostKey}</Fact>}
+            <Fact term={t.place}>
+              <span className="wrap">{place}</span>
+            </Fact>
+            {hostKey !== null && (
+              <Fact term={t.hostKey}>
+                <span className="wrap">{hostKey}</span>
+              </Fact>
+            )}
             {accessKeyId !== null && <Fact term={t.form.accessKeyId}>{accessKeyId}</Fact>}
           </DescriptionList>
         ) : (

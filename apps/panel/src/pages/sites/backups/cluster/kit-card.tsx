@@ -20,7 +20,7 @@ async function downloadKit(): Promise<void> {
 export function KitCard({ downloadedAt }: { downloadedAt: string | null }): ReactElement {
   const download = useMutation({ mutationFn: downloadKit });
   return (
-    <Card isCompact component="section" aria-label={t.title}>
+    <Card className="below" isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
       <CardBody className="stack">
         <p className="soft">{t.about}</p>
