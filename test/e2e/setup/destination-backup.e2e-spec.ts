@@ -119,6 +119,24 @@ describe("the manager's backup at the cluster's destination", { timeout: 300_000
     await rename(`${disk}.unmounted`, disk);
   });
 
+  it("uses the repository that is mounted into the unit's sandbox, or reports why there is none", async () => {
+    const sandbox = join(stores.dir, 'sandbox');
+    await rename(disk, `${disk}.unmounted`);
+    await backUp('--only', 'prepare', '--sandbox', sandbox);
+    await rename(`${disk}.unmounted`, disk);
+    await expect(backUpToDestination('--sandbox', sandbox)).rejects.toThrow('Mount the disk');
+
+    await backUp('--only', 'prepare', '--sandbox', sandbox);
+    await run('mount', ['--bind', join(sandbox, 'source'), join(sandbox, 'repository')]);
+    await rename(disk, `${disk}.hidden`);
+    try {
+      expect(await backUpToDestination('--sandbox', sandbox)).toContain(`Backed up the manager to ${disk}/_manager`);
+    } finally {
+      await run('umount', [join(sandbox, 'repository')]);
+      await rename(`${disk}.hidden`, disk);
+    }
+  });
+
   it('keeps the days of the schedule, also after root has written to the repository', async () => {
     for (const day of ['2020-01-01', '2020-01-02']) {
       await restic('_manager', 'backup', '--stdin', '--stdin-filename=directorate.backup', `--time=${day} 12:00:00`);

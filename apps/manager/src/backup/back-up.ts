@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { type FileHandle, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
@@ -35,6 +36,9 @@ export async function backUp(
   });
   try {
     const write = async (dump: Readable, files: BackupFiles): Promise<void> => {
+      // If pg_dump ends without output, its own error says why.
+      await once(dump, 'readable');
+      if (dump.readableLength === 0) return;
       const content = joinContent(files, dump as AsyncIterable<Buffer>);
       for await (const piece of writeFrames(head, passphrase, content)) await target.appendFile(piece);
     };
@@ -43,6 +47,7 @@ export async function backUp(
       await dumpDatabase(config.database, (dump) => write(dump, files));
     });
     const bytes = await finish(target);
+    if (bytes === 0) throw new Error('The dump of the database is empty');
     await rename(beside, file);
     return { file, bytes };
   } catch (error) {

@@ -17,12 +17,7 @@ export async function* joinContent(files: BackupFiles, dump: AsyncIterable<Buffe
   const length = Buffer.alloc(4);
   length.writeUInt32BE(text.length);
   yield Buffer.concat([length, text]);
-  let bytes = 0;
-  for await (const chunk of dump) {
-    bytes += chunk.length;
-    yield chunk;
-  }
-  if (bytes === 0) throw new Error('The dump of the database is empty');
+  yield* dump;
 }
 
 export interface BackupContent {
