@@ -54,8 +54,9 @@ export async function saveToDestination(
     const backup = await asOwnerOf(owner, () => dumpToHiddenFile(site, config));
     await repository.save(() => Readable.from(readFromStart(backup))).finally(() => backup.close());
     savedAt = begunAt;
+    // After a failure, another day's share could miss the damage and end the alarm.
+    await repository.check(former?.state === 'done' ? begunAt : 'all');
     // A damaged repository is not pruned, because its old backups may be the only good ones.
-    await repository.check(begunAt);
     await repository.removeExpired(destination.retention);
     return `Backed up the manager to ${repository.place}, and read the backup back.`;
   };

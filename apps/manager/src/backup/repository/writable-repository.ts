@@ -58,9 +58,9 @@ export class WritableRepository extends ManagerRepository {
     }
   }
 
-  /** Checks the structure, and reads a seventh of the data, so that all of it is read within a week. */
-  async check(now: Date): Promise<void> {
-    const args = ['check', '--quiet', `--read-data-subset=${now.getDay() + 1}/7`];
+  /** Checks the structure, and reads all data or that day's seventh of it. */
+  async check(share: Date | 'all'): Promise<void> {
+    const args = ['check', '--quiet', share === 'all' ? '--read-data' : `--read-data-subset=${share.getDay() + 1}/7`];
     await this.restic.run({ args, limitMinutes: TRANSFER_MINUTES });
   }
 
