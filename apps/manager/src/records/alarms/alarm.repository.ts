@@ -91,16 +91,6 @@ export class AlarmRepository {
     return row === undefined ? null : toAlarm(row);
   }
 
-  async clearAllBut(codes: readonly AlarmCode[]): Promise<void> {
-    const { reader } = this.transactor;
-    const others = await rowsOf<{ code: AlarmCode; subjectId: string }>(
-      reader,
-      'SELECT code, subject_id AS "subjectId" FROM alarm WHERE cleared_at IS NULL AND code <> ALL ($1)',
-      [codes],
-    );
-    for (const { code, subjectId } of others) await this.clear(reader, code, subjectId);
-  }
-
   async find(id: string, manager: EntityManager = this.transactor.reader): Promise<Alarm | null> {
     const [row] = await rowsOf<AlarmRow>(manager, 'SELECT * FROM alarm WHERE id = $1', [id]);
     return row === undefined ? null : toAlarm(row);

@@ -1,4 +1,4 @@
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { durationText } from '#libs/domain';
 import { EventsService } from '../events/events.service.js';
@@ -15,17 +15,12 @@ const endOf = ({ message, raisedAt, clearedAt }: Alarm): string =>
  * cleared.
  */
 @Injectable()
-export class AlarmsService implements OnModuleInit {
+export class AlarmsService {
   constructor(
     private readonly alarms: AlarmRepository,
     private readonly events: EventsService,
     private readonly rehearsal: Rehearsal,
   ) {}
-
-  /** A rehearsal inherits the alarms that the original cluster had at the time of the backup. */
-  async onModuleInit(): Promise<void> {
-    if (this.rehearsal.isOn) await this.alarms.clearAllBut([...REHEARSAL_ALARMS]);
-  }
 
   /** Call this last in a transaction (see `EventsService.record`). Returns true if an event was recorded. */
   async raise(tx: EntityManager, alarm: NewAlarm): Promise<boolean> {
