@@ -1,0 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+const SOURCES = join(import.meta.dirname, '../..');
+const CLIENTS = [
+  /^import \{[^}]*\b(connect|createConnection|request|get|createSocket)\b[^}]*\} from 'node:(net|tls|http[s2]?|dgram)'/m,
+  /^import \{[^}]*\b(deliver|post|visit|AcmeSession|fetchChallenge|EtcdLeaseStore)\b[^}]*\} from '#libs\//m,
+  /from '(node:dns[\w/]*|#libs\/(node-nfs|sms-peer))'|(await|return|=>) fetch\(/,
+];
+
+/** Why each file that can open a connection does no harm in a rehearsal. */
+const REASONS = {
+  'access/directory/ldap-connection.ts': 'only checks logins',
+  'access/provider/https-fetch.ts': 'only checks logins',
+  'dns/dns-zones.service.ts': 'only asks DNS',
+  'fleet/certificates/node-calls.ts': 'calls only members, and a recovery removes the original ones',
+  'fleet/certificates/shown-certificate.ts': "calls only the manager's own Redis",
+  'https/authority-sessions.ts': 'is used only by CertificateQueue, which pauses',
+  'https/certificate-attempt.ts': 'is used only by CertificateQueue, which pauses',
+  'https/name-checks.ts': 'is used only by CertificateQueue, which pauses',
+  'monitoring/notification/courier.ts': 'refuses',
+  'monitoring/webhooks/delivery-attempt.ts': 'refuses',
+  'redundancy/arbiter/arbiter-access.ts': 'calls only members, and a recovery removes the original ones',
+  'sites/proofs/site-proofs.service.ts': 'refuses',
+};
+
+it('says what a rehearsal does with each network client of the running manager', () => {
+  const clients = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.spec)\.ts$/.test(file) && !/^(installation|setup|backup|doctor)\//.test(file))
+    .filter((file) => CLIENTS.some((client) => client.test(readFileSync(join(SOURCES, file), 'utf8'))));
+  expect(clients.toSorted()).toEqual(Object.keys(REASONS));
+});
