@@ -62,7 +62,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     pattern: /^backup\.md: /,
-    sections: ['The manager', 'Nightly backups', 'Restore the manager'],
+    sections: ['The manager', "At the cluster's destination", 'Nightly backups', 'Restore the manager'],
     count: 9,
     needs: 'systemd and apt',
     runBy: 'install/chapters.ts',
