@@ -29,7 +29,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   // The node's packet filter keeps mail for other servers in the queue.
   mail: (mail, ownAddresses) => {
     const address = ownAddresses.includes(mail.address) ? mail.address : ownAddresses.find((one) => !one.includes(':'));
-    return address === undefined ? undefined : { ...mail, address, relay: null };
+    return address === undefined ? undefined : { ...mail, address, appServerAddresses: [address], relay: null };
   },
   singleMail: () => ({ prefixLength: null }),
   challenges: drop,

@@ -31,6 +31,7 @@ export class SiteProofs {
 
   /** Starts the test as a health check trial, and returns the id of its operation. */
   async begin(actor: Actor, id: string): Promise<string> {
+    this.rehearsal.refuse('verify sites, because the original cluster answers at their virtual IPs');
     const site = await this.sites.get(id);
     if (site.state !== 'active') {
       const hint = site.state === 'archived' ? 'Restore it first.' : 'Resume it first.';
