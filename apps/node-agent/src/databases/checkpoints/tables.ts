@@ -1,3 +1,4 @@
+import { readRowEnds } from '../server/row-ends.js';
 import { quoteName, type Sql } from '../server/sql.js';
 import { readForeignKeys, renderAddition } from './foreign-keys.js';
 
@@ -45,7 +46,7 @@ export async function moveTables(sql: Sql, from: string, to: string, { skipsFail
   }
 }
 
-/** Copies all tables inside the server. A dump would round FLOAT values, and lose the history of versioned tables. */
+/** Copies all tables inside the server. A dump would round FLOAT values. */
 export async function copyTables(sql: Sql, from: string, to: string): Promise<void> {
   for (const table of await listTables(sql, from)) {
     await sql(`CREATE TABLE ${pathOf(to, table.name)} LIKE ${pathOf(from, table.name)}`);
@@ -69,6 +70,17 @@ async function copyRows(sql: Sql, { name, type }: Table, from: string, to: strin
   const hasHistory = type === 'SYSTEM VERSIONED';
   if (hasHistory && !columns.some(({ formula }) => isPeriod(formula))) names.push('row_start', 'row_end');
   const list = names.map(quoteName).join();
-  const copy = `INSERT INTO ${pathOf(to, name)} (${list}) SELECT ${list} FROM ${pathOf(from, name)}`;
-  await sql(hasHistory ? `SET STATEMENT system_versioning_insert_history = 1 FOR ${copy} FOR SYSTEM_TIME ALL` : copy);
+  const copy = (values: string): string =>
+    `INSERT INTO ${pathOf(to, name)} (${list}) SELECT ${values} FROM ${pathOf(from, name)}`;
+  if (!hasHistory) {
+    await sql(copy(list));
+    return;
+  }
+  // A table from before an upgrade of the server still has the row ends of the earlier version.
+  const { own, foreign } = await readRowEnds(sql);
+  const end = quoteName(columns.find(({ formula }) => formula === 'ROW END')?.['name'] ?? 'row_end');
+  const values = names
+    .map(quoteName)
+    .map((column) => (column === end ? `replace(${end}, '${foreign}', '${own}')` : column));
+  await sql(`SET STATEMENT system_versioning_insert_history = 1 FOR ${copy(values.join())} FOR SYSTEM_TIME ALL`);
 }

@@ -2,9 +2,11 @@ import { Readable } from 'node:stream';
 import { DomainError, messageOf } from '#libs/errors';
 import { pipeProgram, type ProcessUser, wrapCommand, errorOutputOf } from '#libs/host';
 import { DefinitionsLostError, RollbackPendingError } from '../checkpoints/checkpoints.js';
+import { readRowEnds } from '../server/row-ends.js';
 import { type SqlAccess, withSql } from '../server/sql.js';
 import { addressOptions, CLIENT_OPTIONS } from './dump-database.js';
 import type { DumpTarget } from './rewriting/dump-rewriter.js';
+import { BUFFER_BYTES } from './temporary-dumps.js';
 
 export interface DumpLoad {
   readonly access: SqlAccess & { readonly password: string };
@@ -36,7 +38,7 @@ export function loadDump({ access, name, runsAs, sql, isRestore = false, ...io }
   return pipeProgram({
     ...wrapCommand(client, { user: runsAs, deathSignal: 'KILL' }),
     environment: { MYSQL_PWD: access.password },
-    input: Readable.from(sql, { objectMode: false }),
+    input: Readable.from(sql, { objectMode: false, highWaterMark: BUFFER_BYTES }),
     ...io,
   });
 }
@@ -83,6 +85,7 @@ export function readDumpTarget(access: SqlAccess, database: string): Promise<Dum
       // Versions before 10.10 have no column with the full name.
       collations: new Set(rows.map((row) => row['FULL_COLLATION_NAME'] ?? row['COLLATION_NAME'] ?? '')),
       enforcesInnodb: settings?.['engine'] === 'InnoDB',
+      rowEnds: await readRowEnds(sql),
       statementMaxBytes: Number(settings?.['bytes']),
     };
   });

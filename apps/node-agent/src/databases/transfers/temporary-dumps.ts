@@ -7,6 +7,8 @@ import { DomainError } from '#libs/errors';
 
 /** The dumps lie on the disk of the databases, whose writes would all stop if it became full. */
 const USABLE_SHARE = 0.5;
+/** About one statement of a dump. With less between them, the programs of a pipeline take turns instead of running at once. */
+export const BUFFER_BYTES = 2 ** 20;
 const DIRECTORY = 'dumps';
 
 /** Runs `work` with an empty directory that only root can read, and deletes the directory afterwards. */
@@ -25,19 +27,16 @@ export const removeLeftoverDumps = (databasesDir: string): Promise<void> =>
   rm(join(databasesDir, DIRECTORY), { recursive: true, force: true });
 
 /** Writes a dump to a file, and fails before it fills the disk. */
-export async function writeDumpFile(sql: Readable, path: string): Promise<void> {
+export async function writeDumpFile(sql: Readable, path: string, { flush = false } = {}): Promise<void> {
   const { bavail, bsize } = await statfs(dirname(path));
   let remainingBytes = bavail * bsize * USABLE_SHARE;
   async function* limit(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const chunk of chunks) {
       remainingBytes -= chunk.length;
       if (remainingBytes < 0)
-        throw new DomainError(
-          'conflict',
-          `The dump needs more than half of the free space in ${dirname(dirname(path))}.`,
-        );
+        throw new DomainError('conflict', `The dump needs more than half of the free space in ${dirname(path)}.`);
       yield chunk;
     }
   }
-  await pipeline(sql, limit, createWriteStream(path, { mode: 0o600 }));
+  await pipeline(sql, limit, createWriteStream(path, { mode: 0o600, flush, highWaterMark: BUFFER_BYTES }));
 }

@@ -9,6 +9,7 @@ const TARGET = {
   database: 'here',
   collations: new Set(['utf8mb4_uca1400_ai_ci']),
   enforcesInnodb: true,
+  rowEnds: { own: '2038', foreign: '2106' },
   statementMaxBytes: 4 * 2 ** 20,
 };
 /** Follows a text, so that the splitter reaches the text while it is still receiving chunks. */

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
+import type { RowEnds } from '../../server/row-ends.js';
 import { quoteName } from '../../server/sql.js';
 import { LAST_LINE, NOTE_PREFIX, OWN_FIRST_LINE } from '../dumping/dump-text.js';
 import { renameDatabase } from './rename-database.js';
@@ -12,6 +13,7 @@ export interface DumpTarget {
   readonly database: string;
   readonly collations: ReadonlySet<string>;
   readonly enforcesInnodb: boolean;
+  readonly rowEnds: RowEnds;
   readonly statementMaxBytes: number;
 }
 
@@ -33,6 +35,7 @@ const SERVER_WIDE =
 /** The rows of a table whose default uses a sequence cannot be inserted under this lock, which a load does not need. */
 const LOCK = new RegExp(String.raw`^LOCK TABLES ${IDENTIFIER} WRITE;$`);
 const SQL_MODE = /(?:\s|,|@@(?:SESSION\.)?)sql_mode\s*=\s*('_*'|"_*"|[@\w]+)/dgi;
+const INSERT_HISTORY = /\bsystem_versioning_insert_history=(.)/dgi;
 const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
 /** The headers of mysqldump, of Sequel Ace, and of phpMyAdmin, which translates the word before the colon. */
 const NAMING_COMMENT = /^(?:-- Host: .{0,300} Database: (\S+)|# Database: (\S+)|-- [^:`]{1,40}: +(`[^`]+`))\s*$/;
@@ -44,7 +47,7 @@ const NOTE_MAX_LENGTH = 400;
 
 /**
  * Adapts an SQL dump from another server, so that an account without global privileges can load it into one database.
- * Strings are never changed, and every line keeps its number. Text is in Latin-1, which maps each byte to one character,
+ * Data is not changed, and every line keeps its number. Text is in Latin-1, which maps each byte to one character,
  * so data in any encoding passes unchanged.
  */
 export class DumpRewriter {
@@ -58,6 +61,7 @@ export class DumpRewriter {
   private formerName: string | null = null;
   private usedDatabase: string | null = null;
   private isOwnDump = false;
+  private isInsertingHistory = false;
   private isUnfinished = false;
 
   constructor(private readonly target: DumpTarget) {
@@ -85,7 +89,7 @@ export class DumpRewriter {
   }
 
   protected rewritePiece({ kind, text }: Piece): string {
-    if (kind === 'verbatim') return text;
+    if (kind === 'verbatim') return this.isInsertingHistory ? this.adaptRowEnds(text) : text;
     if (kind === 'insert') return this.rewriteInsert(text);
     // The client would take the carriage return of a Windows file for a part of the delimiter.
     if (kind === 'delimiter') return `DELIMITER ${this.splitter.delimiter}`;
@@ -96,7 +100,7 @@ export class DumpRewriter {
     const statement = new Statement(text, this.splitter.hasBackslashEscapes);
     const substitute = this.findSubstitute(statement);
     if (substitute !== null) return substitute + keepLineBreaks(text);
-    this.followSqlMode(statement);
+    this.followSettings(statement);
     this.dropDefiners(statement);
     this.dropNestedComments(statement);
     this.tables.adapt(statement, this.isOwnDump);
@@ -121,6 +125,15 @@ export class DumpRewriter {
     const statement = new Statement(text, this.splitter.hasBackslashEscapes);
     this.rename(statement);
     return checks + statement.render();
+  }
+
+  /** The splitter never cuts a string as short as these. */
+  private adaptRowEnds(rows: string): string {
+    const { own, foreign } = this.target.rowEnds;
+    const adapted = rows.replaceAll(`'${foreign}'`, `'${own}'`);
+    if (adapted !== rows)
+      this.addNote(`In versioned tables, ${foreign} became ${own}, which marks a current row here.`);
+    return adapted;
   }
 
   private readComment(text: string): void {
@@ -160,8 +173,9 @@ export class DumpRewriter {
     throw new DomainError('invalid-input', message, { hint: 'Dump each database into a file of its own.' });
   }
 
-  private followSqlMode(statement: Statement): void {
+  private followSettings(statement: Statement): void {
     if (!/^\s*SET\b/i.test(statement.code)) return;
+    for (const { texts } of statement.find(INSERT_HISTORY)) this.isInsertingHistory = texts[1] === '1';
     for (const { texts } of statement.find(SQL_MODE))
       this.splitter.setSyntax({ hasBackslashEscapes: !/NO_BACKSLASH_ESCAPES/i.test(texts[1] ?? '') });
   }
