@@ -136,7 +136,8 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     });
     const listTables = () => node.asUser('dora', 'SHOW TABLES FROM archive');
     await apply(having(old));
-    await node.asUser('dora', 'CREATE TABLE archive.letters (a int)');
+    await node.asUser('dora', 'CREATE TABLE archive.letters (a int PRIMARY KEY)');
+    await node.asRoot('CREATE TABLE myxshop.replies (a int REFERENCES archive.letters (a))');
     await apply();
     await expect(listTables()).rejects.toThrow(/denied/);
     await apply(having(old));
@@ -147,6 +148,7 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     await expect(listTables()).rejects.toThrow(/denied/);
     expect(await apply({ ...having(next), purgedIds: [old.id] })).toEqual([]);
     expect(await listTables()).toEqual([]);
+    await node.asRoot('DROP TABLE myxshop.replies');
   });
 
   it('changes nothing while nothing has changed, and resizes its memory without a restart', async () => {

@@ -108,7 +108,9 @@ export function planAccounts(
   }
   for (const [name, { id }] of observed.ownedDatabases) {
     if (!purgedIds.has(id) || isIncomplete(observed.checkpoints, name)) continue;
-    const statements = [`DROP DATABASE IF EXISTS ${quoteName(name)}`, release('database', name)];
+    // Otherwise a foreign key to one of its tables stops the deletion halfway.
+    const drop = `SET STATEMENT foreign_key_checks = 0 FOR DROP DATABASE IF EXISTS ${quoteName(name)}`;
+    const statements = [drop, release('database', name)];
     steps.push({ id, description: `permanently delete the database ${name}`, statements });
   }
   return { steps, troubles };

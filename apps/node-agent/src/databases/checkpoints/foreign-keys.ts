@@ -38,7 +38,8 @@ export async function readForeignKeys(sql: Sql, database: string): Promise<Forei
       parentDatabase: columns[0]?.['parentDatabase'] ?? '',
       parentTable: columns[0]?.['parentTable'] ?? '',
       parentColumns: columns.map(({ parent }) => parent ?? ''),
-      rules: rules ?? '',
+      // RESTRICT is the default. If ALTER TABLE names it, the server stores NO ACTION instead.
+      rules: (rules ?? '').replaceAll(/ON \w+ RESTRICT/g, ''),
     };
   });
 }
