@@ -7,6 +7,8 @@ const DEFINERS = `SELECT BINARY definer AS account FROM information_schema.views
   UNION SELECT BINARY definer FROM information_schema.triggers WHERE event_object_schema = ?
   UNION SELECT BINARY definer FROM information_schema.routines WHERE routine_schema = ?
   UNION SELECT BINARY definer FROM information_schema.events WHERE event_schema = ?`;
+/** The warnings with which the server leaves a locked table out of that list. */
+const SKIPPED_TABLE = [1205, 1684];
 
 /**
  * Lists the removed users whose accounts have to stay, locked. Views, triggers and routines run with the privileges of
@@ -23,7 +25,8 @@ export async function listRetiredUsers(
     if (checkpoints.some(({ name }) => name === database)) return true;
     // One site's damaged definition must not stop the accounts of all sites.
     const rows = await sql(DEFINERS, [database, database, database, database]).catch(() => null);
-    return rows?.some(({ account }) => account === `${user}@%`) ?? true;
+    if (rows === null || rows.some(({ account }) => account === `${user}@%`)) return true;
+    return (await sql('SHOW WARNINGS')).some((warning) => SKIPPED_TABLE.includes(Number(warning['Code'])));
   };
   const retired = new Set<string>();
   for (const [user, { siteId }] of ownedUsers) {

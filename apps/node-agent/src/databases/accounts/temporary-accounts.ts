@@ -7,7 +7,7 @@ import { patternOf } from './plan-accounts.js';
 
 /** The privileges on the databases of the site, and one further grant. */
 const PURPOSES = {
-  dump: ['SELECT, INSERT, SHOW VIEW, EXECUTE, TRIGGER, EVENT', 'USAGE ON *.*'],
+  dump: ['SELECT, INSERT, SHOW VIEW, EXECUTE, EVENT', 'USAGE ON *.*'],
   /** Naming any definer is of no use to a function, because a function cannot create anything. */
   views: ['SELECT, INSERT, SHOW VIEW, EXECUTE, CREATE VIEW, DROP', 'SET USER ON *.*'],
 } as const;

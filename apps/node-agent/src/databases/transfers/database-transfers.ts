@@ -1,8 +1,6 @@
-import { createWriteStream } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
+import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
@@ -17,6 +15,7 @@ import { guardImport } from './guard-import.js';
 import { explainUnsaved } from './load-dump.js';
 import { TableLockedError } from './lock-waits.js';
 import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
+import { writeDumpFile } from './temporary-dumps.js';
 
 export interface DumpResult {
   readonly file: string;
@@ -142,7 +141,11 @@ export class DatabaseTransfers {
     const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
     try {
       const output = (from: Readable): Promise<void> =>
-        pipeline(from, createGzip(COMPRESSION), createWriteStream(unfinished, { mode: 0o600, flush: true }));
+        writeDumpFile(
+          pipeline(from, createGzip(COMPRESSION), () => undefined),
+          unfinished,
+          { flush: true },
+        );
       const notes = await withTimeLimit(this.clock, DUMP_MS, 'The dump', (signal) =>
         dumpAsAdmin({ access, name, output, signal }),
       );

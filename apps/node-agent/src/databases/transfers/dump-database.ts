@@ -9,6 +9,7 @@ import { dumpPrograms, ROUTINES, TRIGGERS_AND_EVENTS } from './dumping/dump-prog
 import { correctSettings, dropLastLine, renderEnd, renderStart } from './dumping/dump-text.js';
 import { inspectDatabase } from './dumping/inspect-database.js';
 import { limitLockWaits } from './lock-waits.js';
+import { BUFFER_BYTES } from './temporary-dumps.js';
 
 export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4'];
 const DUMP_OPTIONS = [
@@ -65,10 +66,9 @@ export const nameDump = (database: string, now: Date): string =>
 export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...dump }: AdminDump): Promise<string[]> {
   return streamTo(output, (target) =>
     withTemporaryAccount(dump.access, 'dump', [dump.name], (access) =>
-      limitLockWaits(access, lockWaitSeconds, (locked) => {
-        const signal = AbortSignal.any([locked, dump.signal ?? locked]);
-        return writeDump({ ...dump, access, signal }, dump.access, target);
-      }),
+      limitLockWaits(access, { seconds: lockWaitSeconds, signal: dump.signal }, (signal) =>
+        writeDump({ ...dump, access, signal }, dump.access, target),
+      ),
     ),
   );
 }
@@ -83,7 +83,7 @@ export function dumpDatabase({ output, ...dump }: Dump): Promise<string[]> {
 
 /** Ends when both sides have ended, and throws the error of the side that failed first. */
 async function streamTo<T>(output: Dump['output'], write: (target: Writable) => Promise<T>): Promise<T> {
-  const stream = new PassThrough().on('error', () => undefined);
+  const stream = new PassThrough({ highWaterMark: BUFFER_BYTES }).on('error', () => undefined);
   const reading = output(stream).finally(() => stream.destroy());
   let decisive: Promise<unknown> = reading;
   const writing = write(stream).catch((error: unknown) => {
@@ -132,7 +132,8 @@ function dumpTables(options: readonly string[], { access, name, ...io }: Dump): 
     name,
   ];
   return pipeProgram({
-    ...wrapCommand({ program: 'mariadb-dump', args }, { deathSignal: 'KILL' }),
+    // mariadb-dump writes 4 KiB at a time, and passing on so many parts would cost as much as the dump itself.
+    ...wrapCommand({ program: 'stdbuf', args: ['--output=128K', 'mariadb-dump', ...args] }, { deathSignal: 'KILL' }),
     environment: 'password' in access ? { MYSQL_PWD: access.password } : {},
     ...io,
   });

@@ -14,18 +14,19 @@ export class TableLockedError extends DomainError {
 }
 
 /**
- * Fails once a connection of this account has waited for a lock for so long, and aborts the signal of `work`.
- * mariadb-dump has no such limit, and the server's own is a day.
+ * Fails once a connection of this account has waited for a lock for so long, or `signal` has aborted, and then aborts
+ * the signal of `work`. mariadb-dump has no limit for such waits, and the server's own is a day.
  */
 export async function limitLockWaits<T>(
   access: SqlAccess,
-  seconds: number,
+  { seconds, signal }: { readonly seconds: number; readonly signal: AbortSignal | undefined },
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const ended = new AbortController();
   const watch = async (): Promise<never> => {
     for (;;) {
       await setTimeout(POLL_MS, undefined, { signal: ended.signal });
+      signal?.throwIfAborted();
       // If the server is down, the dump itself reports that.
       const [waiting] = await withSql(access, (sql) => sql(WAITING, [access.user, String(seconds)])).catch(() => []);
       if (waiting !== undefined) throw new TableLockedError(seconds, waiting['statement'] ?? '');
