@@ -148,6 +148,12 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await expect(insertRow(two)).rejects.toThrow(/read.only/);
   });
 
+  it('knows the names of time zones on both nodes', async () => {
+    const query = `SELECT hour(convert_tz('2026-07-01', 'UTC', 'Europe/Berlin')) AS hour`;
+    for (const node of [one, two])
+      await expect.poll(() => node.asRoot(query), { timeout: 90_000, interval: 500 }).toEqual([{ hour: '2' }]);
+  });
+
   it('undoes on the new writer an import that a failover has interrupted', async () => {
     await one.asUser('anna', 'CREATE TRIGGER shop.kept BEFORE INSERT ON shop.orders FOR EACH ROW SET @seen = 1');
     mkdirSync(`${one.directory}/imports`);

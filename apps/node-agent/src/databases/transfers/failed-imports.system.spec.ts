@@ -52,10 +52,25 @@ describe('a failed import', { timeout: 300_000 }, () => {
     await rig.node.apply({ ...rig.server, databases: [{ ...shop, quotaBytes: 2 ** 20 }, archive, foreign] });
     await rig.expectNoChange(() => rig.importText(HARM + addMegabytes(3)), /quota/);
   });
+});
+
+describe.each([
+  ['import', (text: string) => rig.importText(HARM + text)],
+  [
+    'restore',
+    async (text: string) => {
+      const last = await rig.writeImport('last.sql', (await rig.readDump(archive.name)) + text);
+      return rig.restore(new Map([...rig.dumps, [archive.name, last]]));
+    },
+  ],
+])('an interrupted %s', { timeout: 300_000 }, (_what, loadAndRun) => {
+  beforeAll(async () => {
+    await rig.inShop(`INSERT INTO invoices (item) VALUES ('newer than the dumps')`);
+  });
 
   it('is undone by the next agent if its own agent has died', async () => {
     const before = await rig.readSite();
-    const importing = rig.importText(`${HARM}DO sleep(1000);`).catch(() => undefined);
+    const importing = loadAndRun('DO sleep(1000);').catch(() => undefined);
     await expect.poll(() => rig.findSleeper(), PATIENT).toHaveLength(1);
     // A write that the site made now would be lost.
     await expect(rig.inShop('SELECT 1')).rejects.toThrow('locked');
@@ -68,7 +83,7 @@ describe('a failed import', { timeout: 300_000 }, () => {
 
   it('is undone after a crash of the server', async () => {
     const before = await rig.readSite();
-    const importing = rig.importText(`${HARM}DO sleep(1000);`).catch((error: unknown) => error);
+    const importing = loadAndRun('DO sleep(1000);').catch((error: unknown) => error);
     await expect.poll(() => rig.findSleeper(), PATIENT).toHaveLength(1);
     await rig.node.service.server.kill();
     expect(await importing).toBeInstanceOf(Error);
@@ -84,7 +99,7 @@ describe('a failed import', { timeout: 300_000 }, () => {
     };
     onTestFinished(() => resize('1g'));
     await resize(`${Number(/\d+/.exec(stdout)?.[0]) + 150}m`);
-    await rig.expectNoChange(() => rig.importText(HARM + addMegabytes(200)), /free space/);
+    await rig.expectNoChange(() => loadAndRun(addMegabytes(200)), /free space/);
   });
 });
 
