@@ -26,8 +26,8 @@ export class DeferringRewriter extends DumpRewriter {
   private block: { subject: string | null; sql: string } | null = null;
   private deferredLength = 0;
 
-  override rewrite(part: string | null): string {
-    const text = super.rewrite(part);
+  override async rewrite(part: string | null): Promise<string> {
+    const text = await super.rewrite(part);
     return part === null ? text + (this.block?.sql ?? '') : text;
   }
 

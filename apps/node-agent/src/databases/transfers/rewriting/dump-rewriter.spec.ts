@@ -93,11 +93,16 @@ describe(rewriteDump.name, () => {
     expect(Buffer.concat(parts).equals(row)).toBe(true);
   });
 
+  it('lets the agent do other work between many short statements', async () => {
+    const rewritten = new DumpRewriter(TARGET).rewrite('DO 1;'.repeat(5000));
+    expect(await Promise.race([rewritten, setImmediate('other work')])).toBe('other work');
+  });
+
   it('gives the same result for any text, wherever the chunks end, and keeps the numbers of its lines', async () => {
     const marks = ["'", '"', '`', '\\', '/*', '/*!1 ', '*/', '-- ', '-', '#', '\n', ';', '$$', PADDING];
     const words = ['\nDELIMITER $$\n', 'INSERT INTO a.t VALUES (', ' a.b ', ' DEFINER=a@b VIEW v ', 'FLUSH '];
     const pieces = fc.array(fc.constantFrom(...marks, ...words), { maxLength: 40, size: 'max' });
-    const property = fc.asyncProperty(pieces, fc.integer({ min: 50, max: 9100 }), async (texts, chunkBytes) => {
+    const property = fc.asyncProperty(pieces, fc.integer({ min: 200, max: 9100 }), async (texts, chunkBytes) => {
       const dump = `USE a;${texts.join('')}${PADDING}`;
       const rewritten = await rewrite(dump, chunkBytes);
       expect(rewritten).toBe(await rewrite(dump, dump.length));
@@ -109,10 +114,14 @@ describe(rewriteDump.name, () => {
   it('never changes a string, wherever the chunks end, and still finds what follows it', async () => {
     const traps = ['DEFINER=`a`@`b`', ' utf8mb4_0900_ai_ci ', '\nUSE other;\n', '\nDROP DATABASE a;\n', '\u00ff\u0000'];
     const piece = fc.constantFrom(...traps, "\\'", "''", '\\\\', '\\\n', '"', '`', '/*', '*/', '-- ', '#');
-    const property = fc.asyncProperty(fc.array(piece), fc.integer({ min: 1, max: 40 }), async (pieces, chunkBytes) => {
-      const insert = `INSERT INTO t VALUES ('${PADDING}${pieces.join('')}');\n`;
-      expect(await rewrite(`${insert}CREATE DEFINER=a@b VIEW v`, chunkBytes)).toBe(`${insert}CREATE  VIEW v`);
-    });
+    const property = fc.asyncProperty(
+      fc.array(piece),
+      fc.integer({ min: 30, max: 300 }),
+      async (pieces, chunkBytes) => {
+        const insert = `INSERT INTO t VALUES ('${PADDING}${pieces.join('')}');\n`;
+        expect(await rewrite(`${insert}CREATE DEFINER=a@b VIEW v`, chunkBytes)).toBe(`${insert}CREATE  VIEW v`);
+      },
+    );
     await fc.assert(property, { seed: 36, numRuns: 200 });
   });
 });

@@ -41,6 +41,7 @@ const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
 const NAMING_COMMENT = /^(?:-- Host: .{0,300} Database: (\S+)|# Database: (\S+)|-- [^:`]{1,40}: +(`[^`]+`))\s*$/;
 /** A customer's dump must not keep the agent from its other work, or fill its memory. */
 const BYTES_PER_TURN = 2 ** 16;
+const PIECES_PER_TURN = 500;
 const DEFINERS_MAX = 20_000;
 const NOTES_MAX = 30;
 const NOTE_MAX_LENGTH = 400;
@@ -73,9 +74,13 @@ export class DumpRewriter {
   }
 
   /** Accepts the next part of the dump, or null at its end. */
-  rewrite(part: string | null): string {
-    let result = '';
-    for (const piece of this.splitter.split(part)) result += this.rewritePiece(piece);
+  async rewrite(part: string | null): Promise<string> {
+    let [result, count] = ['', 0];
+    for (const piece of this.splitter.split(part)) {
+      result += this.rewritePiece(piece);
+      count += 1;
+      if (count % PIECES_PER_TURN === 0) await setImmediate();
+    }
     if (this.longestStatementBytes > this.target.statementMaxBytes) {
       const megabytes = Math.floor(this.target.statementMaxBytes / 2 ** 20);
       throw new DomainError('invalid-input', `The dump has a statement of more than ${megabytes} MiB.`);
@@ -218,10 +223,10 @@ export class DumpRewriter {
 export async function* rewriteDump(chunks: AsyncIterable<Buffer>, rewriter: DumpRewriter): AsyncGenerator<Buffer> {
   for await (const chunk of chunks) {
     for (let start = 0; start < chunk.length; start += BYTES_PER_TURN) {
-      const rewritten = rewriter.rewrite(chunk.toString('latin1', start, start + BYTES_PER_TURN));
+      const rewritten = await rewriter.rewrite(chunk.toString('latin1', start, start + BYTES_PER_TURN));
       if (rewritten !== '') yield Buffer.from(rewritten, 'latin1');
       await setImmediate();
     }
   }
-  yield Buffer.from(rewriter.rewrite(null), 'latin1');
+  yield Buffer.from(await rewriter.rewrite(null), 'latin1');
 }

@@ -14,7 +14,8 @@ export interface Piece {
 
 /** What begins at a position is decided only when this much of the following text has arrived. */
 const LOOKAHEAD = 8192;
-const HELD_MAX_LENGTH = 2 ** 20;
+/** A statement is adapted in one go, during which the agent does nothing else. */
+const HELD_MAX_LENGTH = 2 ** 18;
 const INSERT = new RegExp(
   String.raw`(?:INSERT|REPLACE)(?:\s+(?:IGNORE|DELAYED|INTO))+\s+${IDENTIFIER}(?:\.${IDENTIFIER})?(?=\s*(?:\([^)]{0,7000}\)\s*)?\bVALUES?\b)`,
   'iy',
