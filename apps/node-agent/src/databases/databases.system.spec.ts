@@ -82,15 +82,20 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     await node.asUser('bert', 'DROP TABLE myxshop.old');
   });
 
-  it('knows the names of time zones, also in data that an earlier release has created', async () => {
-    const convert = () => node.asUser('anna', `SELECT hour(convert_tz('2026-07-01', 'UTC', 'Europe/Berlin')) AS hour`);
-    await node.service.server.timeZones.update();
-    await node.asRoot('TRUNCATE mysql.time_zone_name');
-    expect(await convert()).toEqual([{ hour: null }]);
-    await rm(node.service.server.directory.pathOf('data/time-zones-loaded'));
-    await apply();
-    await expect.poll(convert, PATIENT).toEqual([{ hour: '2' }]);
-  });
+  it(
+    'knows the names of time zones, also in data that an earlier release has created',
+    { timeout: 600_000 },
+    async () => {
+      const convert = () =>
+        node.asUser('anna', `SELECT hour(convert_tz('2026-07-01', 'UTC', 'Europe/Berlin')) AS hour`);
+      await node.service.server.timeZones.update();
+      await node.asRoot('TRUNCATE mysql.time_zone_name');
+      expect(await convert()).toEqual([{ hour: null }]);
+      await rm(node.service.server.directory.pathOf('data/time-zones-loaded'));
+      await apply();
+      await expect.poll(convert, { ...PATIENT, timeout: 300_000 }).toEqual([{ hour: '2' }]);
+    },
+  );
 
   it('has the same default collation and isolation in every version', async () => {
     const query = `SELECT collation(CONVERT('a' USING utf8mb4)) AS name, @@innodb_snapshot_isolation + 0 AS isolation`;

@@ -22,7 +22,7 @@ CREATE TABLE IF NOT EXISTS `library`.`log` (`line` TEXT)
 ENGINE = MyISAM;
 
 USE `library`;
-CREATE  OR REPLACE VIEW `towns` AS SELECT library.town FROM library.library, library.book;
+CREATE  OR REPLACE VIEW `towns` AS SELECT library.town FROM library.library JOIN library.book;
 
 DELIMITER $$
 USE `library`$$
