@@ -19,6 +19,8 @@ export interface ReplicaStatus {
   readonly isApplying: boolean;
   /** The GTID position up to which transactions have been received completely. */
   readonly receivedPosition: string;
+  /** Where the oldest unapplied transaction begins. */
+  readonly relayLog: { readonly file: string; readonly offset: number };
   /** The error with which replication has stopped, if it can mean that the data differs from the writer's. */
   readonly divergence: string | null;
   readonly connectionError: string;
@@ -41,6 +43,7 @@ export async function readReplicaStatus(sql: Sql): Promise<ReplicaStatus | null>
     isReceiving: row['Slave_IO_Running'] !== 'No',
     isApplying: row['Slave_SQL_Running'] === 'Yes',
     receivedPosition: row['Gtid_IO_Pos'] ?? '',
+    relayLog: { file: row['Relay_Log_File'] ?? '', offset: Number(row['Relay_Log_Pos']) },
     divergence: row['Last_SQL_Error'] || (isUnknown ? (row['Last_IO_Error'] ?? '') : null),
     connectionError: row['Last_IO_Error'] ?? '',
   };

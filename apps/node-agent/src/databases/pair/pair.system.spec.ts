@@ -114,7 +114,7 @@ async function withStandbyHeldUp(statement: string, during: (standby: DatabaseNo
   await expectNothingLost();
   await standby.service.server.query(async (sql) => {
     await sql('LOCK TABLES shop.hits READ');
-    await held.node.asUser('anna', statement);
+    await held.node.asUser('anna', ...statement.split('; '));
     await during(standby);
   });
 }
@@ -254,7 +254,8 @@ describe('a database pair', { timeout: 180_000 }, () => {
   });
 
   it.each([
-    'DELETE FROM shop.hits',
+    'USE shop; DELETE FROM hits',
+    'USE shop; ALTER TABLE hits ADD m int',
     'ALTER TABLE `shop`.hits ADD m int',
     'SET STATEMENT timestamp = 1000 FOR DELETE FROM shop.hits',
     'SET STATEMENT timestamp = 2147483000 FOR DELETE FROM shop.hits',

@@ -3,11 +3,11 @@ import { oneLine } from '../../shared/one-line.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import type { Sql } from '../server/sql.js';
 import { BacklogClock, countTransactions } from './backlog-clock.js';
-import { readReplicaStatus } from './follower.js';
+import { readReplicaStatus, type ReplicaStatus } from './follower.js';
 
 /** Transactions commit in order, so the workers that only wait for their turn are not the cause of a delay. */
-const BUSY_WORKERS = `SELECT db, LEFT(info, 500) AS statement FROM information_schema.processlist
-  WHERE command = 'Slave_worker' AND state NOT RLIKE '^Waiting for (prior transaction|work)' ORDER BY time_ms DESC`;
+const BUSY_WORKER = `SELECT db, LEFT(info, 500) AS statement FROM information_schema.processlist
+  WHERE command = 'Slave_worker' AND state NOT RLIKE '^Waiting for (prior transaction|work)' ORDER BY time_ms DESC LIMIT 1`;
 /** A statement such as ALTER TABLE can run without a current database, and then has the name in front of the table. */
 const QUALIFIER = /([\w-]+)`?\s*\./;
 
@@ -36,22 +36,29 @@ export class StandbyProgress {
     const appliedPosition = row?.['applied'] ?? '';
     const [received, applied] = [countTransactions(replica.receivedPosition), countTransactions(appliedPosition)];
     const lagSeconds = Math.floor(this.backlog.measureLagMs(received, applied, nowMs) / 1000);
-    // Between two statements no worker is busy, so the last known database stands.
-    const busyWith = lagSeconds === 0 ? null : ((await findBusyDatabase(sql, databases)) ?? this.latest?.busyWith);
+    const found = lagSeconds === 0 ? undefined : await findBusyDatabase(sql, replica);
+    // A worker that is between two statements, or busy with the agent's own tables, leaves the last name standing.
+    const busyWith = databases.find(({ name }) => name === found)?.name ?? this.latest?.busyWith ?? null;
     return {
       version: oneLine(row?.['version'] ?? '', 100),
       receivedPosition: oneLine(replica.receivedPosition, 200),
       appliedPosition: oneLine(appliedPosition, 200),
       pendingTransactions: Math.max(0, received - applied),
       lagSeconds,
-      busyWith: busyWith ?? null,
+      busyWith: lagSeconds === 0 ? null : busyWith,
     };
   }
 }
 
 /** Only the name leaves the node, because a statement can contain a customer's data. */
-async function findBusyDatabase(sql: Sql, databases: readonly HostedDatabase[]): Promise<string | undefined> {
-  return (await sql(BUSY_WORKERS))
-    .map(({ db, statement }) => db || QUALIFIER.exec(statement ?? '')?.[1])
-    .find((busy) => databases.some(({ name }) => name === busy));
+async function findBusyDatabase(sql: Sql, { relayLog }: ReplicaStatus): Promise<string | undefined> {
+  const [worker] = await sql(BUSY_WORKER);
+  return worker?.['db'] || (await findInRelayLog(sql, relayLog)) || QUALIFIER.exec(worker?.['statement'] ?? '')?.[1];
+}
+
+/** A worker shows no database until it has opened its tables. A transaction names them after its GTID and its statement. */
+async function findInRelayLog(sql: Sql, { file, offset }: ReplicaStatus['relayLog']): Promise<string | undefined> {
+  // MariaDB deletes the file as soon as it has been applied.
+  const [event] = await sql(`SHOW RELAYLOG EVENTS IN ? FROM ${offset} LIMIT 2, 1`, [file]).catch(() => []);
+  return event?.['Event_type'] === 'Table_map' ? QUALIFIER.exec(event['Info'] ?? '')?.[1] : undefined;
 }
