@@ -523,6 +523,26 @@ describe('a database service', () => {
     expect(problemOf(await admin.post('/addresses', { spec: { address: '10.77.0.60' } })).code).toBe('address-in-use');
   });
 
+  it('shows how far its standby is behind, and whose database holds it up', async () => {
+    await accepted(addDatabase('blog', 'blog_hits'));
+    const progress = {
+      version: '10.11.18',
+      receivedPosition: '0-7-90',
+      appliedPosition: '0-7-20',
+      pendingTransactions: 70,
+    };
+    const whileBehind = (read: () => Promise<string>) =>
+      whileReporting({ isProtected: true }, () =>
+        two.report({ state: 'standby', standby: { ...progress, lagSeconds: 95, busyWith: 'blog_hits' } }).then(read),
+      );
+    const readMetrics = async () => renderFamilies(await manager.app.get(DatabaseFamilies, { strict: false }).read());
+    await whileBehind(() => cli('database-services list')).toMatch(/main +degraded.* 95 s /);
+    await whileBehind(() => cli('database-services show main')).toContain('0-7-20');
+    await whileBehind(readAlarms).toContain('The database blog_hits of the site blog holds it up.');
+    await whileBehind(readMetrics).toContain('standby_lag_seconds{database_service="main"} 95');
+    await whileBehind(readMetrics).toContain('delays_standby{site="blog",database="blog_hits"} 1');
+  });
+
   it('can be an external server, whose password only the managing node gets', async () => {
     const external = { host: 'db.example', user: 'boss', password: 'the secret of the boss' };
     const spec = { nodeId: two.machine.id, external };
