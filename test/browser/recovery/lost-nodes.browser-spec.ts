@@ -57,6 +57,7 @@ beforeAll(async () => {
   };
   await cluster.setUp();
   for (const line of [
+    'login',
     'nodes update node-1 --roles storage',
     'addresses add 192.0.2.80',
     'stores add main --node node-1 --device /dev/sdb',

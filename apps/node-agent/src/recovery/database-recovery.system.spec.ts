@@ -104,9 +104,9 @@ it('restores each empty database for its users, although another fails', async (
 });
 
 it('continues with the rest, and keeps what was written since', async () => {
-  await node.asUser('anna', `UPDATE shop.orders SET item = 'milk'`);
+  await node.asUser('anna', `UPDATE shop.orders SET item = 'jam'`);
   await node.apply(server);
   expect(await recover()).toMatchObject({ failedNames: [] });
   expect(await node.asRoot('SELECT 1 FROM large.t')).toHaveLength(1);
-  expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'milk' }]);
+  expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'jam' }]);
 });
