@@ -42,6 +42,8 @@ const NOUNS: Readonly<Record<string, string>> = {
   manager: 'cluster',
   stores: 'storage',
   'backup-schedules': 'storage',
+  'backup-destination': 'backups',
+  'nodes/{id}/recovery': 'cluster',
   'dns-services': 'sites',
   'dns-zones': 'sites',
   'mail-relays': 'sites',
@@ -87,6 +89,8 @@ const NOUNS: Readonly<Record<string, string>> = {
 const ONLY_LOOKS = ['join-keys/decode', 'sms/route-trials', 'sms/text-previews'].map((path) => `POST /api/v1/${path}`);
 /** Routes that only read, but show private data such as the addresses of visitors. */
 const ONLY_FOR_WRITERS = ['GET /api/v1/sites/{id}/logs'];
+/** Routes for backups that operators may use too, because they neither choose the destination nor show its secrets. */
+const WITH_STORAGE = /^(GET .*\/backup-destination|POST .*\/backup-destination\/(runs|verifications))$/;
 const WITH_DRAIN =
   /^(PATCH .*\/real-servers\/\{serverId\}|POST \/api\/v1\/drains|PATCH \/api\/v1\/drains\/|POST .*\/(release|cancel))/;
 /** Routes that concern only the caller's own account. */
@@ -114,6 +118,8 @@ function scopesBySight({ method, path }: ApiRoute): string[] {
   const tail = path.slice('/api/v1/'.length);
   const noun = NOUNS[tail] ?? NOUNS[tail.split('/')[0] ?? ''];
   if (noun === undefined) throw new Error(`${method} ${path}: which scope guards it? Add it to this spec.`);
+  if (WITH_STORAGE.test(`${method} ${path}`))
+    return ['backups:write', method === 'GET' ? 'storage:read' : 'storage:write'];
   if (ONLY_FOR_WRITERS.includes(`${method} ${path}`)) return [`${noun}:write`];
   if (method === 'GET' || ONLY_LOOKS.includes(`${method} ${path}`)) return [`${noun}:read`];
   const drains = noun === 'services' && WITH_DRAIN.test(`${method} ${path}`) ? ['services:drain'] : [];

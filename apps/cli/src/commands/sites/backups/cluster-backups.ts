@@ -38,7 +38,7 @@ const COLUMNS: readonly Column<Schemas['BackupCoverageView']>[] = [
 
 /** Adds `backups`. */
 export function addClusterBackups(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const backups = program.command('backups').description('back up the whole cluster, and save its recovery kit');
+  const backups = program.command('backups').description('back up the whole cluster');
   addDestinationCommands(backups, sessionOf, prompt);
   backups
     .command('status')
