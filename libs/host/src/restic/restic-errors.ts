@@ -1,4 +1,4 @@
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
 import { CommandFailed, errorOutputOf } from '../command/command-failed.js';
 
 /** The first match counts. Exit statuses are of no use here, because restic before 0.17 has one for all of these. */
@@ -17,6 +17,8 @@ const FAULTS = [
     'unreachable',
     /ssh: connect to host|Could not resolve hostname|dial tcp|i\/o timeout|connection (lost|reset|timed out)|ssh command exited|server \S+ not responding/i,
   ],
+  // restic can exit before it has passed on what ssh printed.
+  ['no-session', /unable to start the sftp session/],
   [
     'read-only',
     /(Save\(<|Remove\(<|create lock|create repository).*(read-only file system|(permission|access) denied)/i,
@@ -34,9 +36,16 @@ export type ResticFault = (typeof FAULTS)[number][0];
 export const findResticFault = (output: string): ResticFault | null =>
   FAULTS.find(([, pattern]) => pattern.test(output))?.[0] ?? null;
 
+/** With `--json`, restic 0.18 prints its last error in this form. */
+const JSON_ERROR =
+  /^\{"message_type":"exit_error","code":\d+,"message":("(?:[^"\\\p{Cc}]|\\["\\bfnrt]|\\u[\da-f]{4})*")\}$/gmu;
+
+const readOutput = (error: unknown): string =>
+  errorOutputOf(error).replaceAll(JSON_ERROR, (_line, message: string) => JSON.parse(message) as string);
+
 /** Returns what restic has printed, also for an error that `explainResticError` has reworded. */
 export const resticOutputOf = (error: unknown): string =>
-  error instanceof Error && error.cause !== undefined ? resticOutputOf(error.cause) : errorOutputOf(error);
+  error instanceof Error && error.cause !== undefined ? resticOutputOf(error.cause) : readOutput(error);
 
 export const resticFaultOf = (error: unknown): ResticFault | null => findResticFault(resticOutputOf(error));
 
@@ -50,9 +59,9 @@ export const shortenResticLine = (line: string): string =>
 
 /** Replaces restic's output with advice for the failures that an admin is likely to meet. */
 export function explainResticError(error: unknown, place: string, passwordFile: string | null): unknown {
-  const output = messageOf(error);
+  const output = readOutput(error);
   const fault = findResticFault(output);
-  const lines = errorOutputOf(error).split('\n');
+  const lines = output.split('\n');
   const reason = shortenResticLine(lines.findLast((line) => findResticFault(line) === fault) ?? '');
   const explain = (message: string, code: DomainError['code'] = 'conflict'): DomainError =>
     new DomainError(code, message, { cause: error });
@@ -90,6 +99,8 @@ export function explainResticError(error: unknown, place: string, passwordFile: 
       return explain(`The backup destination ${place} has refused the login. Check its credentials (${reason}).`);
     case 'unreachable':
       return explain(`The backup destination ${place} is unreachable. Check its host and the network (${reason}).`);
+    case 'no-session':
+      return explain(`The backup destination ${place} is unreachable, or has refused the login. Try it with sftp.`);
     case 'read-only':
       return explain(`The backup destination ${place} is read-only. Check its mount and its permissions (${reason}).`);
     case 'damaged':

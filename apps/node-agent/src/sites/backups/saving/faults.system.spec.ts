@@ -54,7 +54,9 @@ describe.runIf(process.getuid?.() === 0)('a backup', { timeout: 400_000 }, () =>
         ? { kind, user: 'backup', host: '127.0.0.1', port, path: '/srv', privateKey: '' }
         : { kind, url: `http://127.0.0.1:${port}/bucket`, accessKeyId: 'id', secretAccessKey: 'secret' };
     const restic = new Restic({ to, password: 'password' }, `${rig.base}/remote`, systemClock);
-    await expect(restic.readRepositoryId('main')).rejects.toThrow(/is unreachable.*connection refused/i);
+    await expect(restic.readRepositoryId('main')).rejects.toThrow(
+      /is unreachable(.*connection refused|, or has refused the login)/i,
+    );
   });
 
   it("is made despite a dead host's lock, which is named when it blocks a prune", async () => {

@@ -139,6 +139,8 @@ describe.runIf(process.getuid?.() === 0)('the verification of a store', { timeou
 
   it('discards a backup whose directories are lost on request', async () => {
     await corrupt(await findFile('data', 1));
+    // restic 0.18 would recover the directories from this node's cache.
+    await options.restic.clearCache('main');
     await rig.write('shop', 'html/new', 'new');
     expect(await verify()).toContain('these lack data');
     expect([await verify({ discardsDamaged: true, keys: [] }), readRecord().damage]).toEqual(['', null]);

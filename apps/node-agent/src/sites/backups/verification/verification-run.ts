@@ -113,7 +113,7 @@ export class VerificationRun {
       await withTimeLimit(clock, SITE_MS, 'The test restore', (signal) => testRestore(site, signal));
     } catch (error) {
       const fault = resticFaultOf(error);
-      if (fault === 'unreachable') throw error;
+      if (fault === 'unreachable' || fault === 'no-session') throw error;
       const failure = oneLine(errorOutputOf(error), 300);
       await record({ failure });
       this.failures.push(`The backup of ${names} is not verified: ${failure}`);
