@@ -81,3 +81,4 @@ export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';
 export { explainResticError, resticFaultOf, resticOutputOf, shortenResticLine } from './restic/restic-errors.js';
 export { retryAfterUnlock } from './restic/restic-locks.js';
 export { type ResticAccess, ResticProgram } from './restic/restic-program.js';
+export { listUnconfiguredPackages } from './system/unconfigured-packages.js';

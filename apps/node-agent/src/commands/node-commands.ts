@@ -6,6 +6,7 @@ import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { Reporter } from '../reports/reporter.js';
 import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
+import { Mutex } from '../shared/mutex.js';
 import type { CommandHandlers } from './command-handlers.js';
 import type { Diagnosis } from './diagnosis.js';
 import { installPackages, type PackageParts } from './install-packages.js';
@@ -26,6 +27,8 @@ export interface NodeCommandParts {
 
 /** The handlers of the commands that concern the node as a whole. Each feature declares its own. */
 export function nodeCommands(parts: NodeCommandParts) {
+  // A second installation would fail, because the unit of the first one exists.
+  const installing = new Mutex();
   return {
     'machine-state.apply': async ({ state: sent, edits }, context) => {
       const member = parts.identity.member();
@@ -60,7 +63,8 @@ export function nodeCommands(parts: NodeCommandParts) {
     },
     'node.reboot': (order) => parts.system.reboot(order),
     'node.upgrade': (order) => parts.system.upgrade(order),
-    'packages.install': (order) => installPackages(parts.packages, order).finally(() => parts.reporter.wake()),
+    'packages.install': (order) =>
+      installing.run(() => installPackages(parts.packages, order)).finally(() => parts.reporter.wake()),
 
     'node.leave': async (_payload, context) => {
       context.progress(10, "undoing the cluster's changes");

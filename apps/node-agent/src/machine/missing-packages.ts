@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { DocumentSections, PackageSet } from '#libs/contracts';
-import { missingPackagesOf } from '#libs/host';
+import { listUnconfiguredPackages, missingPackagesOf } from '#libs/host';
 
 /** Programs or absolute paths, with the Debian package of each. */
 export type Needs = Readonly<Record<string, string>>;
@@ -29,5 +29,7 @@ export async function findMissingOfSets(known: PackageSets, sets: readonly Packa
 async function listMissing(needs: readonly (readonly [string, string])[]): Promise<string[]> {
   const programs = needs.filter(([name]) => !name.startsWith('/'));
   const missingFiles = needs.filter(([name]) => name.startsWith('/') && !existsSync(name));
-  return [...(await missingPackagesOf(Object.fromEntries(programs))), ...missingFiles.map(([, name]) => name)].sort();
+  const unconfigured = needs.length === 0 ? new Set() : await listUnconfiguredPackages();
+  const others = [...missingFiles, ...needs.filter(([, name]) => unconfigured.has(name))].map(([, name]) => name);
+  return [...new Set([...(await missingPackagesOf(Object.fromEntries(programs))), ...others])].sort();
 }

@@ -59,7 +59,9 @@ export class Attempt {
     });
     const warnings = [
       ...(empty.length === 0 ? [] : [`Empty, because no backup has them: ${listNames(empty)}.`]),
-      ...(kept.length === 0 ? [] : [`Left unchanged, because they have data already: ${listNames(kept)}.`]),
+      ...(kept.length === 0
+        ? []
+        : [`Left unchanged, because they were restored earlier or never lost their data: ${listNames(kept)}.`]),
       ...(order.acceptsDataLoss ? failures : []),
     ];
     return {

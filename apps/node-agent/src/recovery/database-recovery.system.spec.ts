@@ -97,7 +97,7 @@ it('restores each empty database for its users, although another fails', async (
   const dump = vi.spyOn(restic, 'dump');
   const outcome = await recover();
   expect(outcome?.detail).toMatch(/1 of 4.*Not restored: large\. .*quota/);
-  expect(outcome?.warning).toMatch(/no backup has them: unused\..*have data already: live\./);
+  expect(outcome?.warning).toMatch(/no backup has them: unused\..*never lost their data: live\./);
   expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'tea' }]);
   expect(await node.asRoot('SHOW TABLES IN live')).toEqual([{ Tables_in_live: 'newer' }]);
   expect(dump).not.toHaveBeenCalled();

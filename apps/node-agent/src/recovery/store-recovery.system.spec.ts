@@ -74,7 +74,7 @@ it('completes a half restored site, keeps live data, and changes nothing the sec
   await rig.write('blog', 'html/index.html', 'live');
   expect(await recover()).toMatchObject({
     failedNames: [],
-    warning: 'Left unchanged, because they have data already: blog.',
+    warning: 'Left unchanged, because they were restored earlier or never lost their data: blog.',
   });
   expect(await readdir(join(rig.root, 'shop/mail/info/cur'))).toEqual(['new', 'old']);
   expect(await shell('cat shop/www/index.html blog/html/index.html')).toBe('shoplive');

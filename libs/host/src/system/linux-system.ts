@@ -89,11 +89,15 @@ export class LinuxSystem implements SystemPort {
       '--quiet',
       `--property=StandardOutput=append:${INSTALL_LOG}`,
       ...APT_ENVIRONMENT,
+      // The masks are permanent, so that a power cut during the installation does not let these units start.
       ...unwantedUnits.flatMap((name) => [
-        `--property=ExecStartPre=systemctl mask --quiet --runtime ${name}`,
-        `--property=ExecStopPost=systemctl unmask --quiet --runtime ${name}`,
+        `--property=ExecStartPre=systemctl mask --quiet ${name}`,
+        `--property=ExecStopPost=systemctl unmask --quiet ${name}`,
         `--property=ExecStopPost=-systemctl disable --quiet ${name}`,
       ]),
+      // apt refuses to work until an interrupted installation is completed.
+      '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold',
+      `--property=ExecStartPre=-apt-get install --fix-broken --no-install-recommends ${UNATTENDED_INSTALL.join(' ')}`,
     ];
     const { exitCode, stderr } = await this.commands.run({
       program: 'systemd-run',

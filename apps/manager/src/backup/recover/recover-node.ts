@@ -71,20 +71,22 @@ async function followOperation(api: ApiClient, id: string, print: PrintLine): Pr
   }
 }
 
-async function installMissingPackages(api: ApiClient, id: string, print: PrintLine): Promise<void> {
+/** Returns whether any was missing. */
+async function installMissingPackages(api: ApiClient, id: string, print: PrintLine): Promise<boolean> {
   const params = { path: { id } };
   const { missingPackages } = unwrap(await api.GET('/api/v1/nodes/{id}', { params })).body.status;
-  if (missingPackages.length === 0) return;
+  if (missingPackages.length === 0) return false;
   print(`Packages      installing ${missingPackages.join(', ')}`);
   await finish(api, unwrap(await api.POST('/api/v1/nodes/{id}/install-packages', { params })).body);
+  return true;
 }
 
 async function waitForServices(api: ApiClient, nodeId: string, print: PrintLine): Promise<Health> {
-  for (const deadline = Date.now() + STARTUP_MS; ;) {
+  for (let deadline = Date.now() + STARTUP_MS; ;) {
     const health = unwrap(await api.GET('/api/v1/health')).body;
     if (listOutages(health).length === 0 || Date.now() > deadline) return health;
     await sleep(5 * POLL_MS);
     // A node reports some packages as missing only once it has the files that need them.
-    await installMissingPackages(api, nodeId, print);
+    if (await installMissingPackages(api, nodeId, print)) deadline = Date.now() + STARTUP_MS;
   }
 }
