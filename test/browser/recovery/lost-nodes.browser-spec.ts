@@ -77,12 +77,12 @@ beforeEach(() => {
 });
 afterAll(async () => {
   await browser.close();
-  await Promise.all([lost.leave(), fresh.leave()]);
+  await fresh.leave();
   await cluster.stop();
 });
 
 it('takes nothing from a member that is only down, and refuses bad input', async () => {
-  lost.isSilent = true;
+  await lost.leave();
   await expect
     .poll(() => cli('nodes recover node-2 --dry-run'), PATIENT)
     .toMatch(/nothing to recover[^]*remove node-1/);
