@@ -75,7 +75,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     pattern: /: (apt install|systemctl|directorate-setup|directorate nodes install-packages) /,
-    count: 40,
+    count: 38,
     needs: 'systemd and apt',
     runBy: 'install/chapters/guides.ts',
   },
