@@ -53,7 +53,7 @@ function resultOf(commands: readonly Command[]): object | null {
 
 function findFailure(commands: readonly Command[]): OperationFailure | null {
   const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
-  return failed?.outcome ? failureOf(failed.machineName, failed.outcome) : null;
+  return failed?.outcome ? failureOf(failed, failed.outcome) : null;
 }
 
 /** A node's progress report for a command. */

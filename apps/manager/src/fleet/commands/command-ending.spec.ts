@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { COMMAND_TYPES } from '#libs/contracts';
 import { endingOf, failureOf, isResent } from './command-ending.js';
 
 const times = { startedAt: '2026-11-21T10:00:00.000Z', finishedAt: '2026-11-21T10:00:01.500Z', repeated: false };
@@ -21,14 +22,25 @@ describe(endingOf.name, () => {
 describe(failureOf.name, () => {
   it('names the node and keeps the error code', () => {
     const error = { code: 'unsupported-by-kernel', message: 'no ip_vs' };
-    expect(failureOf('director-1', { outcome: 'failed', error })).toMatchObject({
+    expect(
+      failureOf({ machineName: 'director-1', type: 'machine-state.apply' }, { outcome: 'failed', error }),
+    ).toMatchObject({
       code: 'unsupported-by-kernel',
       message: 'director-1: no ip_vs',
     });
   });
 
+  it('promises a retry only for the configuration', () => {
+    const retried = COMMAND_TYPES.filter((type) =>
+      failureOf({ machineName: 'node-1', type }, { outcome: 'failed', error: null }).hint?.includes('keeps retrying'),
+    );
+    expect(retried).toEqual(['machine-state.apply']);
+  });
+
   it('states clearly when it is unknown whether the command took effect', () => {
-    expect(failureOf('node-1', { outcome: 'interrupted', error: null })).toMatchObject({
+    expect(
+      failureOf({ machineName: 'node-1', type: 'site.import' }, { outcome: 'interrupted', error: null }),
+    ).toMatchObject({
       code: 'interrupted',
       hint: expect.stringContaining('may or may not have taken effect') as string,
     });

@@ -1,4 +1,4 @@
-import { type CommandOutcome, UNKNOWN_BASE } from '#libs/contracts';
+import { type CommandOutcome, type CommandType, UNKNOWN_BASE } from '#libs/contracts';
 import type { OperationFailure } from '../../records/operations/operation.js';
 
 /** The result of an operation step, derived from the outcome of its command. */
@@ -10,12 +10,13 @@ export interface StepEnding {
 type ReportedOutcome = Pick<CommandOutcome, 'outcome' | 'error' | 'startedAt' | 'finishedAt' | 'repeated'>;
 
 const HINTS: Record<Exclude<CommandOutcome['outcome'], 'succeeded'>, string> = {
-  failed: 'Check the state of the node. The agent keeps retrying its configuration automatically.',
+  failed: 'This is not retried automatically. Fix the cause, and start it again.',
   refused: 'Nothing was changed on the node.',
   interrupted:
     'The agent was stopped while running this command, so it may or may not have taken effect. Check the node.',
 };
 
+const KEEPS_RETRYING = 'Check the state of the node. The agent keeps retrying its configuration automatically.';
 const OTHER_VERSION = 'The agent and the manager have different versions. Update the agent.';
 
 /** Summarises the outcome of a command in one line. */
@@ -29,16 +30,17 @@ export function endingOf({ outcome, error, startedAt, finishedAt, repeated }: Re
 
 /** Builds the error of an operation from the outcome of the first node that failed. */
 export function failureOf(
-  machineName: string,
+  { machineName, type }: { readonly machineName: string; readonly type: CommandType },
   { outcome, error }: Pick<CommandOutcome, 'outcome' | 'error'>,
 ): OperationFailure {
   // The manager validates every command before sending it. If an agent still rejects a command as invalid, the agent
   // must be running a different version.
   const isOfAnotherVersion = outcome === 'refused' && error?.code === 'invalid-input';
+  const hints = type === 'machine-state.apply' ? { ...HINTS, failed: KEEPS_RETRYING } : HINTS;
   return {
     code: outcome === 'interrupted' ? 'interrupted' : (error?.code ?? 'command-failed'),
     message: `${machineName}: ${error?.message ?? `the command was ${outcome}`}`,
-    hint: outcome === 'succeeded' ? null : isOfAnotherVersion ? OTHER_VERSION : HINTS[outcome],
+    hint: outcome === 'succeeded' ? null : isOfAnotherVersion ? OTHER_VERSION : hints[outcome],
   };
 }
 
