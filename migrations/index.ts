@@ -87,6 +87,7 @@ import { BackupDestination1799100100000 } from './1799100100000-backup-destinati
 import { Rehearsal1799100200000 } from './1799100200000-rehearsal.js';
 import { BackupVerification1799100300000 } from './1799100300000-backup-verification.js';
 import { Recovery1799100400000 } from './1799100400000-recovery.js';
+import { CommandOrder1799100550000 } from './1799100550000-command-order.js';
 import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -180,5 +181,6 @@ export const MIGRATIONS = [
   Rehearsal1799100200000,
   BackupVerification1799100300000,
   Recovery1799100400000,
+  CommandOrder1799100550000,
   MailPlacement1799100700000,
 ];

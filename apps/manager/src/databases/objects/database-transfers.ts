@@ -65,7 +65,7 @@ export class DatabaseTransfers {
 export async function assertNoTransfer(tx: EntityManager, { id, name }: ReportingNode): Promise<void> {
   const open = await rowsOf(
     tx,
-    `SELECT FROM command WHERE machine_id = $1 AND state IN ('pending', 'sent')
+    `SELECT FROM command WHERE machine_id = $1 AND state IN ('pending', 'sent') AND waits_for IS NULL
        AND type IN ('database.dump', 'database.import', 'cpanel.import', 'backup.create', 'backup.restore')`,
     [id],
   );

@@ -35,6 +35,7 @@ class Record {
         Promise.resolve([...commands.values()].filter((command) => command.operationId === operationId)),
       hasOpen: (_tx, operationId) =>
         Promise.resolve([...commands.values()].some((one) => one.operationId === operationId && !one.finishedAt)),
+      lockFollowers: () => Promise.resolve([]),
       isDriven: () => Promise.resolve(false),
       isAwaited: () => Promise.resolve(this.isAwaited),
     };

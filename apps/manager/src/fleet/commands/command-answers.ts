@@ -53,6 +53,14 @@ function resultOf(commands: readonly Command[]): object | null {
 
 function findFailure(commands: readonly Command[]): OperationFailure | null {
   const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
+  // A removed node needs no configuration, but a restore that it never finished is no success.
+  const dropped = commands.find(({ state, type }) => state === 'cancelled' && type === 'backup.restore');
+  if (failed === undefined && dropped !== undefined)
+    return {
+      code: 'interrupted',
+      message: `${dropped.machineName} did not finish the restore.`,
+      hint: 'Start it again.',
+    };
   return failed?.outcome ? failureOf(failed, failed.outcome) : null;
 }
 
@@ -120,6 +128,7 @@ export class CommandAnswers {
   async cancel(tx: EntityManager, command: Command, reason: string): Promise<void> {
     await this.commands.finish(tx, command.id, 'cancelled', null);
     await this.operations.skip(command.operationId, command.step, reason, tx);
+    for (const follower of await this.commands.lockFollowers(tx, command.id)) await this.cancel(tx, follower, reason);
     await this.endOperation(tx, command.operationId);
   }
 
@@ -133,6 +142,10 @@ export class CommandAnswers {
     if (isGood) await this.operations.complete(operationId, step, detail, tx);
     else await this.operations.failStep(operationId, step, detail, tx);
     await this.operations.log(operationId, `${command.machineName}: ${command.type} ${outcome.outcome}. ${detail}`, tx);
+    for (const follower of await this.commands.lockFollowers(tx, command.id)) {
+      if (isGood) await this.commands.release(tx, follower, new Date(outcome.finishedAt));
+      else await this.cancel(tx, follower, 'Not started, because an earlier step failed.');
+    }
     await this.endOperation(tx, operationId);
   }
 

@@ -39,9 +39,11 @@ export class CommandOutbox {
   }
 
   /** Adds a copy of a command with a new id, because a node answers each id only once. */
-  repeat(tx: EntityManager, command: Command): Promise<string> {
+  async repeat(tx: EntityManager, command: Command): Promise<string> {
     const { step, payload } = command;
-    return this.insert(tx, { ...command, payload: payload as object, step: { name: step, title: step } });
+    const id = await this.insert(tx, { ...command, payload: payload as object, step: { name: step, title: step } });
+    await tx.update(CommandEntity, { waitsFor: command.id }, { waitsFor: id });
+    return id;
   }
 
   private async insert(tx: EntityManager, command: CommandRow): Promise<string> {
@@ -59,6 +61,7 @@ export class CommandOutbox {
       payload,
       operationId,
       stateRevision,
+      waitsFor: command.waitsFor ?? null,
       step: step.name,
       state: 'pending',
       attempts: 0,

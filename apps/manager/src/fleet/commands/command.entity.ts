@@ -34,6 +34,9 @@ export class CommandEntity {
   @Column('char', { length: 26, nullable: true })
   supersededBy!: string | null;
 
+  @Column('char', { length: 26, nullable: true })
+  waitsFor!: string | null;
+
   @Column('int')
   attempts!: number;
 

@@ -52,7 +52,7 @@ export class CommandRepository {
         tx,
         `SELECT command.id, command.attempts FROM command JOIN machine ON machine.id = command.machine_id
          WHERE command.state IN ('pending', 'sent') AND next_attempt_at <= $1 AND machine.state IN ('member', 'leaving')
-           AND EXISTS (SELECT FROM cluster WHERE epoch = $3)
+           AND waits_for IS NULL AND EXISTS (SELECT FROM cluster WHERE epoch = $3)
          ORDER BY command.id LIMIT $2 FOR UPDATE OF command SKIP LOCKED`,
         [now, BATCH, epoch],
       );
@@ -102,6 +102,22 @@ export class CommandRepository {
       state,
       text,
       this.clock.now(),
+    ]);
+  }
+
+  /** Locks and returns the commands that wait for the success of this one. */
+  lockFollowers(tx: EntityManager, id: string): Promise<Command[]> {
+    return readEntities(tx, CommandEntity, `WHERE waits_for = $1 AND finished_at IS NULL ${IN_LOCK_ORDER}`, [id]);
+  }
+
+  /** Lets a waiting command be sent. A deadline in its field `until` moves by the time that it had to wait. */
+  async release(tx: EntityManager, { id, payload, createdAt }: Command, waitedUntil: Date): Promise<void> {
+    const { until } = payload as { readonly until?: string };
+    const waitedMs = waitedUntil.getTime() - createdAt.getTime();
+    const moved = until === undefined ? {} : { until: new Date(Date.parse(until) + waitedMs) };
+    await tx.query('UPDATE command SET waits_for = NULL, payload = payload || $2 WHERE id = $1', [
+      id,
+      JSON.stringify(moved),
     ]);
   }
 

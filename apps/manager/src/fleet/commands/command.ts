@@ -16,6 +16,8 @@ export interface NewCommand<T extends CommandType = CommandType> {
   /** The operation that the command belongs to, and the step that it completes. */
   readonly operationId: string;
   readonly step: { readonly name: string; readonly title: string };
+  /** The id of a command of the same operation. This command is sent if that one succeeds, and cancelled otherwise. */
+  readonly waitsFor?: string | null;
 }
 
 /** A command that delivers a stored revision of a node's document. */
