@@ -2669,6 +2669,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sites/{id}/backups/files/examine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Lists one directory in a backup of the site's files. Changes nothing. */
+        post: operations["siteBackups.browse"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/backups/runs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows the last three restores and extra backups of the past week. A user with only a grant sees their own. */
+        get: operations["siteBackups.listRuns"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sites/{id}/backups": {
         parameters: {
             query?: never;
@@ -10190,6 +10224,53 @@ export interface components {
             /** @description Why the backups of the files or of the databases are missing from the list. */
             warnings: string[];
         };
+        BackupEntryView: {
+            /** @enum {string} */
+            type: "directory" | "file" | "link";
+            /** Format: date-time */
+            modifiedAt: string | null;
+            name: string;
+            /** @description 0 for a directory or a link. */
+            sizeBytes: number;
+        };
+        BackupDirectoryView: {
+            /** @description At most 200, sorted by name. */
+            entries: components["schemas"]["BackupEntryView"][];
+            /** @description Null on the last page. */
+            nextOffset: number | null;
+            /** @description The directory, given from the site's directory. */
+            path: string;
+            /** @description The number of entries on all pages. */
+            total: number;
+        };
+        BrowseSiteBackup: {
+            /**
+             * @description The name of a backup from the site's list.
+             * @example 2026-12-20
+             */
+            backup: string;
+            /**
+             * @description The directory to list. The default is the site's directory.
+             * @example html/wp-content
+             */
+            path?: string;
+            /** @description The `nextOffset` of the previous page. */
+            offset?: number;
+        };
+        BackupRunView: {
+            /** @enum {string} */
+            state: "running" | "succeeded" | "failed" | "cancelled";
+            /** @description What was done, where the replaced data is kept, and what has failed. */
+            messages: string[];
+            operationId: string;
+            title: string;
+            /** Format: date-time */
+            createdAt: string;
+        };
+        BackupRunsView: {
+            /** @description Newest first. */
+            runs: components["schemas"]["BackupRunView"][];
+        };
         SitePartsChoice: {
             /** @description Whether to include the site's files. The default is true. */
             files?: boolean;
@@ -10216,6 +10297,22 @@ export interface components {
              * @example 2026-12-20
              */
             backup: string;
+            /**
+             * @description Restore only these files and directories, given from the site's directory. Databases are then restored only if
+             *     `databases` names them.
+             * @example [
+             *       "html/wp-config.php"
+             *     ]
+             */
+            paths?: string[];
+            /**
+             * @description Bring back only these mailboxes and their deleted messages. Files and databases are then restored only if the
+             *     request asks for them.
+             * @example [
+             *       "info@shop.example"
+             *     ]
+             */
+            mailboxes?: string[];
             /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
             mail?: boolean;
             /** @description Whether the site's DNS zones get the records that they had at the backup. The default is false. */
@@ -32384,6 +32481,90 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteBackups.browse": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BrowseSiteBackup"];
+            };
+        };
+        responses: {
+            /** @description One page of the directory. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupDirectoryView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteBackups.listRuns": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The runs and their results. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupRunsView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -34,6 +34,7 @@ export const SITE_BACKUPS: PageFixture = {
       isRepeated: true,
       shows: /main +storage-1 +done/,
     },
+    'directorate sites backups files': { fill: { '2026-12-20': NEWEST_DAY }, shows: /index\.html +file/ },
     'directorate sites backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
     // `--day` selects the last backup up to that day, so any later day will do.
     'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: { '2026-12-20': 'date -d tomorrow +%F' } },

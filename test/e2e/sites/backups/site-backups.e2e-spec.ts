@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Schemas } from '#libs/api-client';
-import { type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from '#libs/contracts';
+import { backupBrowsing, type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/database-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
@@ -16,6 +16,9 @@ const DONE: BackupStatus = { state: 'done', detail: 'Backed up.', at: new Date()
 interface PlayedNode {
   document: MachineState | null;
   backup: BackupStatus | undefined;
+  agentVersion: string;
+  /** Why the node's restores fail. */
+  failure: string | null;
   /** The commands that make or restore a backup. They are answered when `working` has resolved. */
   readonly orders: unknown[];
 }
@@ -47,6 +50,19 @@ function listBackups(payload: unknown): object {
   return { files: store === null ? [] : ['2026-12-20', '2026-12-19'], databases, times: { '2026-12-20': backedUpAt } };
 }
 
+/** A directory with two files, one on each page. */
+function browseBackup(payload: unknown): object {
+  const name = `page-${backupBrowsing.parse(payload).offset}.php`;
+  return { entries: [{ name, type: 'file', sizeBytes: 2048, modifiedAt: null }], total: 2 };
+}
+
+function answerTo(type: string, payload: unknown, { failure }: PlayedNode): object {
+  if (type === 'backup.restore' && failure !== null)
+    return { outcome: 'failed', error: { code: 'conflict', message: failure } };
+  if (type === 'backup.browse') return { result: browseBackup(payload) };
+  return { result: type === 'backup.list' ? listBackups(payload) : { answers: [] } };
+}
+
 async function playNode(name: string, role: MachineRole, address: string): Promise<PlayedNode> {
   const machine = await HandMachine.join(manager, stores, name, [role]);
   const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
@@ -54,7 +70,13 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
     `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '[{"address": "${address}", "prefixLength": 24}]' WHERE id = '${machine.id}'`,
   );
   const redis = await machine.connect();
-  const node: PlayedNode = { document: null, backup: DONE, orders: [] };
+  const node: PlayedNode = {
+    document: null,
+    backup: DONE,
+    agentVersion: facts.agentVersion,
+    failure: null,
+    orders: [],
+  };
   const report = () => {
     const { stores: kept = [], databaseServers: servers = [] } = node.document?.sections ?? {};
     const common = { detail: '', freeBytes: 2 ** 40, backup: node.backup };
@@ -81,7 +103,9 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
       })),
       databaseServers: servers.map(({ id }) => ({ ...server, id })),
     };
-    return machine.report(redis, machine.machineReport({ ...facts, ...observed })).catch(() => undefined);
+    return machine
+      .report(redis, machine.machineReport({ ...facts, ...observed, agentVersion: node.agentVersion }))
+      .catch(() => undefined);
   };
   const answered = new Set<string>();
   await machine.work(async ({ commandId, type, payload }) => {
@@ -89,7 +113,7 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
     if ((type === 'backup.create' || type === 'backup.restore') && !answered.has(commandId)) node.orders.push(payload);
     answered.add(commandId);
     if (type === 'backup.create') await working;
-    await machine.answer(redis, commandId, { result: type === 'backup.list' ? listBackups(payload) : { answers: [] } });
+    await machine.answer(redis, commandId, answerTo(type, payload, node));
   });
   const timer = setInterval(() => void report(), 500);
   endings.push(
@@ -197,6 +221,68 @@ describe('the backups of a site', () => {
     ]);
   });
 
+  it('are restored in single files only by agents that can do that', async () => {
+    for (const line of ['files shop 2026-12-20', 'restore shop 2026-12-20 --only-path html/a'])
+      expect(await cli(`sites backups ${line}`, 5)).toContain('older than release 0.4');
+    for (const node of [storage, database]) node.agentVersion = '0.4.0';
+    await expect
+      .poll(async () => (await admin.post(`${path}/files/examine`, { backup: '2026-12-20' })).status)
+      .toBe(200);
+    expect(await cli('sites backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);
+    await cli('sites backups restore shop 2026-12-20 --only-path /srv/www/shop/html/a --only-path html/b/ --wait');
+    expect(storage.orders.splice(0)).toMatchObject([{ restores: 'pages', paths: ['html/a', 'html/b'] }]);
+    expect(database.orders).toEqual([]);
+    expect(problemOf(await admin.post(`${path}/restore`, { backup: '2026-12-20', paths: [] })).code).toBe(
+      'invalid-input',
+    );
+  });
+
+  it('bring back one database, or one mailbox', async () => {
+    await cli('sites backups restore shop 2026-12-20 --only-database shop_wp --wait');
+    for (const name of ['ada', 'bob']) await cli(`sites mailboxes remove shop ${name}@shop.example`);
+    await cli('sites backups restore shop 2026-12-20 --only-mailbox Ada@Shop.Example --wait');
+    expect(await manager.query(`SELECT name FROM site_object WHERE kind = 'mailbox'`)).toEqual([
+      { name: 'ada@shop.example' },
+    ]);
+    expect(storage.orders.splice(0)).toMatchObject([{ restores: 'mail', mailboxes: ['ada@shop.example'] }]);
+    expect(database.orders.splice(0)).toMatchObject([{ store: null }]);
+  });
+
+  it('replace nothing on one node if the other cannot fetch its part', async () => {
+    const restore = 'sites backups restore shop 2026-12-20 --wait';
+    for (const node of [database, storage]) {
+      node.failure = 'A pack is missing.';
+      expect(await cli(restore, 6)).toContain('not retried automatically');
+      node.failure = null;
+      expect(database.orders.splice(0)).toMatchObject([{ isTrial: true }]);
+      expect(storage.orders.splice(0)).toHaveLength(node === storage ? 1 : 0);
+    }
+    await cli(restore);
+    expect([database.orders.splice(0).length, storage.orders.splice(0).length]).toEqual([2, 1]);
+    expect((await admin.get(`${path}/runs`)).body).toMatchObject({
+      runs: [{ state: 'succeeded' }, { state: 'failed', messages: ['storage-1: A pack is missing.'] }, {}],
+    });
+  });
+
+  it('can be restored again after a node was lost in the middle of a restore', async () => {
+    const lost = await HandMachine.join(manager, stores, 'lost', ['witness']);
+    endings.push(() => lost.leave());
+    const restore = 'sites backups restore shop 2026-12-20 --no-databases --wait';
+    await cli(restore);
+    await manager.query(
+      `WITH reopened AS (
+         UPDATE command SET machine_id = '${lost.id}', machine_name = 'lost', state = 'sent', outcome = NULL, finished_at = NULL
+         WHERE id = (SELECT max(id) FROM command WHERE type = 'backup.restore') RETURNING operation_id)
+       UPDATE operation SET state = 'running', finished_at = NULL FROM reopened WHERE id = operation_id`,
+    );
+    await cli(restore);
+    expect((await admin.get(`${path}/runs`)).body).toMatchObject({
+      runs: [{ state: 'succeeded' }, { state: 'failed', messages: ['lost did not finish the restore.'] }, {}],
+    });
+    await cli('nodes remove lost --force --confirm lost --wait');
+    storage.orders.length = 0;
+  });
+
   it('are made on request under one name, one at a time', async () => {
     working = new Promise((resolve) => onTestFinished(() => resolve()));
     await cli('sites backups create shop');
@@ -250,6 +336,7 @@ describe('the backups of a site', () => {
 
     for (const [route, body] of [
       ['/examine', {}],
+      ['/files/examine', restore],
       ['', {}],
       ['/restore', restore],
     ] as const)
@@ -257,6 +344,10 @@ describe('the backups of a site', () => {
     expect((await customer.post(own, { databases: ['shop_wp'] })).text).toContain('is not a database of this site');
     expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({ backups: [{ databases: [] }, {}] });
 
+    const oneFile = { ...restore, paths: ['html/index.php'] };
+    for (let count = 0; count < 20; count++) await finish(`${own}/restore`, oneFile);
+    expect(storage.orders.at(-1)).toMatchObject({ paths: oneFile.paths, hidesDestination: true });
+    expect(problemOf(await customer.post(`${own}/restore`, oneFile)).detail).toContain('20 restores of single paths');
     await finish(`${own}/restore`, restore);
     usedBytes = 2 ** 31;
     await expect
@@ -267,6 +358,10 @@ describe('the backups of a site', () => {
     for (let count = 0; count < 3; count++) await finish(own, {});
     expect(problemOf(await customer.post(own, {})).detail).toContain('3 extra backups of a site in 24 hours');
     expect((await admin.post(`${own}/restore`, restore)).status).toBe(202);
+    expect((await customer.get(`${own}/runs`)).body).toMatchObject({
+      runs: [{ title: 'Back up the site blog' }, {}, {}],
+    });
+    expect((await customer.get(`${path}/runs`)).status).toBe(403);
   });
 
   it('follow one schedule for the cluster', async () => {

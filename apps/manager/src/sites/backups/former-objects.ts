@@ -22,6 +22,8 @@ export interface ObjectRestore {
   /** When the backup was made. */
   readonly at: string;
   readonly mail: boolean;
+  /** Narrows the mail to these mailboxes and their domains. */
+  readonly mailboxes: readonly string[] | undefined;
   readonly zones: boolean;
 }
 
@@ -41,14 +43,18 @@ export class FormerObjects {
   ) {}
 
   /** Returns one line for each object that is restored or skipped. */
-  async restore(tx: EntityManager, actor: Actor, { siteId, at, mail, zones }: ObjectRestore): Promise<string[]> {
+  async restore(
+    tx: EntityManager,
+    actor: Actor,
+    { siteId, at, mail, mailboxes, zones }: ObjectRestore,
+  ): Promise<string[]> {
     const kinds = [...(mail ? MAIL_KINDS : []), ...(zones ? ['dns-zone'] : [])];
     if (kinds.length === 0) return [];
     const objects = await readFormerObjects(tx, siteId, at, kinds);
     if (objects === null) return [TOO_OLD];
     const present = new Map((await tx.findBy(SiteObjectEntity, { siteId })).map((one) => [identify(one), one]));
     const lines: string[] = [];
-    for (const former of objects) {
+    for (const former of objects.filter((one) => isChosen(one, mailboxes))) {
       const label = `the ${nounOf(former.kind)} ${former.name}`;
       try {
         if (await this.restoreOne(tx, actor, former, present.get(identify(former)))) lines.push(`Restore ${label}`);
@@ -80,6 +86,12 @@ export class FormerObjects {
     await zones.modification(actor, present.id, { spec: { records } }, { kind: 'any' }, { dryRun: false }).work(tx);
     return true;
   }
+}
+
+function isChosen({ kind, name }: RestoredObject, mailboxes: readonly string[] | undefined): boolean {
+  if (mailboxes === undefined || kind === 'dns-zone') return true;
+  if (kind === 'mail-domain') return mailboxes.some((address) => address.endsWith(`@${name}`));
+  return kind === 'mailbox' && mailboxes.includes(name);
 }
 
 /** A zone can be renamed, but keeps its domain. */

@@ -2,26 +2,38 @@ import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { ASK_AN_OPERATOR } from '../core/granted-change.js';
 import type { SiteView } from '../core/site.dto.js';
+import type { Actor } from '../../platform/actor/actor.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 
-const RUNS_PER_DAY = 3;
 const DAY_MS = 86_400_000;
+const LIMITS = {
+  backup: { type: 'backup.create', perDay: 3, what: 'extra backups' },
+  restore: { type: 'backup.restore', perDay: 3, what: 'restores' },
+  // It often takes several attempts to find the right version of a file.
+  'partial-restore': { type: 'backup.restore', perDay: 20, what: 'restores of single paths or mailboxes' },
+} as const;
+
+export type RunKind = keyof typeof LIMITS;
+
+/** Whether the actor reaches the site only through a grant. */
+export const isOwner = ({ scopes }: Actor): boolean => !scopes.has('sites:write');
 
 /** Backups and restores use disk space outside of the site's quota, so a grant allows only a few of each per day. */
 export async function assertBelowDailyLimit(
   tx: EntityManager,
-  type: 'backup.create' | 'backup.restore',
+  kind: RunKind,
   siteName: string,
   now: Date,
 ): Promise<void> {
+  const { type, perDay, what } = LIMITS[kind];
   const runs = await rowsOf(
     tx,
-    `SELECT DISTINCT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3`,
-    [type, siteName, new Date(now.getTime() - DAY_MS)],
+    `SELECT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3 GROUP BY operation_id
+     HAVING bool_and(payload ?| '{paths,mailboxes}' AND payload->'databaseIds' = '[]') = $4`,
+    [type, siteName, new Date(now.getTime() - DAY_MS), kind === 'partial-restore'],
   );
-  if (runs.length < RUNS_PER_DAY) return;
-  const what = type === 'backup.create' ? 'extra backups' : 'restores';
-  const message = `A grant allows ${RUNS_PER_DAY} ${what} of a site in 24 hours, and ${siteName} has had ${runs.length}.`;
+  if (runs.length < perDay) return;
+  const message = `A grant allows ${perDay} ${what} of a site in 24 hours, and ${siteName} has had ${runs.length}.`;
   throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
 }
 
@@ -32,7 +44,7 @@ export function assertWithinQuota({ name, spec, status }: SiteView): void {
     'forbidden',
     `Only an operator can restore the files of ${name} while the site is over its quota.`,
     {
-      hint: 'Delete the directories html-before-… and restored-… of earlier restores, or ask an operator.',
+      hint: 'Delete the directories html-before-…, files-before-… and restored-… of earlier restores, or ask an operator.',
     },
   );
 }

@@ -1,4 +1,4 @@
-import { Body, Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
@@ -10,8 +10,17 @@ import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
-import { Creates, Shows } from '../../platform/http/openapi.js';
-import { RestoreSiteBackup, SiteBackupsView, SitePartsChoice } from './site-backup.dto.js';
+import { Creates, Refuses, Shows } from '../../platform/http/openapi.js';
+import { SiteBackupContents } from './site-backup-contents.js';
+import { SiteBackupRuns } from './site-backup-runs.js';
+import {
+  BackupDirectoryView,
+  BackupRunsView,
+  BrowseSiteBackup,
+  RestoreSiteBackup,
+  SiteBackupsView,
+  SitePartsChoice,
+} from './site-backup.dto.js';
 import { SiteBackups } from './site-backups.service.js';
 
 @ApiTags('sites')
@@ -20,6 +29,8 @@ import { SiteBackups } from './site-backups.service.js';
 export class SiteBackupsController {
   constructor(
     private readonly backups: SiteBackups,
+    private readonly contents: SiteBackupContents,
+    private readonly runs: SiteBackupRuns,
     private readonly views: SiteViews,
     private readonly answers: ChangeAnswers,
   ) {}
@@ -30,7 +41,28 @@ export class SiteBackupsController {
   @Creates('not-found')
   @Shows(SiteBackupsView, 200, 'The backups, and what each contains.')
   examine(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<SiteBackupsView> {
-    return this.backups.list(actor, id);
+    return this.contents.list(actor, id);
+  }
+
+  /** Lists one directory in a backup of the site's files. Changes nothing. */
+  @Post('files/examine')
+  @HttpCode(200)
+  @Creates('not-found')
+  @Shows(BackupDirectoryView, 200, 'One page of the directory.')
+  browse(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Body() input: BrowseSiteBackup,
+  ): Promise<BackupDirectoryView> {
+    return this.contents.browse(actor, id, input);
+  }
+
+  /** Shows the last three restores and extra backups of the past week. A user with only a grant sees their own. */
+  @Get('runs')
+  @Refuses('not-found', 'conflict')
+  @Shows(BackupRunsView, 200, 'The runs and their results.')
+  listRuns(@CurrentActor() actor: Actor, @IdParam() id: string): Promise<BackupRunsView> {
+    return this.runs.list(actor, id);
   }
 
   /** Backs up the site's files and databases now. */

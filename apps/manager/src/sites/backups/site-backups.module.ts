@@ -4,6 +4,7 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { kindController } from '../../changes/kinds/kind-api.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { OutboxModule } from '../../fleet/commands/outbox.module.js';
+import { RelayModule } from '../../fleet/commands/relay.module.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
 import { DnsModule } from '../../dns/dns.module.js';
@@ -15,6 +16,8 @@ import { BackupScheduleEntity, readScheduleSections } from './backup-schedule.en
 import { backupScheduleApi, BackupSchedules } from './backup-schedules.service.js';
 import { BackupDestinationModule } from './destination/backup-destination.module.js';
 import { FormerObjects } from './former-objects.js';
+import { SiteBackupContents } from './site-backup-contents.js';
+import { SiteBackupRuns } from './site-backup-runs.js';
 import { SiteBackupsController } from './site-backups.controller.js';
 import { SiteBackups } from './site-backups.service.js';
 import { SiteHolders } from './site-holders.js';
@@ -36,11 +39,12 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
     DnsModule,
     MachineStatesModule,
     OutboxModule,
+    RelayModule,
     OperationsModule,
     TypeOrmModule.forFeature([BackupScheduleEntity]),
   ],
   controllers: [kindController(backupScheduleApi, BackupSchedules), SiteBackupsController],
-  providers: [BackupSchedules, FormerObjects, SiteBackups, SiteHolders],
+  providers: [BackupSchedules, FormerObjects, SiteBackupContents, SiteBackupRuns, SiteBackups, SiteHolders],
 })
 export class SiteBackupsModule {
   constructor(view: ClusterViewReader) {

@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { type BackupList, backupList, type RestoredFiles, type SiteParts } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError } from '#libs/errors';
 import type { MachinePlanView } from '../../changes/change.dto.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { assertNoTransfer } from '../../databases/objects/database-transfers.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
-import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import { assertSiteIsIdle } from '../../site-imports/model/open-imports.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { SiteViews } from '../core/site-views.js';
@@ -16,11 +14,13 @@ import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { FormerObjects, type ObjectRestore } from './former-objects.js';
-import { assertBelowDailyLimit, assertWithinQuota } from './grant-limits.js';
-import type { RestoreSiteBackup, SiteBackupsView, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
-import { type Holder, SiteHolders } from './site-holders.js';
+import { assertBelowDailyLimit, assertWithinQuota, isOwner, type RunKind } from './grant-limits.js';
+import { type FileTerms, isPartial, nameParts, readRestoreRequest } from './restore-terms.js';
+import { SiteBackupContents } from './site-backup-contents.js';
+import { SiteBackupRuns } from './site-backup-runs.js';
+import type { RestoreSiteBackup, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
+import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 
-const LIST_PATIENCE_MS = 55_000;
 const RESTORE_BEGINS_WITHIN_MS = 15 * 60_000;
 
 interface Order {
@@ -30,23 +30,15 @@ interface Order {
   readonly holders: readonly Holder[];
   readonly backup: string;
   readonly dryRun: boolean;
-  readonly terms?: { readonly restores: RestoredFiles; readonly discardsDamaged: boolean };
+  readonly terms?: FileTerms;
+  readonly discardsDamaged?: boolean;
   readonly objects?: ObjectRestore | undefined;
 }
-
-/** `times` says when each backup was made, by its name. */
-type Listed = SiteBackupsView & { readonly times: Readonly<Record<string, string>> };
-
-const FILE_PARTS: Readonly<Record<RestoredFiles, string>> = {
-  pages: 'the files',
-  mail: 'the mail',
-  'pages-and-mail': 'the files with any mail',
-};
 
 /** `preview` says what each node does. */
 type Sent = ChangeResult<SiteEntity> & { readonly preview: MachinePlanView[] };
 
-/** Lists, makes and restores the backups of a site. The nodes do the work, and only they know which backups exist. */
+/** Makes and restores the backups of a site. The nodes do the work. */
 @Injectable()
 export class SiteBackups {
   constructor(
@@ -54,19 +46,13 @@ export class SiteBackups {
     private readonly views: SiteViews,
     private readonly holders: SiteHolders,
     private readonly formerObjects: FormerObjects,
-    private readonly questions: MachineQuestions,
+    private readonly contents: SiteBackupContents,
+    private readonly runs: SiteBackupRuns,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
     private readonly clock: Clock,
   ) {}
-
-  async list(actor: Actor, siteId: string): Promise<SiteBackupsView> {
-    const site = await this.sites.getUnarchived(siteId);
-    const { holders, warnings } = await this.holders.find(site, {});
-    const listed = await this.queryHolders(actor, site, holders);
-    return { backups: listed.backups, warnings: [...warnings, ...listed.warnings] };
-  }
 
   async create(actor: Actor, siteId: string, choice: SitePartsChoice): Promise<Sent> {
     const site = await this.sites.getUnarchived(siteId);
@@ -84,22 +70,24 @@ export class SiteBackups {
 
   /** Nothing is restored unless the backup has every chosen part, because old files may not fit a current database. */
   async restore(actor: Actor, siteId: string, input: RestoreSiteBackup, dryRun: boolean): Promise<Sent> {
-    const { backup, files = true, mail = false, zones = false } = input;
+    const { backup, zones = false, discardDamaged: discardsDamaged = false } = input;
     const site = await this.sites.getUnarchived(siteId);
-    // The mailboxes are among the site's files.
-    const choice = { files: files || mail, ...(input.databases && { databases: input.databases }) };
+    const { choice, terms } = readRestoreRequest(input, site.name);
     const holders = await this.requireHolders(site, choice, { mayBeNone: zones });
-    if (!actor.scopes.has('sites:write') && choice.files) assertWithinQuota(await this.views.view(site));
+    for (const holder of holders) if (holder.store !== null && isPartial(terms)) assertCanRestoreParts(holder);
+    if (isOwner(actor) && choice.files) assertWithinQuota(await this.views.view(site));
     // No node restores zones, but only the nodes know the time of the backup.
     const asked = holders.length > 0 ? holders : (await this.holders.find(site, {})).holders;
-    const { backups, warnings, times } = await this.queryHolders(actor, site, asked);
+    const { backups, warnings, times } = await this.contents.queryHolders(actor, site, asked);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
     assertHasParts(backups, { site, holders, backup });
-    const title = `Restore the site ${site.name} from the backup ${backup}`;
-    const terms = { restores: chooseFiles(files, mail), discardsDamaged: input.discardDamaged === true };
+    if (!dryRun) await this.runs.endAbandoned(site);
+    const title = `Restore ${isPartial(terms) || !choice.files ? 'parts of ' : ''}the site ${site.name} from the backup ${backup}`;
     const at = times[backup];
-    const objects = at === undefined ? undefined : { siteId: site.id, at, mail, zones };
-    return this.send(actor, { type: 'backup.restore', title, site, holders, backup, dryRun, terms, objects });
+    const mail = { mail: terms.restores !== 'pages', mailboxes: terms.mailboxes };
+    const objects = at === undefined ? undefined : { ...mail, siteId: site.id, at, zones };
+    const order = { title, site, holders, backup, dryRun, terms, discardsDamaged, objects };
+    return this.send(actor, { ...order, type: 'backup.restore' });
   }
 
   private async requireHolders(
@@ -114,45 +102,6 @@ export class SiteBackups {
     return holders;
   }
 
-  private async queryHolders(actor: Actor, site: SiteEntity, holders: readonly Holder[]): Promise<Listed> {
-    const times: Record<string, string> = {};
-    const byName = new Map<string, SiteBackupView>();
-    const entryOf = (name: string): SiteBackupView => {
-      const entry = byName.get(name) ?? { name, hasFiles: false, databases: [] };
-      byName.set(name, entry);
-      return entry;
-    };
-    const results = await Promise.allSettled(
-      holders.map(async (holder) => {
-        const list = await this.queryHolder(actor, site, holder);
-        Object.assign(times, list.times);
-        for (const backup of list.files) entryOf(backup).hasFiles = true;
-        for (const { id, name } of holder.databases) {
-          for (const backup of list.databases[id] ?? []) entryOf(backup).databases.push(name);
-        }
-      }),
-    );
-    return {
-      times,
-      backups: [...byName.values()].sort((one, other) => (one.name < other.name ? 1 : -1)),
-      warnings: results.flatMap((result) => (result.status === 'rejected' ? messageOf(result.reason) : [])),
-    };
-  }
-
-  private async queryHolder(actor: Actor, site: SiteEntity, holder: Holder): Promise<BackupList> {
-    const answer = await this.questions.queryNode(actor, {
-      machineId: holder.node.id,
-      machineName: holder.node.name,
-      type: 'backup.list',
-      kind: 'site.list-backups',
-      patienceMs: LIST_PATIENCE_MS,
-      payload: toSiteParts(site, holder),
-      title: `List the backups of ${site.name}`,
-      step: 'Read the repository',
-    });
-    return backupList.parse(answer);
-  }
-
   private async send(actor: Actor, order: Order): Promise<Sent> {
     const { type, title, site, holders, backup, dryRun, objects, terms } = order;
     const subject = { type: 'site', id: site.id, name: site.name };
@@ -165,15 +114,15 @@ export class SiteBackups {
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
         await assertSiteIsIdle(tx, site);
-        if (!actor.scopes.has('sites:write')) await assertBelowDailyLimit(tx, type, site.name, this.clock.now());
+        if (isOwner(actor)) await assertBelowDailyLimit(tx, classify(order), site.name, this.clock.now());
         for (const { node } of holders) await assertNoTransfer(tx, node);
         lines = objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects);
-        const parts = holders.flatMap((holder) => nameParts(holder, terms?.restores));
+        const parts = holders.flatMap((holder) => nameParts(holder, terms));
         return { subject, before: null, after: { backup, parts, objects: lines }, object: site };
       },
       announce: async (tx, operationId) => {
         for (const line of lines) await this.operations.log(operationId, line, tx);
-        for (const holder of holders) await this.addCommand(tx, operationId, order, holder);
+        await this.addCommands(tx, actor, operationId, order);
         return holders.length;
       },
     });
@@ -188,16 +137,41 @@ export class SiteBackups {
     return { ...result, preview };
   }
 
-  private async addCommand(tx: EntityManager, operationId: string, order: Order, holder: Holder): Promise<void> {
-    const { id: machineId, name: machineName } = holder.node;
-    const { type, site, backup, terms } = order;
-    const title = `${describeWork(order, holder)} on ${machineName}`;
-    const command = { machineId, machineName, operationId, step: { name: `backup:${machineName}`, title } };
-    const payload = { ...toSiteParts(site, holder), backup };
+  /**
+   * If two nodes restore, they take turns: the dumps are fetched as a trial, then the files are restored, and then the
+   * databases. So if either part cannot be fetched, nothing is replaced.
+   */
+  private async addCommands(tx: EntityManager, actor: Actor, operationId: string, order: Order): Promise<void> {
+    const { type, site, holders, backup, terms, discardsDamaged } = order;
+    const commandFor = (holder: Holder, step = 'backup', work = describeWork(order, holder)) => ({
+      machineId: holder.node.id,
+      machineName: holder.node.name,
+      operationId,
+      step: { name: `${step}:${holder.node.name}`, title: `${work} on ${holder.node.name}` },
+      payload: { ...toSiteParts(actor, site, holder), backup },
+    });
+    if (type === 'backup.create') {
+      for (const holder of holders) await this.outbox.add(tx, { ...commandFor(holder), type });
+      return;
+    }
     const until = new Date(this.clock.now().getTime() + RESTORE_BEGINS_WITHIN_MS).toISOString();
-    if (type === 'backup.create') await this.outbox.add(tx, { ...command, type, payload });
-    else await this.outbox.add(tx, { ...command, type, payload: { ...payload, ...terms, until } });
+    const [, databaseHolder] = holders;
+    let waitsFor: string | null = null;
+    if (databaseHolder !== undefined && canRestoreParts(databaseHolder)) {
+      const trial = commandFor(databaseHolder, 'trial', 'Check that the dumps can be read');
+      waitsFor = await this.outbox.add(tx, { ...trial, type, payload: { ...trial.payload, until, isTrial: true } });
+    }
+    for (const holder of holders) {
+      const command = commandFor(holder);
+      const payload = { ...command.payload, ...(holder.store !== null && terms), discardsDamaged, until };
+      waitsFor = await this.outbox.add(tx, { ...command, type, payload, waitsFor });
+    }
   }
+}
+
+function classify({ terms, holders }: Order): RunKind {
+  if (terms === undefined) return 'backup';
+  return isPartial(terms) && holders.every(({ databases }) => databases.length === 0) ? 'partial-restore' : 'restore';
 }
 
 function assertHasParts(
@@ -219,21 +193,5 @@ function assertHasParts(
   throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
 }
 
-function chooseFiles(pages: boolean, mail: boolean): RestoredFiles {
-  if (!mail) return 'pages';
-  return pages ? 'pages-and-mail' : 'mail';
-}
-
-const toSiteParts = ({ name }: SiteEntity, { store, databases }: Holder): SiteParts => ({
-  site: name,
-  store,
-  databaseIds: databases.map(({ id }) => id),
-});
-
-const nameParts = ({ store, databases }: Omit<Holder, 'node'>, files: RestoredFiles = 'pages'): string[] => [
-  ...(store === null ? [] : [FILE_PARTS[files]]),
-  ...databases.map(({ name }) => `the database ${name}`),
-];
-
 const describeWork = ({ type, terms }: Order, holder: Holder): string =>
-  `${type === 'backup.create' ? 'Back up' : 'Restore'} ${nameParts(holder, terms?.restores).join(' and ')}`;
+  `${type === 'backup.create' ? 'Back up' : 'Restore'} ${nameParts(holder, terms).join(' and ')}`;

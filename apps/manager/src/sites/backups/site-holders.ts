@@ -1,13 +1,17 @@
 import { Injectable } from '@nestjs/common';
+import { messagesVersionOf, PARTIAL_RESTORES_SINCE, type SiteParts } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
 import { type Claim, readClaims } from '../../databases/model/claims.js';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { hostNodeIdOf } from '../../storage/model/replica.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
+import type { Actor } from '../../platform/actor/actor.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { isOwner } from './grant-limits.js';
 import type { SitePartsChoice } from './site-backup.dto.js';
 
 /** A node that backs up a site's files, its databases, or both. */
@@ -23,6 +27,22 @@ export interface Holders {
   /** Why the files or the databases have no holder. */
   readonly warnings: readonly string[];
 }
+
+export const canRestoreParts = ({ node }: Holder): boolean =>
+  messagesVersionOf(node.report?.agentVersion) >= PARTIAL_RESTORES_SINCE;
+
+export function assertCanRestoreParts(holder: Holder): void {
+  if (canRestoreParts(holder)) return;
+  const message = `The agent on ${holder.node.name} is older than release 0.4, and cannot list or restore single files or mailboxes.`;
+  throw new DomainError('conflict', message, { hint: 'Update the agent, or restore all files.' });
+}
+
+export const toSiteParts = (actor: Actor, { name }: SiteEntity, holder: Holder): SiteParts => ({
+  site: name,
+  store: holder.store,
+  databaseIds: holder.databases.map(({ id }) => id),
+  ...(isOwner(actor) && canRestoreParts(holder) && { hidesDestination: true }),
+});
 
 /** Finds the nodes that have the backups of a site. */
 @Injectable()

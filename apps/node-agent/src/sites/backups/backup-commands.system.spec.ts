@@ -78,7 +78,8 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
       'CREATE VIEW broken AS SELECT id FROM gone',
       'DROP TABLE gone',
     );
-    await commands['backup.create']({ ...SITE, backup: BACKUP }, context);
+    await commands['backup.create']({ ...SITE, backup: BACKUP, hidesDestination: true }, context);
+    expect(lines.join()).not.toContain(rig.disk);
     expect(await commands['backup.list'](SITE, context)).toEqual({
       files: [BACKUP],
       databases: { [shop.id]: [BACKUP] },
@@ -86,10 +87,14 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     });
   });
 
-  it('is not restored if the request is late, or if it lacks one of the databases', async () => {
+  it('is not restored if the request is late or a trial, or if it lacks one of the parts', async () => {
     await inShop(`UPDATE orders SET item = 'spoilt'`);
     await expect(restore({ until: '2020-01-01T00:00:00Z' })).rejects.toThrow('too late');
+    await rig.write('shop', 'html/index.html', 'spoilt');
     await expect(restore({ databaseIds: [shop.id, blog.id] })).rejects.toThrow('does not have the database blog');
+    await expect(restore({ paths: ['html/missing'] })).rejects.toThrow('has no file');
+    await restore({ store: null, isTrial: true });
+    expect(await rig.read('shop', 'html/index.html')).toBe('spoilt');
     expect(await readOrders()).toMatchObject([{ item: 'spoilt' }]);
   });
 

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { asChange, changeQuery, idempotent, reportChange, WAIT_OPTION, type ChangeOptions } from '../../../change.js';
@@ -6,6 +6,8 @@ import type { SessionOf } from '../../../cli.js';
 import { fieldColumns } from '../../../kinds/field-columns.js';
 import { fieldFlags } from '../../../kinds/field-flags.js';
 import { addKindCommands } from '../../../kinds/kind-commands.js';
+import { many } from '../../../options.js';
+import { sizeText } from '../../../output/sizes.js';
 import { type Column, safeText } from '../../../output/table.js';
 import type { Prompt } from '../../../prompt.js';
 import type { Session } from '../../../session.js';
@@ -16,7 +18,11 @@ interface PartOptions extends ChangeOptions {
   readonly databases?: string | false;
 }
 
-type RestoreOptions = PartOptions & Pick<Schemas['RestoreSiteBackup'], 'mail' | 'zones' | 'discardDamaged'>;
+interface RestoreOptions extends PartOptions, Pick<Schemas['RestoreSiteBackup'], 'mail' | 'zones' | 'discardDamaged'> {
+  readonly onlyPath?: string[];
+  readonly onlyDatabase?: string[];
+  readonly onlyMailbox?: string[];
+}
 
 interface SiteParams {
   readonly path: { readonly id: string };
@@ -29,6 +35,16 @@ const COLUMNS: readonly Column<Schemas['SiteBackupView']>[] = [
   { heading: 'DATABASES', cell: ({ databases }) => databases.join(', ') || null },
 ];
 
+const ENTRY_COLUMNS: readonly Column<Schemas['BackupEntryView']>[] = [
+  { heading: 'NAME', cell: ({ name }) => name },
+  { heading: 'TYPE', cell: ({ type }) => type },
+  { heading: 'SIZE', cell: ({ type, sizeBytes }) => (type === 'file' ? sizeText(sizeBytes) : null) },
+  { heading: 'MODIFIED', cell: ({ modifiedAt }) => modifiedAt },
+];
+
+const onlyOption = (flags: string, what: string): Option =>
+  new Option(flags, `restore only ${what}; repeatable`).argParser(many).conflicts(['files', 'databases', 'mail']);
+
 const withPartOptions = (command: Command): Command =>
   command
     .option('--no-files', "leave out the site's files")
@@ -38,6 +54,25 @@ const withPartOptions = (command: Command): Command =>
 function chooseParts({ files, databases }: PartOptions): Schemas['SitePartsChoice'] {
   if (databases === undefined) return { files };
   return { files, databases: databases === false ? [] : databases.split(',').map((name) => name.trim()) };
+}
+
+function chooseRestoredParts(options: RestoreOptions): Omit<Schemas['RestoreSiteBackup'], 'backup'> {
+  const { onlyPath: paths, onlyDatabase: databases, onlyMailbox: mailboxes } = options;
+  if ((paths ?? databases ?? mailboxes) === undefined) return chooseParts(options);
+  return { files: false, databases: databases ?? [], ...(paths && { paths }), ...(mailboxes && { mailboxes }) };
+}
+
+async function listFiles(session: Session, site: string, backup: string, path = ''): Promise<void> {
+  const { id } = (await siteOf(session, site)).body;
+  const items: Schemas['BackupEntryView'][] = [];
+  for (let offset: number | null = 0; offset !== null;) {
+    const body: Schemas['BrowseSiteBackup'] = { backup, path, offset };
+    const request = { params: { path: { id }, header: idempotent() }, body };
+    const page = unwrap(await session.api.POST('/api/v1/sites/{id}/backups/files/examine', request)).body;
+    items.push(...page.entries);
+    offset = page.nextOffset;
+  }
+  session.printer.list({ items }, ENTRY_COLUMNS);
 }
 
 async function findParams(session: Session, site: string): Promise<SiteParams> {
@@ -57,6 +92,12 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
       session.printer.table(body, body.backups, COLUMNS);
       for (const warning of body.warnings) session.printer.note(safeText(warning));
     });
+  backups
+    .command('files <site> <backup> [directory]')
+    .description("list a directory in a backup, by default the site's directory")
+    .action((site: string, backup: string, directory: string | undefined, _options: unknown, command: Command) =>
+      listFiles(sessionOf(command), site, backup, directory),
+    );
   withPartOptions(backups.command('create <site>'))
     .description('back up a site now')
     .option(...WAIT_OPTION)
@@ -67,6 +108,9 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
     });
   asChange(withPartOptions(backups.command('restore <site> <backup>')))
     .description("replace a site's pages and databases with those of a backup; the current ones are kept")
+    .addOption(onlyOption('--only-path <path>', 'this file or directory, such as html/index.php'))
+    .addOption(onlyOption('--only-database <name>', 'this database'))
+    .addOption(onlyOption('--only-mailbox <address>', 'this mailbox and its deleted messages'))
     .option('--mail', 'also bring back deleted messages, forwarders, and mailboxes with their former passwords')
     .option('--zones', 'also give the DNS zones the records that they had')
     .option('--discard-damaged', 'replace a database even if its current contents cannot be dumped first')
@@ -74,7 +118,7 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
       const { mail = false, zones = false, discardDamaged = false } = options;
       const session = sessionOf(command);
       const params = { ...(await findParams(session, site)), query: changeQuery(options) };
-      const request = { params, body: { ...chooseParts(options), backup, mail, zones, discardDamaged } };
+      const request = { params, body: { ...chooseRestoredParts(options), backup, mail, zones, discardDamaged } };
       const answer = await session.api.POST('/api/v1/sites/{id}/backups/restore', request);
       await reportChange(session, unwrap(answer).body, options);
     });
