@@ -57,6 +57,8 @@ let copying: ObservedCopy['state'] = 'copying';
 /** Whether node-1 has an agent that runs cron jobs. */
 let isUpgraded = false;
 let areAllUpgraded = false;
+/** If set, the release that all nodes report. */
+let reportedVersion: string | undefined;
 /** What node-2 lacks. */
 let missingPackages: string[] = [];
 const reporters: (() => Promise<void>)[] = [];
@@ -87,6 +89,22 @@ const backupsOf = ({ databaseIds }: SiteParts) => ({
   databases: Object.fromEntries(databaseIds.map((id) => [id, BACKUPS])),
 });
 
+const BACKED_UP_FILES: Readonly<Record<string, string[]>> = {
+  '': ['html', 'mail'],
+  html: ['<b>bold.php', 'index.php', `${'long-name-'.repeat(9)}.php`, 'wp-content', 'wp-login.php'],
+  mail: ['shop.example'],
+  'mail/shop.example': ['ada'],
+};
+const RESTORED = 'The previous files are in /srv/www/shop/files-before-2026-12-20-0a1b2c3d.';
+
+function browseBackup({ path, offset }: { path: string; offset: number }): object {
+  const names = BACKED_UP_FILES[path] ?? [];
+  const entries = names
+    .slice(offset, offset + 4)
+    .map((name) => ({ name, type: name.endsWith('.php') ? 'file' : 'directory', sizeBytes: 4096, modifiedAt: SINCE }));
+  return { entries, total: names.length };
+}
+
 const phpOf = (sites: readonly { readonly id: string }[]): ObservedPhp => ({
   versions: ['8.2', '8.4'],
   unenforcedBecause: null,
@@ -101,7 +119,7 @@ function reportOf(name: string, state: MachineState | null): Partial<MachineRepo
     ? ({ state: 'hung', detail: '10.77.0.30 has not answered for 12 s' } as const)
     : ({ state: 'mounted', detail: 'it works' } as const);
   return {
-    agentVersion: areAllUpgraded || (isUpgraded && name === 'node-1') ? '0.3.0' : '0.2.0',
+    agentVersion: reportedVersion ?? (areAllUpgraded || (isUpgraded && name === 'node-1') ? '0.3.0' : '0.2.0'),
     appliedRevision: state?.revision ?? 0,
     sections: SECTIONS,
     missingPackages: name === 'node-2' ? missingPackages : [],
@@ -210,11 +228,14 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
       'addresses.ask': { answers: [] },
       ...(type === 'health.trial' ? { 'health.trial': triedAs(payload as CheckTrial) } : {}),
       ...(type === 'backup.list' ? { 'backup.list': backupsOf(payload as SiteParts) } : {}),
+      ...(type === 'backup.browse' ? { 'backup.browse': browseBackup(payload as never) } : {}),
       'filer.examine': told(name),
       'htaccess.examine': HTACCESS,
       'import.examine': ready(payload as ImportQuestion),
       'site.import': { from: 'html', entries: 3, former: 'html-before-2026-12-21-x', leftOut: [] },
     };
+    if (type === 'backup.restore')
+      await machine.report(redis, { kind: 'progress', at: SINCE, commandId, percent: 99, message: RESTORED });
     const result = results[type];
     const asked = result === undefined ? {} : { result };
     await machine.answer(redis, commandId, asked);
@@ -756,6 +777,29 @@ describe('a site', () => {
     expect(await manager.query(`SELECT payload FROM command WHERE type = 'backup.restore'`)).toMatchObject([
       { payload: { backup: '2026-12-20', store: null, databaseIds: [expect.any(String)] } },
     ]);
+  });
+
+  it('browses a backup, restores a file and a mailbox, and shows the result after a reload', async () => {
+    reportedVersion = '0.4.0';
+    await tell();
+    await button('Browse 2026-12-20').click();
+    const dialog = page.getByRole('dialog');
+    for (const name of ['mail/', 'shop.example/']) await button(name).click();
+    await dialog.getByLabel('Select ada@shop.example').check();
+    await dialog.getByRole('button', { name: 'shop', exact: true }).click();
+    for (const name of ['html/', 'Show more (1 left)']) await button(name).click();
+    await dialog.getByLabel('Select wp-login.php').check();
+    await expectFit(page, 'site-backup-files');
+    await button('Restore selected').click();
+    await dialog.waitFor({ state: 'hidden' });
+    expect(await manager.query(`SELECT payload FROM command WHERE payload ? 'paths'`)).toMatchObject([
+      { payload: { paths: ['html/wp-login.php'], mailboxes: ['ada@shop.example'], databaseIds: [] } },
+    ]);
+    await page.reload();
+    await page.getByRole('region', { name: 'Backups' }).getByText(RESTORED).nth(1).scrollIntoViewIfNeeded();
+    await expectFit(page, 'site-backup-runs');
+    reportedVersion = undefined;
+    await tell();
   });
 
   it('names the packages that a node lacks, and installs them', async () => {

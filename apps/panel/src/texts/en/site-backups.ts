@@ -21,6 +21,8 @@ export const siteBackups = {
     mail: 'Mail',
     mailHelp:
       'Deleted messages and forwarders return, and deleted mailboxes with their former passwords. Newer mail stays.',
+    mailboxes: 'Only these mailboxes',
+    mailboxesHelp: 'Addresses, comma-separated. Leave it empty for all mail.',
     zones: 'DNS zones',
     zonesHelp: 'They get the records that they had at the time of the backup.',
     discardDamaged: 'Discard damaged databases',
@@ -28,6 +30,25 @@ export const siteBackups = {
     restore: 'Restore',
     restoreTitle: (site: string, backup: string) => `Restore ${site} from ${backup}?`,
     restoreWhy:
-      'The chosen parts are replaced, and the site may show errors meanwhile. The log of the operation says where their current contents are kept.',
+      'The chosen parts are replaced, and the site may show errors meanwhile. The result says where their current contents are kept.',
+    browse: 'Browse',
+    browseTitle: (backup: string) => `Files and mailboxes in ${backup}`,
+    browseWhy:
+      'The pages are in html, and the mailboxes in mail. A selected file or directory replaces the current one, which is kept. A mailbox gets its deleted messages back.',
+    directory: 'Directory',
+    reading: 'Reading the backup',
+    emptyDirectory: 'This directory is empty.',
+    link: 'Link',
+    more: (count: number) => `Show more (${count} left)`,
+    select: (name: string) => `Select ${name}`,
+    selected: (names: readonly string[]) =>
+      names.length === 0 ? 'Nothing is selected.' : `Selected: ${names.join(', ')}`,
+    restoreSelected: 'Restore selected',
+    states: {
+      running: 'Running. Started',
+      succeeded: 'Done. Started',
+      failed: 'Failed. Started',
+      cancelled: 'Cancelled. Started',
+    },
   },
 };

@@ -1,4 +1,4 @@
-import { Alert, Card, CardBody, CardTitle, Checkbox } from '@patternfly/react-core';
+import { Alert, Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -7,12 +7,14 @@ import { grantedSite } from '../../../api/hosting.js';
 import { useTrackOperation } from '../../../changes/changes.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
-import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
 import { ExactTime } from '../../../ui/time.js';
 import { BackupTimes } from './backup-times.js';
+import { BackupRuns } from './backup-runs.js';
+import { BrowseDialog } from './browse-dialog.js';
+import { RestoreDialog } from './restore-dialog.js';
 
 type Site = Schemas['SiteView'];
 type Backup = Schemas['SiteBackupView'];
@@ -28,70 +30,10 @@ const COLUMNS: readonly Column<Backup>[] = [
   },
 ];
 
-function RestoreDialog({ site, backup, onClose }: { site: Site; backup: Backup; onClose: () => void }): ReactElement {
-  const [files, setFiles] = useState(backup.hasFiles);
-  const [databases, setDatabases] = useState(backup.databases);
-  const [mail, setMail] = useState(false);
-  const [zones, setZones] = useState(false);
-  const [discardDamaged, setDiscardDamaged] = useState(false);
-  const trackOperation = useTrackOperation();
-  const body = { backup: backup.name, files, databases, mail, zones, discardDamaged };
-  const request = { params: { path: { id: site.id } }, body };
-  return (
-    <ConfirmDialog
-      title={t.restoreTitle(site.name, backup.name)}
-      about={t.restoreWhy}
-      submit={t.restore}
-      isDanger
-      isFit={files || mail || zones || databases.length > 0}
-      send={() => answerOf(api.POST('/api/v1/sites/{id}/backups/restore', request))}
-      onDone={({ operation }) => trackOperation(operation)}
-      onClose={onClose}
-    >
-      {backup.hasFiles && (
-        <Checkbox id="restore-files" label={t.files} isChecked={files} onChange={(_, isOn) => setFiles(isOn)} />
-      )}
-      {backup.databases.map((name) => (
-        <Checkbox
-          key={name}
-          id={`restore-database-${name}`}
-          label={t.database(name)}
-          isChecked={databases.includes(name)}
-          onChange={(_, isOn) => setDatabases(isOn ? [...databases, name] : databases.filter((one) => one !== name))}
-        />
-      ))}
-      {backup.hasFiles && (
-        <Checkbox
-          id="restore-mail"
-          label={t.mail}
-          description={t.mailHelp}
-          isChecked={mail}
-          onChange={(_, isOn) => setMail(isOn)}
-        />
-      )}
-      <Checkbox
-        id="restore-zones"
-        label={t.zones}
-        description={t.zonesHelp}
-        isChecked={zones}
-        onChange={(_, isOn) => setZones(isOn)}
-      />
-      {databases.length > 0 && (
-        <Checkbox
-          id="restore-damaged"
-          label={t.discardDamaged}
-          description={t.discardDamagedHelp}
-          isChecked={discardDamaged}
-          onChange={(_, isOn) => setDiscardDamaged(isOn)}
-        />
-      )}
-    </ConfirmDialog>
-  );
-}
-
 /** Makes and restores the backups of a site. They are listed only on request, because the nodes must read them first. */
 export function BackupsCard({ site }: { site: Site }): ReactElement {
   const [chosen, setChosen] = useState<Backup | null>(null);
+  const [browsed, setBrowsed] = useState<Backup | null>(null);
   const trackOperation = useTrackOperation();
   const params = { path: { id: site.id } };
   const list = useMutation({ mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/backups/examine', { params })) });
@@ -103,6 +45,18 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
     },
   });
   const { backups, warnings = [] } = list.data ?? {};
+  const renderAction = (label: string, backup: Backup, open: (backup: Backup) => void): ReactElement => (
+    <ActionButton
+      scope="sites:write"
+      object={grantedSite(site)}
+      variant="link"
+      size="sm"
+      aria-label={`${label} ${backup.name}`}
+      onClick={() => open(backup)}
+    >
+      {label}
+    </ActionButton>
+  );
   return (
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
@@ -132,6 +86,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
             {backups?.length === 0 && t.none}
           </span>
         </div>
+        <BackupRuns site={site} />
         {list.error !== null && <ProblemCard error={list.error} onRetry={() => list.mutate()} />}
         {create.error !== null && <ProblemCard error={create.error} onRetry={() => create.mutate()} />}
         {warnings.map((warning) => (
@@ -144,20 +99,15 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
             rows={backups}
             keyOf={({ name }) => name}
             buttons={(backup) => (
-              <ActionButton
-                scope="sites:write"
-                object={grantedSite(site)}
-                variant="link"
-                size="sm"
-                aria-label={`${t.restore} ${backup.name}`}
-                onClick={() => setChosen(backup)}
-              >
-                {t.restore}
-              </ActionButton>
+              <>
+                {backup.hasFiles && renderAction(t.browse, backup, setBrowsed)}
+                {renderAction(t.restore, backup, setChosen)}
+              </>
             )}
           />
         )}
         {chosen !== null && <RestoreDialog site={site} backup={chosen} onClose={() => setChosen(null)} />}
+        {browsed !== null && <BrowseDialog site={site} backup={browsed} onClose={() => setBrowsed(null)} />}
       </CardBody>
     </Card>
   );
