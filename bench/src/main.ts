@@ -5,6 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { backups } from './backups/backups.js';
 import type { Bench } from './bench.js';
 import { checks10k } from './checks/checks-10k.js';
 import { coreTimes } from './core/core-times.js';
@@ -51,6 +52,7 @@ const BENCHES: readonly Bench[] = [
   sites,
   siteBatch,
   ...hostingBenches,
+  backups,
   growth,
   ...dnsBenches,
   smppSession,
