@@ -524,7 +524,8 @@ describe('a database service', () => {
   });
 
   it('shows how far its standby is behind, and whose database holds it up', async () => {
-    await accepted(addDatabase('blog', 'blog_hits'));
+    await accepted(admin.post('/sites', { name: 'stats', spec: { domains: ['stats.example'] } }));
+    await accepted(addDatabase('stats', 'stats_hits'));
     const progress = {
       version: '10.11.18',
       receivedPosition: '0-7-90',
@@ -533,14 +534,14 @@ describe('a database service', () => {
     };
     const whileBehind = (read: () => Promise<string>) =>
       whileReporting({ isProtected: true }, () =>
-        two.report({ state: 'standby', standby: { ...progress, lagSeconds: 95, busyWith: 'blog_hits' } }).then(read),
+        two.report({ state: 'standby', standby: { ...progress, lagSeconds: 95, busyWith: 'stats_hits' } }).then(read),
       );
     const readMetrics = async () => renderFamilies(await manager.app.get(DatabaseFamilies, { strict: false }).read());
     await whileBehind(() => cli('database-services list')).toMatch(/main +degraded.* 95 s /);
     await whileBehind(() => cli('database-services show main')).toContain('0-7-20');
-    await whileBehind(readAlarms).toContain('The database blog_hits of the site blog holds it up.');
+    await whileBehind(readAlarms).toContain('The database stats_hits of the site stats holds it up.');
     await whileBehind(readMetrics).toContain('standby_lag_seconds{database_service="main"} 95');
-    await whileBehind(readMetrics).toContain('delays_standby{site="blog",database="blog_hits"} 1');
+    await whileBehind(readMetrics).toContain('delays_standby{site="stats",database="stats_hits"} 1');
   });
 
   it('can be an external server, whose password only the managing node gets', async () => {
