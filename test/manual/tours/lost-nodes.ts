@@ -10,6 +10,9 @@ const query = (sql: string): string =>
   `id=$(directorate database-services show main -o json | grep -m 1 -oE '[0-9A-Z]{26}')
   mariadb -N -S /run/directorate-db/$id/mysqld.sock -u shop -p${PASSWORD} shop -e "${sql}"`;
 const HAS_ROW = `${query('SELECT item FROM orders')} | grep tea`;
+/** Leaves the site's directory as it is on a new disk: newly created, and with no mark of an earlier recovery. */
+const LOSE_FILES = `cd ${STORE}; owner=$(stat -c %u:%g shop)
+  rm -r shop .recovered/shop; mkdir -p shop/html; chown -R $owner shop`;
 
 /** The service `other` survives on `node-3`, so the arbiter lives on with its record of the lost pair. */
 async function setUp(hosts: Hosts): Promise<void> {
@@ -20,7 +23,7 @@ async function setUp(hosts: Hosts): Promise<void> {
     'directorate database-services add main --node node-1 --standby node-2 --address 192.0.2.60',
     'directorate sites add shop.example --wait',
     'directorate sites databases add shop shop',
-    'directorate sites database-users add shop shop --databases shop',
+    'directorate sites database-users add shop shop --databases shop --password',
     'directorate database-services add other --node node-3 --address 192.0.2.62 --port 7410',
     'directorate sites mail-services add main --host-name mail.hosting.example --address 192.0.2.25 --store main',
     `echo 'The shop' >${STORE}/shop/html/index.html`,
@@ -28,6 +31,7 @@ async function setUp(hosts: Hosts): Promise<void> {
   for (const command of commands) await hosts.mustRun(hosts.manager, command, { stdin: `${PASSWORD}\n`.repeat(2) });
   await hosts.waitFor(`${isUp('main', 'node-2')}; ${isUp('other', 'node-3')}`);
   await hosts.waitFor(query(`CREATE TABLE orders AS SELECT 'tea' AS item`), 'node-4');
+  await hosts.waitFor(`directorate sites mail-services list | grep -E '^main .* up\\b'`);
   await hosts.mustRun(hosts.manager, 'mkdir /srv/backups; directorate backups enable /srv/backups');
   await hosts.waitFor('directorate backups run --no-manager --wait');
   for (const name of ['node-1', 'node-2']) await hosts.powerOff(name);
@@ -77,7 +81,7 @@ export const LOST_NODES: Tour = {
           before: async (hosts) => {
             await hosts.waitFor(isUp('main', 'node-3'));
             await loseAllVotes(hosts);
-            await hosts.mustRun('node-4', `rm ${STORE}/shop/html/*; ${query('DROP TABLE orders')}`);
+            await hosts.mustRun('node-4', `${LOSE_FILES}; ${query('DROP TABLE orders')}`);
           },
           shows: /^(?=[^]*Directories restored: 1 of 2)[^]*Databases restored: 1 of 1/,
         },
