@@ -83,6 +83,9 @@ async function cutPowerDuringBackup(cluster: BackupCluster, measure: Measure): P
   const writer = await cluster.untilProtected();
   const lock = await cluster.clientArgv('shop', 'LOCK TABLES entry WRITE; DO sleep(900)');
   const locking = await nodes.machine(APP_SERVERS[2]).spawn(lock);
+  await eventually('the table to be locked', PATIENCE_MS, async () =>
+    (await cluster.query('shop', 'SHOW PROCESSLIST')).includes('User sleep'),
+  );
   const lockedAt = new Date().toISOString();
   await cluster.cli(BACK_UP);
   await untilTimes(cluster, 'blog', ({ backedUpAt }) => backedUpAt !== null);
