@@ -20,6 +20,7 @@ export async function endUnfinishedWork(tx: EntityManager): Promise<void> {
     DELETE FROM site_roll_operation;
     DELETE FROM node_task;
     DELETE FROM rolling_run;
+    DELETE FROM recovery;
     DELETE FROM idempotency_record;
 
     -- Its deadline has passed, and the rollback would bring the old addresses back.
