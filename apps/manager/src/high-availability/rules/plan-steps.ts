@@ -209,7 +209,7 @@ export function listNotes(facts: Facts, { first, second, witness, lost, routerAd
         `The service ${name} uses your own software. Install it on ${second.name}, and add that node to the service.`,
     ),
     ...elsewhere.map((what) => `The ${what} is not on ${first.name}, and gets no second copy.`),
-    `What you added to ${first.name} by hand, such as PHP extensions or backup settings, is not copied to ${second.name}.`,
+    `What you added to ${first.name} by hand, such as PHP extensions or mounts for backups, is not copied to ${second.name}.`,
     ...ofLost,
   ];
 }
