@@ -4,6 +4,7 @@ import { MAIL_QUEUE_OWNER } from '#libs/contracts';
 import { readClaims } from '../databases/model/claims.js';
 import { nodeIdsOf, readDatabaseServices } from '../databases/model/database-service.entity.js';
 import type { ReportingNode } from '../fleet/node-reports/reports.js';
+import { readLeftOutIds } from '../fleet/rehearsal/left-out.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
 import { readEntities } from '../platform/database/prepared.js';
 import { rowsOf } from '../platform/database/rows-of.js';
@@ -31,11 +32,12 @@ export async function readParts(
   });
   const stores = await readEntities(tx, StoreEntity, `WHERE kind = 'machine' ORDER BY id`);
   const [services, mail] = [await readDatabaseServices(tx), await readMailService(tx)];
+  const leftOutIds = await readLeftOutIds(tx);
   return [
     ...stores.map((store) => place('store', store, ({ id }) => isOn(store, id))),
     ...services.map((service) => place('database-service', service, ({ id }) => nodeIdsOf(service.spec).includes(id))),
     ...(mail === undefined ? [] : [place('mail-service', mail, ({ roles }) => roles.includes('mail'))]),
-  ];
+  ].filter(({ id }) => !leftOutIds.has(id));
 }
 
 const createdAtOf = (id: string): string => new Date(decodeTime(id)).toISOString();

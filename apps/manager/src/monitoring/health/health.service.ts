@@ -10,6 +10,7 @@ import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { CurrentObservations } from '../../fleet/observations/current-observations.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
+import { readLeftOutIds } from '../../fleet/rehearsal/left-out.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
@@ -73,8 +74,10 @@ export class HealthService {
       ...features,
       changes: judgeChanges(this.writeProbe.refusal(), this.changes.longestMs()),
     };
+    // In a rehearsal, an outage alarm can be about an external server that was left out on purpose.
+    const raised = this.rehearsal.isOn ? [] : alarms.oldest;
     return {
-      ...rollUp(queuePart(this.runs.isReady, this.watchdog.silentForMs), addOutageAlarms(conditions, alarms.oldest)),
+      ...rollUp(queuePart(this.runs.isReady, this.watchdog.silentForMs), addOutageAlarms(conditions, raised)),
       ...(this.rehearsal.isOn && { isRehearsal: true }),
       at: this.clock.now(),
       nodes: tallyOf(nodes),
@@ -124,34 +127,37 @@ export class HealthService {
     const hasHosting = (['stores', 'mounts', 'sites', 'uploadServers'] as const).some((list) =>
       isReported((report) => report[list]),
     );
+    const leftOutIds = this.rehearsal.isOn ? await readLeftOutIds(this.transactor.reader) : new Set<string>();
     return {
-      ...(hasHosting ? await this.readHosting(machines) : {}),
-      databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases() : [],
+      ...(hasHosting ? await this.readHosting(machines, leftOutIds) : {}),
+      databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases(leftOutIds) : [],
       dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
-      mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail() : [],
+      mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail(leftOutIds) : [],
       sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
       redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
     };
   }
 
-  private async readHosting(machines: readonly Machine[]): Promise<PartConditions> {
+  private async readHosting(machines: readonly Machine[], leftOutIds: ReadonlySet<string>): Promise<PartConditions> {
     const maintenanceIds = new Set(machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
     const nodes = ignoreAppServersInMaintenance(
       await this.reports.addSiteIds(this.reports.readFor(machines)),
       maintenanceIds,
     );
-    const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now());
+    const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now(), leftOutIds);
     return { ...conditions, uploads: judgeUploads(nodes) };
   }
 
-  private async readDatabases(): Promise<Condition[]> {
+  private async readDatabases(leftOutIds: ReadonlySet<string>): Promise<Condition[]> {
     const services = await this.databases.read();
-    return [...services.values()].flatMap((service) => judgeDatabaseService(service, this.clock.now()) ?? []);
+    return [...services.values()]
+      .filter(({ service }) => !leftOutIds.has(service.id))
+      .flatMap((service) => judgeDatabaseService(service, this.clock.now()) ?? []);
   }
 
-  private async readMail(): Promise<Condition[]> {
+  private async readMail(leftOutIds: ReadonlySet<string>): Promise<Condition[]> {
     const condition = await this.mail.read();
-    if (condition === null) return [];
+    if (condition === null || leftOutIds.has(condition.service.id)) return [];
     const { service, state, reason } = condition;
     return [{ state, reason: `The mail service ${service.name} is ${state}: ${reason}` }];
   }

@@ -21,14 +21,15 @@ const ACTIVE_SITES = `SELECT id, name, state, store_id AS "storeId", created_at 
 const isRecent = ({ createdAt }: { readonly createdAt: Date }, now: Date): boolean =>
   now.getTime() - createdAt.getTime() < APPLY_PATIENCE_MS;
 
-/** Judges all stores and active sites by the nodes' current reports. */
+/** Judges the stores that are not left out, and their active sites, by the nodes' current reports. */
 export async function readHostingConditions(
   tx: EntityManager,
   nodes: readonly ReportingNode[],
   now: Date,
+  leftOutIds: ReadonlySet<string>,
 ): Promise<{ storage: Condition[]; sites: Condition[] }> {
-  const stores = await readEntities(tx, StoreEntity, 'ORDER BY id');
-  const sites = await preparedRows<Site>(tx, ACTIVE_SITES);
+  const stores = (await readEntities(tx, StoreEntity, 'ORDER BY id')).filter(({ id }) => !leftOutIds.has(id));
+  const sites = (await preparedRows<Site>(tx, ACTIVE_SITES)).filter(({ storeId }) => !leftOutIds.has(storeId));
   const served = new ServedSites(nodes);
   return {
     storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isRecent(store, now)) ?? []),
