@@ -29,6 +29,11 @@ describe(selectExpired.name, () => {
     const failed = ['20', '19', '18'].map((day) => snapshot(day, `${day}T02:30`, '/main', ['shop']));
     expect(expiredOf([...failed, snapshot('17', '17T02:30'), snapshot('16', '16T02:30')])).toEqual(['18', '16']);
   });
+
+  it('keeps the last complete backup of a site whose files have been unreadable since', () => {
+    const lacking = ['20', '19', '18'].map((day) => ({ ...snapshot(day, `${day}T02:30`), incomplete: ['shop'] }));
+    expect(expiredOf([...lacking, snapshot('17', '17T02:30'), snapshot('16', '16T02:30')])).toEqual(['18', '16']);
+  });
 });
 
 const named = (backupName: string, databaseIds: string[] = []): Snapshot => ({

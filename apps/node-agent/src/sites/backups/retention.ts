@@ -1,6 +1,6 @@
 import { type BackupRetention, selectKeptDays } from '#libs/storage';
 import { formatLocalDay } from './local-time.js';
-import { backupNameOf, coversDirectory, type Snapshot } from './snapshots.js';
+import { backupNameOf, coversAllOf, coversDirectory, type Snapshot } from './snapshots.js';
 
 /** A name with a time is in UTC, where the day can differ from that of the node's nightly backup. */
 function dayOf(snapshot: Snapshot): string {
@@ -38,7 +38,9 @@ export function selectExpired(
   { root, sites, ...retention }: { readonly root: string; readonly sites: readonly string[] } & BackupRetention,
 ): Snapshot[] {
   const histories = sites.map((site) => snapshots.filter((snapshot) => coversDirectory(snapshot, root, site)));
-  return selectUnneeded(snapshots, histories, retention);
+  // A file that has become unreadable is only in the backups from before that.
+  const lastComplete = new Set(sites.map((site) => snapshots.find((snapshot) => coversAllOf(snapshot, root, site))));
+  return selectUnneeded(snapshots, histories, retention).filter((snapshot) => !lastComplete.has(snapshot));
 }
 
 /** Like `selectExpired`, for the snapshots of a database service. */
