@@ -183,6 +183,15 @@ describe.runIf(process.getuid?.() === 0)('restoring files', { timeout: 300_000 }
     expect(summary.includes('not UTF-8: html/latin.')).toBe(isChanged);
   });
 
+  it.each([
+    ['shop', true],
+    ['blog', false],
+  ])('warns of unread files only if they are its own: %s', async (name, warns) => {
+    const snapshots = (await startAgent().restic.snapshots('main')).map((one) => ({ ...one, incomplete: [name] }));
+    const { notes } = await restoreDirectly({ snapshots, replaces: 'pages' });
+    expect(notes.join().includes('could not be read')).toBe(warns);
+  });
+
   it('leaves nothing stray after a whole store, and knows that the mail queue has no pages', async () => {
     await rename(`${home}/logs/old`, `${home}/logs/new`);
     expect(await rig.restore({ all: true })).toMatch(/^The mail queue got/m);

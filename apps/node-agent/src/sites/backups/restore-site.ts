@@ -50,11 +50,12 @@ export interface RestoredSite {
 }
 
 const NAMESAKE = 'Warning: these files belonged to an earlier site of the same name.';
+const INCOMPLETE = 'Warning: this backup lacks files of the site that could not be read. An earlier one may have them.';
 
 /** Restores files of a site. Its current files are not touched until all restored ones are on the disk. */
 export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   const { restic, store, root, site, uid, replaces } = wanted;
-  const { id, at } = chooseSnapshot(wanted);
+  const { id, at, incomplete = [] } = chooseSnapshot(wanted);
   const source = { restic, repository: store, snapshotId: id };
   const home = `${root}/${site}`;
   const date = formatLocalDay(at);
@@ -81,7 +82,8 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
         ? { folder, replaced: null, hasMail: false }
         : await moveIntoPlace(wanted, folder, suffix).finally(() => removeCopy(uid, folder));
     await syncStore(root);
-    return { at, ...placed, notes: owner === uid ? notes : [NAMESAKE, ...notes] };
+    const warnings = [...(owner === uid ? [] : [NAMESAKE]), ...(incomplete.includes(site) ? [INCOMPLETE] : [])];
+    return { at, ...placed, notes: [...warnings, ...notes] };
   });
 }
 
