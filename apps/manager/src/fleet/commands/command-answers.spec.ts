@@ -87,7 +87,7 @@ class Record {
     };
   }
 
-  private change(id: string, part: Partial<Command>): void {
+  change(id: string, part: Partial<Command>): void {
     const known = this.commands.get(id);
     if (known !== undefined) this.commands.set(id, { ...known, ...part });
   }
@@ -101,6 +101,26 @@ describe(CommandAnswers.name, () => {
     expect(record.succeeded).toEqual([]);
     await record.accept(outcomeOf('second'));
     expect(record.succeeded).toEqual(['operation of second', 'operation of first']);
+  });
+
+  it.each([
+    ['machine-state.apply', 1],
+    ['backup.restore', 0],
+    ['backup.create', 0],
+    ['backup.run', 0],
+    ['backup.verify', 0],
+  ] as const)('counts the cancelled %s of a removed node as %i successes', async (type, successes) => {
+    const record = new Record();
+    record.change('second', { type, state: 'cancelled', finishedAt: new Date() });
+    await record.answers.endOperation({} as never, 'operation of second');
+    expect(record.succeeded).toHaveLength(successes);
+  });
+
+  it('does not count the restore of a silent node as a success', async () => {
+    const record = new Record();
+    record.change('second', { type: 'backup.restore' });
+    await record.answers.endEarly({} as never, 'operation of second', 'node-1 is silent.');
+    expect(record.succeeded).toEqual([]);
   });
 
   it('does not end an operation that has another round of commands to send', async () => {

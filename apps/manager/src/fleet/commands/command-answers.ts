@@ -51,14 +51,21 @@ function resultOf(commands: readonly Command[]): object | null {
   return others.length === 0 ? (only?.outcome?.result ?? null) : null;
 }
 
+/** An operation can succeed although a removed or silent node lacks its configuration, but not without this work. */
+const REQUIRED_WORK: Partial<Record<Command['type'], string>> = {
+  'backup.create': 'backup',
+  'backup.run': 'backup',
+  'backup.restore': 'restore',
+  'backup.verify': 'verification',
+};
+
 function findFailure(commands: readonly Command[]): OperationFailure | null {
   const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
-  // A removed node needs no configuration, but a restore that it never finished is no success.
-  const dropped = commands.find(({ state, type }) => state === 'cancelled' && type === 'backup.restore');
+  const dropped = commands.find(({ outcome, type }) => outcome === null && type in REQUIRED_WORK);
   if (failed === undefined && dropped !== undefined)
     return {
       code: 'interrupted',
-      message: `${dropped.machineName} did not finish the restore.`,
+      message: `${dropped.machineName} did not finish the ${REQUIRED_WORK[dropped.type]}.`,
       hint: 'Start it again.',
     };
   return failed?.outcome ? failureOf(failed, failed.outcome) : null;
