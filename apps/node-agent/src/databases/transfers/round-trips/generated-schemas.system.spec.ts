@@ -64,7 +64,9 @@ describe.each(SEEDS)('the schema of seed %i', { timeout: 300_000 }, (seed) => {
 
   it('is imported under another name as a plain MariaDB loads it', async () => {
     const dice = new Dice(seed);
-    await plain.run('CREATE DATABASE former', ...generateSchema({ seed, databases: ['former'], hasComments: false }));
+    const schema = generateSchema({ seed, databases: ['former'], hasComments: false });
+    // mariadb-dump would hang on an event that uses a name with `;;`.
+    await plain.run('CREATE DATABASE former', ...schema.map((statement) => statement.replaceAll(';;', ';')));
     const style = DUMP_STYLES.filter(() => dice.below(2) === 0);
     const options = [...style, '--routines', '--events', '--dump-history', '--databases', 'former'];
     await rig.importText(await plain.dump(...options));
