@@ -188,7 +188,8 @@ export class ArbiterPart implements MachinePart {
     const isApart = voter === 'follower' && own === undefined;
     const why = trouble ?? (isApart ? 'its etcd has not found the other voters' : null);
     const aloneBy = hasQuorum ? this.options.lone.ground() : undefined;
-    const isEmpty = voter !== null && !hasQuorum && !(await this.options.server.hasData());
+    // Data that cannot be read may still exist.
+    const isEmpty = voter !== null && !hasQuorum && !(await this.options.server.hasData().catch(() => true));
     const observed: ObservedArbiter = {
       ...(aloneBy === undefined ? {} : { aloneBy }),
       ...(clusterVersion === undefined ? {} : { clusterVersion }),

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
@@ -143,6 +143,18 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await d.reconcile();
     await expect(store.read('roles/')).rejects.toThrow('no arbiter');
     expect([d.arbiter.report(), await readdir(root)]).toEqual([undefined, []]);
+  });
+
+  it('reports a voter whose data cannot be read as failed, and not as empty', async () => {
+    const broken = new Machine('broken', 9);
+    await mkdir(broken.folder, { recursive: true });
+    await writeFile(join(broken.folder, 'arbiter-id'), ID);
+    await symlink('data', join(broken.folder, 'data'));
+    await broken.powerOn();
+    await configure([broken], [broken], 2);
+    await broken.reconcile();
+    await soon(() => expect(broken.arbiter.report()?.voter).toBe('failed'));
+    expect(broken.arbiter.report()?.isEmpty).toBeUndefined();
   });
 
   it('is founded by two voters, and admits a third that arrives late', async () => {
