@@ -171,7 +171,9 @@ export class HostedService {
     const state = await server.directory.readState();
     if (state === null) await server.directory.create();
     else if (state.duty !== 'single') {
-      throw new Error('This node was part of a pair, so its data may be outdated. Give the service its address again.');
+      throw new Error(
+        `This node was part of a pair, so its data may be outdated. Give the service its address again. If you are recovering it from its backups, move ${server.directory.path} aside instead.`,
+      );
     }
     await server.launch('writer', wanted);
     await server.waitUntilUp(this.stopping.signal);

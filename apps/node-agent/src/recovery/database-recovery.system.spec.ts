@@ -1,3 +1,4 @@
+import { rename } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
 import { DatabaseNode, newDatabase, newServer, newUser } from '../databases/testing/database-node.js';
@@ -109,4 +110,15 @@ it('continues with the rest, and keeps what was written since', async () => {
   expect(await recover()).toMatchObject({ failedNames: [] });
   expect(await node.asRoot('SELECT 1 FROM large.t')).toHaveLength(1);
   expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'jam' }]);
+});
+
+it('names the outdated copy on a former standby, and recovers once it has been moved aside', async () => {
+  const { directory } = node.service.server;
+  await directory.writeState({ duty: 'standby' });
+  await node.service.server.kill();
+  await expect.poll(() => node.report().detail, PATIENT).toContain(`move ${directory.path} aside`);
+  await rename(directory.path, `${directory.path}.old`);
+  await node.apply(server);
+  expect(await recover()).toMatchObject({ failedNames: [] });
+  expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'tea' }]);
 });
