@@ -12988,22 +12988,76 @@ export interface components {
             /** @example queue */
             name: string;
             state: components["schemas"]["ObservedState"];
+            reason: string;
         };
         HealthProblemView: {
-            /** @example nodes */
+            /**
+             * @description The name of the part that has the problem.
+             * @example nodes
+             */
             part: string;
             state: components["schemas"]["ObservedState"];
-        };
-        GapView: Record<string, never>;
-        HealthView: {
-            state: components["schemas"]["ObservedState"];
-            /** @example node-1 has been silent for 11 s. */
             reason: string;
+        };
+        GapView: {
+            /** Format: date-time */
+            from: string;
+            /** Format: date-time */
+            to: string;
+        };
+        TallyView: {
+            up: number;
+            degraded: number;
+            unknown: number;
+            down: number;
+        };
+        ServiceTallyView: {
+            up: number;
+            degraded: number;
+            unknown: number;
+            down: number;
+            /** @description Services that were just changed and whose state is not known yet. They are not included in the other counts. */
+            applying: number;
+        };
+        HealthView: {
+            /**
+             * @description The worst state of everything that should be running. Anything without a report for ten seconds counts as
+             *     `unknown`, except that a silent node only makes the cluster `degraded` while other nodes do its work.
+             */
+            state: components["schemas"]["ObservedState"];
+            /**
+             * @description The three worst problems.
+             * @example node-1 has been silent for 11 s.
+             */
+            reason: string;
+            /**
+             * @description The state of each part of the cluster. The list always contains `queue`. It also contains `nodes`, `services`,
+             *     `storage`, `sites`, `databases`, `uploads`, `dns`, `mail`, `sms` and `redundancy` if the cluster uses that part,
+             *     and `changes` while changes of the configuration are slow or impossible.
+             */
             parts: components["schemas"]["PartView"][];
+            /** @description Everything that is not `up`, worst first. At most 100 problems are listed. */
             problems: components["schemas"]["HealthProblemView"][];
+            /**
+             * @description The number of raised alarms with `isOutage`: stores, sites, database services, SMS services and writer roles that
+             *     are not serving clients.
+             */
             outages: number;
+            /** @description The number of raised alarms that have not been acknowledged. */
             openAlarms: number;
+            /**
+             * @description Periods of more than a minute, within the last day, in which no manager monitored the cluster. There are no events
+             *     for these periods.
+             */
             unwatched: components["schemas"]["GapView"][];
+            /** Format: date-time */
+            at: string;
+            /** @description True if this cluster is a test copy that `directorate-manager recover --rehearse` has made. Otherwise absent. */
+            isRehearsal?: boolean;
+            /** @description Nodes by state, excluding those that are joining, leaving or in maintenance. */
+            nodes: components["schemas"]["TallyView"];
+            /** @description Enabled virtual services by state. */
+            virtualServices: components["schemas"]["ServiceTallyView"];
         };
         /** @enum {string} */
         SizingSeverity: "info" | "warning";
