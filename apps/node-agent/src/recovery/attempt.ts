@@ -17,6 +17,8 @@ function listNames(names: readonly string[]): string {
 export class Attempt {
   /** The time of the backup from which each item was restored. */
   readonly restored = new Map<string, Date>();
+  /** The restored items whose backup lacks files that could not be read. */
+  readonly incomplete: string[] = [];
   /** The items that had data already. */
   readonly kept: string[] = [];
   /** The items that were never backed up. */
@@ -51,13 +53,18 @@ export class Attempt {
   }
 
   describeOutcome(): Progress {
-    const { kept, empty, failed, order } = this;
+    const { kept, empty, incomplete, failed, order } = this;
     const failedNames = [...failed.keys()];
     const failures = [...new Set(failed.values())].slice(0, NAMED_AT_MOST).map((reason) => {
       const names = listNames(failedNames.filter((name) => failed.get(name) === reason));
       return `Not restored: ${names}. ${oneLine(reason, 400)}`;
     });
     const warnings = [
+      ...(incomplete.length === 0
+        ? []
+        : [
+            `Some files could not be read for the backup, and are missing: ${listNames(incomplete)}. An earlier backup may have them.`,
+          ]),
       ...(empty.length === 0 ? [] : [`Empty, because no backup has them: ${listNames(empty)}.`]),
       ...(kept.length === 0
         ? []

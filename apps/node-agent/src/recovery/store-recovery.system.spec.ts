@@ -68,6 +68,12 @@ it('restores whole directories and deleted sites from a read-only disk, with one
   expect(read.mock.calls.map(([, [command]]) => command)).toEqual(['ls', 'restore']);
 });
 
+it('names a site whose backup lacks unreadable files', async () => {
+  const snapshots = (await restic.snapshots(rig.store.name)).map((one) => ({ ...one, incomplete: ['blog'] }));
+  vi.spyOn(restic, 'snapshots').mockResolvedValueOnce(snapshots);
+  expect((await recover()).warning).toContain('and are missing: blog.');
+});
+
 it('completes a half restored site, keeps live data, and changes nothing the second time', async () => {
   await shell('ln -s html shop/www; touch shop/twin');
   await rig.write('shop', 'mail/info/cur/new', 'new');

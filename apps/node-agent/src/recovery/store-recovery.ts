@@ -148,6 +148,7 @@ export class StoreRecovery {
       await mkdir(`${root}/${RECOVERED}/${name}`, { recursive: true, mode: 0o700 });
     }
     this.attempt.restored.set(name, snapshot.at);
+    if (snapshot.incomplete?.includes(name) === true) this.attempt.incomplete.push(name);
   }
 
   private flush(): Promise<void> {
