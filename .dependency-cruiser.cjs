@@ -133,12 +133,12 @@ module.exports = {
       from: {
         path: '^apps/manager/',
         pathNot: [
-          '^apps/manager/src/(installation|setup|backup|doctor)/',
+          '^apps/manager/src/(installation|setup|backup|recover|doctor)/',
           '^apps/manager/src/main\\.ts$',
           '\\.spec\\.ts$',
         ],
       },
-      to: { path: '^(libs/installation|apps/manager/src/(installation|setup|backup|doctor))/' },
+      to: { path: '^(libs/installation|apps/manager/src/(installation|setup|backup|recover|doctor))/' },
     },
     {
       name: 'agent-stays-lean',

@@ -7,7 +7,7 @@ const { options } = require('./.dependency-cruiser.cjs');
  * Site backups import features that build on sites, which would count as a cycle of `sites`. They are a layer of their
  * own, so the order of layers already keeps them out of any cycle.
  */
-const siteBackups = '^apps/manager/src/sites/backups/[^/]+$';
+const siteBackups = '^apps/manager/src/sites/backups/';
 
 module.exports = {
   forbidden: [

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
 import { findUser } from '#libs/host';
 import { EmbeddedPostgres } from '#libs/testing';
-import { endUnfinishedWork } from '../../apps/manager/src/backup/recover/database/end-work.js';
+import { endUnfinishedWork } from '../../apps/manager/src/recover/database/end-work.js';
 import { DatabaseServiceEntity } from '../../apps/manager/src/databases/model/database-service.entity.js';
 import { readLeftOutIds } from '../../apps/manager/src/fleet/rehearsal/left-out.js';
 import { MailServiceEntity } from '../../apps/manager/src/mail/model/mail-service.entity.js';

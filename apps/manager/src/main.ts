@@ -76,7 +76,7 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
       return runRestore(args);
     }
     case 'recover': {
-      const { runRecover } = await import('./backup/recover/run-recover.js');
+      const { runRecover } = await import('./recover/run-recover.js');
       return runRecover(args);
     }
     case 'version':

@@ -39,7 +39,7 @@ export const FEATURES = {
  * @type {Record<string, string[]>}
  */
 export const INFRASTRUCTURE = {
-  'apps/manager/src': ['platform', 'records', 'fleet', 'init', 'setup', 'backup', 'doctor', 'installation'],
+  'apps/manager/src': ['platform', 'records', 'fleet', 'init', 'setup', 'backup', 'recover', 'doctor', 'installation'],
   'apps/node-agent/src': [
     'cli',
     'commands',

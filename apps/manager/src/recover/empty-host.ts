@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import type { ManagerConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { ownerOf, readIfThere } from '#libs/installation';
-import { hasCluster, withDatabase } from '../../installation/database.js';
-import { readRecoveryRecord, removeRecoveryRecord } from '../../installation/recovery-record.js';
-import { type Site, siteConfig, storedSettings } from '../../installation/site.js';
-import type { SetupWishes } from '../../setup/answers.js';
-import { setup } from '../../setup/setup.js';
-import { asides } from '../restore/former-database.js';
-import { forgetFormer, undoRestore } from '../restore/restore.js';
+import { hasCluster, withDatabase } from '../installation/database.js';
+import { readRecoveryRecord, removeRecoveryRecord } from '../installation/recovery-record.js';
+import { type Site, siteConfig, storedSettings } from '../installation/site.js';
+import type { SetupWishes } from '../setup/answers.js';
+import { setup } from '../setup/setup.js';
+import { asides } from '../backup/restore/former-database.js';
+import { forgetFormer, undoRestore } from '../backup/restore/restore.js';
 
 export const ONLY_EMPTY = 'A recovery needs a newly installed host, so that it cannot overwrite any data.';
 

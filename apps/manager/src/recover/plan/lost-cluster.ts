@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import type { MachineRole } from '#libs/domain';
-import type { MachineAddress } from '../../../fleet/machines/machine.js';
-import { rowsOf } from '../../../platform/database/rows-of.js';
+import type { MachineAddress } from '../../fleet/machines/machine.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 
 interface LostNode {
   readonly id: string;

@@ -1,5 +1,5 @@
 import { counted } from '#libs/pool';
-import { formatSize } from '../../../recovery/size-images.js';
+import { formatSize } from '../../recovery/size-images.js';
 import type { LostCluster } from './lost-cluster.js';
 import type { AddressMoves } from './new-addresses.js';
 import { listZoneAddresses } from './zone-addresses.js';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { RecoveryKit } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import type { PrintLine } from '../../setup/print-line.js';
-import { ManagerRepository, type ManagerSnapshot } from '../repository/manager-repository.js';
+import type { PrintLine } from '../setup/print-line.js';
+import { ManagerRepository, type ManagerSnapshot } from '../backup/repository/manager-repository.js';
 import type { RecoverOptions } from './options.js';
 
 const describe = ({ id, at }: ManagerSnapshot): string =>

@@ -1,10 +1,10 @@
 import { DomainError } from '#libs/errors';
 import { ownerOf } from '#libs/installation';
-import { type AdaptedRecord, readRecoveryRecord, writeRecoveryRecord } from '../../installation/recovery-record.js';
-import { panelUrl } from '../../setup/cluster-name.js';
-import { withOwnApi } from '../../setup/cluster-spec.js';
-import { createJoinOffer } from '../../setup/own-agent.js';
-import { logRootIn } from '../../setup/root-login.js';
+import { type AdaptedRecord, readRecoveryRecord, writeRecoveryRecord } from '../installation/recovery-record.js';
+import { panelUrl } from '../setup/cluster-name.js';
+import { withOwnApi } from '../setup/cluster-spec.js';
+import { createJoinOffer } from '../setup/own-agent.js';
+import { logRootIn } from '../setup/root-login.js';
 import { ONLY_EMPTY, setUpQuietly } from './empty-host.js';
 import { recoverManager, type Recovery } from './recover-manager.js';
 import { recoverNode } from './recover-node.js';

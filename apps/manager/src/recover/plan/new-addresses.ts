@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import { canonicalAddress, isInNetwork, reservedPlaceOf, unusableBecause } from '#libs/domain';
 import { DomainError } from '#libs/errors';
-import type { MachineAddress } from '../../../fleet/machines/machine.js';
-import type { Terminal } from '../../../setup/questions.js';
+import type { MachineAddress } from '../../fleet/machines/machine.js';
+import type { Terminal } from '../../setup/questions.js';
 import type { LostCluster, ServiceAddress } from './lost-cluster.js';
 import { listZoneAddresses } from './zone-addresses.js';
 

@@ -1,8 +1,8 @@
 import { DataSource, type EntityManager } from 'typeorm';
 import type { ManagerConfig } from '#libs/config';
 import { asOwnerOf, ownerOf } from '#libs/installation';
-import { dataSourceOptions } from '../../../platform/database/data-source-options.js';
-import { AuditEntity } from '../../../records/audit/audit.entity.js';
+import { dataSourceOptions } from '../../platform/database/data-source-options.js';
+import { AuditEntity } from '../../records/audit/audit.entity.js';
 
 /** Runs `work` in one transaction on the database of a manager that is not running. */
 export async function withTransaction<T>(config: ManagerConfig, work: (tx: EntityManager) => Promise<T>): Promise<T> {

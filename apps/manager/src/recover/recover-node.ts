@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ApiClient, type Schemas, unwrap } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
-import type { AdaptedRecord } from '../../installation/recovery-record.js';
-import { AGAIN, finish, joinOwnHost, poll, POLL_MS } from '../../setup/api-steps.js';
-import type { PrintLine } from '../../setup/print-line.js';
+import type { AdaptedRecord } from '../installation/recovery-record.js';
+import { AGAIN, finish, joinOwnHost, poll, POLL_MS } from '../setup/api-steps.js';
+import type { PrintLine } from '../setup/print-line.js';
 
 type Operation = Schemas['OperationView'];
 type Health = Schemas['HealthView'];

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { familyOf, hostPrefixLength } from '#libs/domain';
-import type { MachineAddress } from '../../../fleet/machines/machine.js';
-import { rowsOf } from '../../../platform/database/rows-of.js';
+import type { MachineAddress } from '../../fleet/machines/machine.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import type { RecoveryPlan } from '../plan/describe-plan.js';
 import { type AddressMoves, findNetwork } from '../plan/new-addresses.js';
 import { listZoneAddresses, replaceRecordAddresses } from '../plan/zone-addresses.js';
