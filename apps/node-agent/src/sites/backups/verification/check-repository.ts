@@ -14,6 +14,8 @@ const WRONG_INDEX =
 const CORRUPT_PACK = /^Pack ID does not match, want (\w{64})|^pack (\w{64}) contains \d+ errors/;
 const CORRUPT_SNAPSHOT = /^error: .*<snapshot\/(\w+)>\)?: invalid data returned/;
 const CORRUPT_TREE = /^ +decrypting blob .* ciphertext verification failed/;
+/** restic 0.18 reports a download that broke off as an error in the pack. */
+const FAILED_DOWNLOAD = /failed to download|^download error|partial download error/;
 const LACKING_DATA = /^ +.* not found in (index|repository)$/;
 
 export interface Repository {
@@ -64,8 +66,8 @@ async function runCheck(
   const decided = new AbortController();
   let unreadable = '';
   const onErrorLine = (line: string): void => {
-    addFinding(findings, line);
-    if (/failed to download|^download error/.test(line)) unreadable ||= shortenResticLine(line);
+    if (FAILED_DOWNLOAD.test(line)) unreadable ||= shortenResticLine(line);
+    else addFinding(findings, line);
     // restic 0.14 would go on to retry each missing file for most of a minute.
     if (WRONG_INDEX.test(line)) decided.abort();
   };

@@ -120,6 +120,22 @@ describe.runIf(process.getuid?.() === 0)('the verification of a store', { timeou
     },
   );
 
+  it('removes no file that looked corrupt only once', async () => {
+    const packs = await listBySize(`${rig.repository}/data`);
+    const misread = [await findFile('snapshots'), await findFile('data')];
+    const runRestic = options.restic.run.bind(options.restic);
+    vi.spyOn(options.restic, 'run').mockImplementation(async (store, args, rest) => {
+      const path = args[0] === 'check' ? misread.shift() : undefined;
+      if (path === undefined) return runRestic(store, args, rest);
+      const intact = await readFile(path);
+      await corrupt(path);
+      await runRestic(store, args, rest).finally(() => writeFile(path, intact));
+    });
+    expect(await verify({ readsAll: true, keys: [] })).toContain('read differently each time');
+    expect(await listBySize(`${rig.repository}/data`)).toEqual(packs);
+    expect([await verify({ keys: [] }), readRecord().damage]).toEqual(['', null]);
+  });
+
   it("does not blame the repository for this node's corrupt cache", async () => {
     const cache = rig.state.pathOf(`backups/cache/${await options.restic.readRepositoryId('main')}`);
     for (const path of await listBySize(cache)) await corrupt(path);

@@ -23,18 +23,30 @@ export async function isolateDamage(
   const rebuildIndex = (): Promise<void> => restic.run(name, ['rebuild-index', '--quiet'], { limitMs: CHECK_MS });
   await rebuildIndex();
   if (!findings.hasBadFiles) return;
-  const { corruptPacks = [], corruptSnapshots = [] } = (await checkRepository(repository, depth)) ?? {};
+  const remaining = await checkRepository(repository, depth);
+  if (remaining === null) return;
+  const { corruptPacks, corruptSnapshots } = remaining;
   const count = corruptPacks.length + corruptSnapshots.length;
   if (count > MAX_CORRUPT_FILES)
     throw new DomainError(
       'conflict',
       `${count} files in ${restic.place} are corrupt, which is too many to repair. Set another backup destination.`,
     );
+  // A bad connection or bad memory makes an intact file look corrupt, but hardly the same one twice.
+  if (!isConfirmedBy(remaining, findings) && !isConfirmedBy(remaining, await checkRepository(repository, depth)))
+    throw new DomainError(
+      'conflict',
+      `Files in ${restic.place} read differently each time, so none was removed. Check the network, the disks and this node's memory.`,
+    );
   for (const id of corruptSnapshots) await restic.setAside(name, 'snapshots', id);
   if (corruptPacks.length === 0 || (await salvagePacks(repository, corruptPacks))) return;
   for (const id of corruptPacks) await restic.setAside(name, 'packs', id);
   await rebuildIndex();
 }
+
+const isConfirmedBy = ({ corruptPacks, corruptSnapshots }: Findings, other: Findings | null): boolean =>
+  corruptPacks.every((id) => other?.corruptPacks.includes(id)) &&
+  corruptSnapshots.every((id) => other?.corruptSnapshots.includes(id));
 
 /** Replaces the packs with their intact parts. Returns false if restic is too old for that. */
 async function salvagePacks({ restic, name, scratchRoot }: Repository, ids: readonly string[]): Promise<boolean> {
