@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { freePort } from '#libs/testing';
 import { systemClock } from '../../../shared/clock.js';
-import { BackupRig, run } from '../../../testing/backup-rig.js';
+import { BackupRig, MIB, run } from '../../../testing/backup-rig.js';
+import { SCRATCH, withScratchDirectory } from '../extraction/scratch.js';
 import { Restic } from '../restic.js';
 import { StoreBackups } from '../store-backups.js';
 
@@ -17,11 +19,12 @@ async function backUp(): Promise<string> {
   return `${state}: ${detail}`;
 }
 
+const hasLock = async () => (await readdir(`${rig.repository}/locks`)).some((name) => name.length === 64);
+
 /** Kills a restic while it has its lock. */
 async function leaveLock(hostName: string): Promise<void> {
   const restic = ['restic', '--no-cache', '-r', rig.repository, '-p', rig.passwordFile, 'backup', '--stdin'];
   const child = spawn('unshare', ['--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', hostName, ...restic]);
-  const hasLock = async () => (await readdir(`${rig.repository}/locks`)).some((name) => name.length === 64);
   await vi.waitUntil(hasLock, { timeout: 100_000 });
   child.kill('SIGKILL');
   await once(child, 'exit');
@@ -64,6 +67,43 @@ describe.runIf(process.getuid?.() === 0)('a backup', { timeout: 400_000 }, () =>
     expect(await backUp()).toMatch(/^done/);
     await expect(rig.composeOptions().restic.forget('main', [], false)).rejects.toThrow('on dead-host has locked');
     await rig.restic('unlock', '--remove-all');
+  });
+
+  it('that is killed midway fails, and hinders neither the next one nor a prune', async () => {
+    const before = await backups.listSnapshots(rig.store);
+    await rig.write('shop', 'video', randomBytes(100 * MIB));
+    const measureRepository = async () => Number.parseInt((await run('du', ['-sb', rig.repository])).stdout);
+    const outcome = backUp();
+    await vi.waitUntil(async () => (await measureRepository().catch(() => 0)) > 5 * MIB, {
+      timeout: 100_000,
+      interval: 20,
+    });
+    const child = await run('pgrep', ['--parent', String(process.pid), '--full', `${rig.repository} backup`]);
+    process.kill(Number.parseInt(child.stdout), 'SIGKILL');
+    expect(await outcome).toMatch(/^failed: restic was killed/);
+    expect([await backups.listSnapshots(rig.store), await hasLock()]).toEqual([before, true]);
+
+    await rm(`${rig.root}/shop/video`);
+    expect(await backUp()).toMatch(/^done/);
+    await rig.composeOptions().restic.forget('main', [], false);
+    expect([backups.verifications.get(rig.store.id).damage, await hasLock()]).toEqual([null, false]);
+  });
+
+  it('loop removes the test restore of a killed agent, but not a running one', async () => {
+    const root = rig.state.pathOf('verification');
+    const killed = spawn('sleep', ['60']);
+    killed.kill('SIGKILL');
+    await once(killed, 'exit');
+    const restarted = new StoreBackups({ ...rig.composeOptions(), stores: () => [], rootOf: () => rig.root });
+    await withScratchDirectory(root, async (running) => {
+      await writeFile(`${running}/page`, 'text');
+      await run('cp', ['-r', running, running.replace(`.${process.pid}.`, `.${killed.pid}.`)]);
+      expect(await readdir(`${root}/${SCRATCH}`)).toHaveLength(2);
+      restarted.start();
+      await vi.waitUntil(async () => (await readdir(`${root}/${SCRATCH}`)).length < 2, { timeout: 100_000 });
+      await restarted.stop();
+      expect(await readFile(`${running}/page`, 'utf8')).toBe('text');
+    });
   });
 
   it('is made despite an unreadable lock', async () => {
