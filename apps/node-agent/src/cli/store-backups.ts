@@ -14,6 +14,7 @@ import { type BackupDestination, composeBackups, findDestination, resticOf } fro
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
 import { restoreSite } from '../sites/backups/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
+import { saveDatabasesFirst } from '../sites/backups/saving/databases-first.js';
 import { SiteSnapshots } from '../sites/backups/site-snapshots.js';
 import { coversDirectory, type Snapshot } from '../sites/backups/snapshots.js';
 import { StoreBackups } from '../sites/backups/store-backups.js';
@@ -105,11 +106,17 @@ export async function backUpNode(
       else failures.push(`The backup of ${subject.name} failed: ${detail}`);
     }
   };
-  await backUp(
-    new DatabaseBackups({ ...options, services: () => services, databasesDir: config.databasesDir }),
-    services,
+  const databaseBackups = new DatabaseBackups({
+    ...options,
+    services: () => services,
+    databasesDir: config.databasesDir,
+  });
+  const storeBackups = new StoreBackups({ ...options, stores: () => stores, rootOf });
+  await saveDatabasesFirst(
+    clock,
+    () => backUp(databaseBackups, services),
+    () => backUp(storeBackups, stores),
   );
-  await backUp(new StoreBackups({ ...options, stores: () => stores, rootOf }), stores);
   return summarize(lines, failures);
 }
 

@@ -3,6 +3,7 @@ import { DomainError } from '#libs/errors';
 import type { CommandContext } from '../../commands/command-handlers.js';
 import { type BackupParts, requireBackups } from './backup-commands.js';
 import type { BackupSubject, NightlyBackups } from './nightly-backups.js';
+import { saveDatabasesFirst } from './saving/databases-first.js';
 
 const POLL_MS = 500;
 
@@ -15,10 +16,9 @@ export async function runBackups(
   const failures: string[] = [];
   const pendingNames = new Map(subjects.map(({ id, name }) => [id, name]));
   const backUp = async <T extends BackupSubject>(backups: NightlyBackups<T>): Promise<void> => {
-    const isBusy = (): boolean => backups.listSubjects().some(({ id }) => backups.statusOf(id).state === 'running');
     for (const [id, name] of pendingNames) {
       // A backup that is already running may lack the changes for which this one was requested.
-      while (isBusy()) await clock.sleep(POLL_MS);
+      while (backups.statusOf(id).state === 'running') await clock.sleep(POLL_MS);
       const subject = backups.listSubjects().find((one) => one.id === id);
       if (subject === undefined) continue;
       await backups.make(subject, undefined, new Date(requestedAt));
@@ -28,9 +28,11 @@ export async function runBackups(
       else failures.push(`The backup of ${name} failed: ${detail}`);
     }
   };
-  // The databases are saved first, so that the backup has every uploaded file that they refer to.
-  await backUp(requireBackups(databaseBackups));
-  await backUp(requireBackups(storeBackups));
+  await saveDatabasesFirst(
+    clock,
+    () => backUp(requireBackups(databaseBackups)),
+    () => backUp(requireBackups(storeBackups)),
+  );
   for (const name of pendingNames.values()) failures.push(`This node does not serve ${name} at the moment.`);
   if (failures.length > 0) throw new DomainError('command-failed', failures.join(' '));
   return null;
