@@ -99,7 +99,7 @@ async function streamTo<T>(output: Dump['output'], write: (target: Writable) => 
 
 async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, target: Writable): Promise<string[]> {
   const { access, name } = dump;
-  const { options, corrections, notes } = await withSql(access, (sql) => inspectDatabase(sql, name), INSPECT_MS);
+  const { options, corrections, notes } = await withSql(access, (sql) => inspect(sql, dump, programAccess), INSPECT_MS);
   const defaults = await withSql(access, (sql) => readDefaults(sql, name));
   const append = (parts: AsyncIterable<string | Buffer>): Promise<void> => pipeline(parts, target, { end: false });
   const appendPrograms = async (sql: Sql, kinds: readonly string[]): Promise<void> => {
@@ -120,6 +120,29 @@ async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, t
   if (notes.length > NOTES_MAX) shown.push(`${notes.length - NOTES_MAX} more such notes are not shown.`);
   target.end(renderEnd(shown));
   return shown;
+}
+
+/**
+ * Opening a view can call a function that never ends. The connection then runs as the function's definer, so it is not
+ * killed together with its account.
+ */
+async function inspect(
+  sql: Sql,
+  { name, signal }: Omit<Dump, 'output'>,
+  admin: SqlAccess,
+): ReturnType<typeof inspectDatabase> {
+  const id = Number((await sql('SELECT connection_id() AS id'))[0]?.['id']);
+  const kill = (): void => void withSql(admin, (other) => other(`KILL CONNECTION ${id}`)).catch(() => undefined);
+  signal?.throwIfAborted();
+  signal?.addEventListener('abort', kill);
+  try {
+    return await inspectDatabase(sql, name);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'PROTOCOL_SEQUENCE_TIMEOUT') kill();
+    throw error;
+  } finally {
+    signal?.removeEventListener('abort', kill);
+  }
 }
 
 function dumpTables(options: readonly string[], { access, name, ...io }: Dump): Promise<void> {

@@ -130,6 +130,25 @@ describe('a dump of a locked table', { timeout: 300_000 }, () => {
   });
 });
 
+describe('a dump of a view with an endless function', { timeout: 300_000 }, () => {
+  it('obeys its signal, and leaves nothing running in the server', async () => {
+    await rig.inShop(
+      'CREATE FUNCTION width() RETURNS int DETERMINISTIC RETURN 1',
+      `CREATE VIEW v AS SELECT round(1.5, width()) AS a`,
+      'CREATE OR REPLACE FUNCTION width() RETURNS int DETERMINISTIC LOOP IF sleep(9) THEN RETURN 1; END IF; END LOOP',
+    );
+    const listRunning = () =>
+      rig.node.asRoot(`SELECT id FROM information_schema.processlist WHERE state = 'User sleep'`);
+    const stop = new AbortController();
+    const output = (dump: Readable): Promise<void> => finished(dump.resume());
+    const dump = dumpAsAdmin({ access: rig.node.service.access(), name: shop.name, output, signal: stop.signal });
+    await expect.poll(listRunning, PATIENT).not.toEqual([]);
+    stop.abort(new Error('stopped'));
+    await expect(dump).rejects.toThrow('stopped');
+    await expect.poll(listRunning, PATIENT).toEqual([]);
+  });
+});
+
 describe('an import', { timeout: 300_000 }, () => {
   it.each([
     [
