@@ -91,7 +91,7 @@ export class LinuxSystem implements SystemPort {
       ...APT_ENVIRONMENT,
       // The masks are permanent, so that a power cut during the installation does not let these units start.
       ...unwantedUnits.flatMap((name) => [
-        `--property=ExecStartPre=systemctl mask --quiet ${name}`,
+        `--property=ExecStartPre=-systemctl mask --quiet ${name}`,
         `--property=ExecStopPost=systemctl unmask --quiet ${name}`,
         `--property=ExecStopPost=-systemctl disable --quiet ${name}`,
       ]),
