@@ -26,7 +26,7 @@ const FAULTS = [
   ['missing', /(does not exist|no such file or directory)\.?\s+Is there a repository at/],
   [
     'damaged',
-    /ciphertext verification failed|invalid data returned|not found in (the )?(index|repository)|missing from the repo|packs from index missing|index is not complete|<data\/.*(no such file|does not exist|too short|unexpected EOF)|Unknown blob/,
+    /ciphertext verification failed|nonce is invalid|(decrypting|decompressing) blob .* failed|invalid data returned|not found in (the )?(index|repository)|missing from the repo|packs from index missing|index is not complete|<data\/.*(no such file|does not exist|too short|unexpected EOF)|Unknown blob/,
   ],
 ] as const;
 

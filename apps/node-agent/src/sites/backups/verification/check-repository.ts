@@ -10,10 +10,10 @@ export const CHECK_MS = 12 * HOUR_MS;
 
 /** The index names a file that is missing or cut short, or cannot be read itself. */
 const WRONG_INDEX =
-  /^pack \w+: (does not exist|unexpected file size)|^error.* loading index .*(invalid data|ciphertext|too short)/;
+  /^pack \w+: (does not exist|unexpected file size)|^error.* loading index .*(invalid data|ciphertext|nonce is invalid|too short)/;
 const CORRUPT_PACK = /^Pack ID does not match, want (\w{64})|^pack (\w{64}) contains \d+ errors/;
 const CORRUPT_SNAPSHOT = /^error: .*<snapshot\/(\w+)>\)?: invalid data returned/;
-const CORRUPT_TREE = /^ +decrypting blob .* ciphertext verification failed/;
+const CORRUPT_TREE = /^ +decrypting blob .* failed/;
 /** restic 0.18 reports a download that broke off as an error in the pack. */
 const FAILED_DOWNLOAD = /failed to download|^download error|partial download error/;
 const LACKING_DATA = /^ +.* not found in (index|repository)$/;
