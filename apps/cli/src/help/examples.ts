@@ -187,6 +187,7 @@ export const EXAMPLES: readonly string[] = [
   'backups verify shop --read-all --wait',
   'backups disable',
   'sites backups list shop',
+  'sites backups files shop 2026-12-20 html',
   'sites backups create shop --wait',
   'sites backups restore shop 2026-12-20 --wait',
   'sites backup-schedules list',
