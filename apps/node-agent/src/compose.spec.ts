@@ -51,7 +51,9 @@ function record<T>(type: { name: string; prototype: T }, ...methods: (keyof T & 
     vi.spyOn(type.prototype as Record<string, () => unknown>, method).mockImplementation(() => {
       if (groupEnd === null) groups.push([]);
       groups.at(-1)?.push(`${type.name}.${method}`);
-      return (groupEnd ??= new Promise(setImmediate).then(() => void (groupEnd = null)));
+      groupEnd ??= new Promise(setImmediate).then(() => void (groupEnd = null));
+      // A handover returns the reasons why successors were not ready.
+      return method === 'handOver' ? groupEnd.then(() => []) : groupEnd;
     });
   }
 }
@@ -113,6 +115,7 @@ afterEach(async () => {
 
 it('reconciles forwarding before addresses, data before roles, and writers before sites', () => {
   expect(agent['parts'].reconciler['options'].parts.map(({ name }) => name)).toEqual([
+    'packet filter of the rehearsal',
     'shutdown of failover between directors',
     'IPVS settings',
     'service watches',
