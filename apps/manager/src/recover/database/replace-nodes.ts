@@ -24,6 +24,7 @@ export async function replaceNodes(tx: EntityManager, node: NewNode): Promise<vo
     DELETE FROM arbiter;
     DELETE FROM writer_role_order;
     DELETE FROM sms_pair;
+    DELETE FROM mail_placement;
     DELETE FROM adopted_address;
     DELETE FROM adopted_service;
     DELETE FROM address WHERE purpose = 'quorum-ip';
