@@ -111,7 +111,7 @@ describe('a backup of a store', () => {
     expect(await restic.readRepositoryId('main')).toBeNull();
     await restic.createRepository('main');
     const snapshot = { path: join(dir, 'main'), without: [], skipped: [], parentId: undefined, limitMs: 600_000 };
-    expect(await restic.save('main', snapshot)).toMatchObject({ files: 1, isWhole: true });
+    expect(await restic.save('main', snapshot)).toMatchObject({ files: 1, readErrors: new Map() });
     const [newest] = await restic.snapshots('main');
     let archive = '';
     await restic.dump('main', newest?.id ?? '', join(dir, 'main/shop'), async (from) => {
