@@ -59,7 +59,7 @@ export class Voters {
     const hasMajority =
       arbiter === null
         ? reports.filter(({ hasEtcd }) => hasEtcd !== false).length >= 2
-        : reports.some((report) => report.arbiter?.id === arbiter.id && report.arbiter.hasQuorum);
+        : reports.some(({ arbiter: seen }) => seen?.hasQuorum === true && (seen.id ?? arbiter.id) === arbiter.id);
     if (hasMajority) return;
     throw new DomainError(
       'conflict',
