@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { DomainError } from '#libs/errors';
+import { BUFFER_BYTES } from './temporary-dumps.js';
 
 const GZIP = '1f8b';
 const UTF_16 = 'fffe';
@@ -21,7 +22,7 @@ export const HEAD_BYTES = 6;
 /** Checks that a file can be a dump, and returns a function that reads its SQL. */
 export async function openDump(path: string): Promise<() => AsyncIterable<Buffer>> {
   const decode = chooseDecoder(basename(path), await readHead(path));
-  return () => decode(createReadStream(path));
+  return () => decode(createReadStream(path, { highWaterMark: BUFFER_BYTES }));
 }
 
 /** The first bytes, in hexadecimal, decide how a dump is read, because browsers unpack downloads without renaming them. */

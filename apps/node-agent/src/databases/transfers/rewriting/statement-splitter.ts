@@ -1,4 +1,4 @@
-import { IDENTIFIER, openString } from './statement.js';
+import { IDENTIFIER } from './statement.js';
 
 /**
  * - `comment`: a comment between statements, or a message of the program that wrote the dump.
@@ -38,15 +38,14 @@ const SHORT_PIECES: readonly (readonly [Piece['kind'], RegExp])[] = [
 const COMMENT = /--|#|\/\*(?!M?!)/y;
 const OPENING = /['"`#]|--(?=\s)|\/\*(?!M?!)/y;
 const CLOSINGS: Readonly<Record<string, string>> = { '#': '\n', '--': '\n', '/*': '*/' };
-const STRING_CONTENTS: Readonly<Record<string, RegExp>> = {
-  "'": /[^'\\]*(?:\\[^][^'\\]*)*/y,
-  '"': /[^"\\]*(?:\\[^][^"\\]*)*/y,
-};
 
-/** Matches as much as possible of the code and strings in which no comment and no delimiter begins. */
-function compilePlainCode(delimiter: string, hasBackslashEscapes: boolean): RegExp {
+/**
+ * Matches as much as possible of the code and short strings in which no comment and no delimiter begins. The end of a
+ * long string is found much faster with `indexOf`.
+ */
+function compilePlainCode(delimiter: string): RegExp {
   const first = `\\x${delimiter.charCodeAt(0).toString(16).padStart(2, '0')}`;
-  return new RegExp(String.raw`(?:[^'"\`#/\-${first}]+|${openString("'", hasBackslashEscapes)}'|-\d)*`, 'y');
+  return new RegExp(String.raw`(?:[^'"\`#/\-${first}]+|'[^'\\]{0,64}'|-\d)*`, 'y');
 }
 
 /** Splits a dump into statements as the client does. Rows pass in parts, so a row of any size needs little memory. */
@@ -55,7 +54,7 @@ export class StatementSplitter {
   longestBytes = 0;
   delimiter = ';';
   hasBackslashEscapes = true;
-  private plainCode = compilePlainCode(this.delimiter, this.hasBackslashEscapes);
+  private plainCode = compilePlainCode(this.delimiter);
   private text = '';
   private position = 0;
   /** The unfinished piece. Null between statements. */
@@ -67,7 +66,7 @@ export class StatementSplitter {
   setSyntax({ delimiter = this.delimiter, hasBackslashEscapes = this.hasBackslashEscapes }): void {
     this.delimiter = delimiter;
     this.hasBackslashEscapes = hasBackslashEscapes;
-    this.plainCode = compilePlainCode(delimiter, hasBackslashEscapes);
+    this.plainCode = compilePlainCode(delimiter);
   }
 
   /** Accepts the next part of the dump, or null at its end. */
@@ -138,11 +137,23 @@ export class StatementSplitter {
   private skipToClosing(limit: number): boolean {
     const { closing } = this;
     if (closing === null) return true;
-    const contents = this.hasBackslashEscapes ? STRING_CONTENTS[closing] : undefined;
-    if (contents !== undefined) this.consume(contents);
-    const index = this.text.indexOf(closing, this.position);
-    this.position = index < 0 ? Math.max(this.position, limit) : index + closing.length;
-    if (index >= 0) this.closing = null;
-    return index >= 0;
+    let index = this.text.indexOf(closing, this.position);
+    while (index >= 0 && this.isEscaped(index)) index = this.text.indexOf(closing, index + 1);
+    if (index < 0) {
+      // A part must not end between a backslash and the character after it.
+      this.position = Math.max(this.position, this.isEscaped(limit) ? limit + 1 : limit);
+      return false;
+    }
+    this.position = index + closing.length;
+    this.closing = null;
+    return true;
+  }
+
+  /** Whether the character is in a string, after an odd number of backslashes. */
+  private isEscaped(index: number): boolean {
+    if (!this.hasBackslashEscapes || (this.closing !== "'" && this.closing !== '"')) return false;
+    let start = index;
+    while (start > this.position && this.text[start - 1] === '\\') start -= 1;
+    return (index - start) % 2 === 1;
   }
 }

@@ -2,7 +2,7 @@
 export const IDENTIFIER = String.raw`(?:\`(?:[^\`]|\`\`){1,255}\`|"(?:[^"]|""){1,255}"|[\w$\x80-\xff]{1,255})`;
 
 /** A pattern for a string without its closing quote. */
-export const openString = (quote: string, hasBackslashEscapes: boolean): string =>
+const openString = (quote: string, hasBackslashEscapes: boolean): string =>
   hasBackslashEscapes ? String.raw`${quote}[^${quote}\\]*(?:\\[^][^${quote}\\]*)*` : `${quote}[^${quote}]*`;
 
 const compileTokens = (hasEscapes: boolean): RegExp =>
