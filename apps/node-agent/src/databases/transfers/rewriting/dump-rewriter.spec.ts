@@ -14,6 +14,7 @@ const TARGET = {
 };
 /** Follows a text, so that the splitter reaches the text while it is still receiving chunks. */
 const PADDING = ' '.repeat(9000);
+const HISTORY = 'SET system_versioning_insert_history=1;';
 
 async function rewrite(dump: string, chunkBytes = 1000): Promise<string> {
   const bytes = Buffer.from(dump, 'latin1');
@@ -54,12 +55,41 @@ describe(rewriteDump.name, () => {
     ['USE a;SELECT extract(day FROM a.at) FROM t a', 'SELECT extract(day FROM a.at) FROM t a'],
     ['USE old;DELETE FROM old.t WHERE id = old.id', 'DELETE FROM `here`.t WHERE id = old.id'],
     ['-- Base de données : `a`\nCALL a.p', '\nCALL `here`.p'],
-    ['LOCK TABLES `a b` WRITE;\nUNLOCK TABLES;', '\nUNLOCK TABLES;'],
+    ['LOCK TABLES `a b` WRITE;\nUNLOCK TABLES;', '\nCOMMIT; UNLOCK TABLES;'],
+    ['USE my-shop -- ours\nDO 1;', ' \nDO 1;'],
+    ['USE a;\nDELIMITER $$\nUSE a$$\nCALL a.p$$', '\nDELIMITER $$\n\nCALL `here`.p$$'],
+    ['DELIMITER $$\nUSE a;\n CALL a.p$$', 'DELIMITER $$\n\n CALL `here`.p$$'],
+    ['DELIMITER "//"\nDO 1//USE a//', 'DELIMITER //\nDO 1//'],
+    ['INSERT DELAYED INTO t VALUES (1);', 'INSERT  INTO t VALUES (1);'],
+    ['INSERT DELAYED IGNORE t VALUES (1);', 'SET STATEMENT unique_checks = 1 FOR INSERT  IGNORE t VALUES (1);'],
+    ['INSERT IGNORE t (`(a)`) VALUES (1);', 'SET STATEMENT unique_checks = 1 FOR INSERT IGNORE t (`(a)`) VALUES (1);'],
+    [`${HISTORY}INSERT INTO t (\`(a)\`) VALUES ('2106');`, `${HISTORY}INSERT INTO t (\`(a)\`) VALUES ('2038');`],
+    ['-- Dumping structure for table a.t\r\nCALL a.p', '\nCALL `here`.p'],
+    [
+      'CREATE TABLE t (a char(9) INVISIBLE, INDEX i (a(3) ASC) INVISIBLE)',
+      'CREATE TABLE t (a char(9) INVISIBLE, INDEX i (a(3) ASC) )',
+    ],
     ["DELIMITER ;;\n/*!1 a /* b\nc */ d /* e */ '/* f */' */;;", "DELIMITER ;;\n/*!1 a  \n d   '/* f */' */;;"],
     ["DELIMITER ;;\n/*!1 a */ f() /* it's */ 2*/* b */3;;", "DELIMITER ;;\n/*!1 a */ f() /* it's */ 2*/* b */3;;"],
     ['DELIMITER ;;\n/*!1 a -- b\n*/;;\nf() /* c */', 'DELIMITER ;;\n/*!1 a -- b\n*/;;\nf() /* c */'],
   ])('turns %j into %j', async (dump, expected) => {
     expect(await rewrite(dump)).toBe(expected);
+  });
+
+  it('does not skip a statement together with the one before it', async () => {
+    await expect(rewrite('DELIMITER $$\nFLUSH LOGS; DO 1$$')).rejects.toThrow('FLUSH LOGS');
+    expect(await rewrite('DELIMITER ;;\nFLUSH LOGS; ;;')).toBe('DELIMITER ;;\n');
+  });
+
+  it('refuses a dump of phpMyAdmin that ends before its commit', async () => {
+    const dump = '-- phpMyAdmin SQL Dump\nSTART TRANSACTION;\nINSERT INTO t VALUES (1);\n';
+    await expect(rewrite(dump)).rejects.toThrow(/incomplete.*COMMIT/);
+    expect(await rewrite(`${dump}COMMIT;`)).toContain('VALUES (1)');
+  });
+
+  it.each([200, 201])('finds the end of a string that chunks of %i bytes cut between backslashes', async (bytes) => {
+    const insert = `INSERT INTO t VALUES ('${'\\'.repeat(20_001)}';USE a;${'\\'.repeat(20_000)}');`;
+    expect(await rewrite(`${insert}USE b;`, bytes)).toBe(insert);
   });
 
   it('says so if it removes a comment', async () => {

@@ -39,6 +39,9 @@ const INSERT_HISTORY = /\bsystem_versioning_insert_history=(.)/dgi;
 const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
 /** The headers of mysqldump, of Sequel Ace, and of phpMyAdmin, which translates the word before the colon. */
 const NAMING_COMMENT = /^(?:-- Host: .{0,300} Database: (\S+)|# Database: (\S+)|-- [^:`]{1,40}: +(`[^`]+`))\s*$/;
+/** HeidiSQL names the database before each table. */
+const TABLE_COMMENT = /^-- Dumping structure for table ([^\s.]+)\./;
+const INSERT_OPTIONS = /^(?:INSERT|REPLACE)(?:\s+(?:IGNORE|DELAYED)\b){0,2}/i;
 /** A customer's dump must not keep the agent from its other work, or fill its memory. */
 const BYTES_PER_TURN = 2 ** 16;
 const PIECES_PER_TURN = 500;
@@ -63,7 +66,9 @@ export class DumpRewriter {
   private usedDatabase: string | null = null;
   private isOwnDump = false;
   private isInsertingHistory = false;
-  private isUnfinished = false;
+  private isFromPhpMyAdmin = false;
+  /** The line that a complete dump still has to have. */
+  private awaitedLine: string | null = null;
 
   constructor(private readonly target: DumpTarget) {
     this.tables = new TableAdapter(target.enforcesInnodb, (note) => this.addNote(note));
@@ -86,15 +91,15 @@ export class DumpRewriter {
       throw new DomainError('invalid-input', `The dump has a statement of more than ${megabytes} MiB.`);
     }
     // A dump that was cut between two statements would load without an error.
-    if (part === null && this.isUnfinished) {
-      const message = `The dump is incomplete, because it lacks its last line, "${LAST_LINE}". Copy it again, or add that line if you have shortened it.`;
+    if (part === null && this.awaitedLine !== null) {
+      const message = `The dump is incomplete, because it lacks its last line, "${this.awaitedLine}". Copy it again, or add that line if you have shortened it.`;
       throw new DomainError('invalid-input', message);
     }
     return result;
   }
 
   protected rewritePiece({ kind, text }: Piece): string {
-    if (kind === 'verbatim') return this.isInsertingHistory ? this.adaptRowEnds(text) : text;
+    if (kind === 'verbatim') return this.adaptRowEnds(text);
     if (kind === 'insert') return this.rewriteInsert(text);
     // The client would take the carriage return of a Windows file for a part of the delimiter.
     if (kind === 'delimiter') return `DELIMITER ${this.splitter.delimiter}`;
@@ -106,12 +111,14 @@ export class DumpRewriter {
     const substitute = this.findSubstitute(statement);
     if (substitute !== null) return substitute + keepLineBreaks(text);
     this.followSettings(statement);
+    this.followTransaction(statement);
     this.dropDefiners(statement);
     this.dropNestedComments(statement);
     this.tables.adapt(statement, this.isOwnDump);
     this.rename(statement);
     for (const match of statement.find(COLLATION)) statement.replace(match, this.adaptCollation(match.texts[0] ?? ''));
-    return statement.render();
+    // The splitter does not recognize every INSERT, such as one with a very long list of columns.
+    return INSERT_OPTIONS.test(text) ? adaptInsertOptions(this.adaptRowEnds(statement.render())) : statement.render();
   }
 
   /** Called for each view, trigger, routine and event that has a DEFINER clause. */
@@ -124,16 +131,15 @@ export class DumpRewriter {
   }
 
   private rewriteInsert(text: string): string {
-    // While MariaDB fills an empty table without these checks, one ignored duplicate silently discards all rows.
-    const checks = /^INSERT\s+IGNORE\s/i.test(text) ? 'SET STATEMENT unique_checks = 1 FOR ' : '';
-    if (!text.includes('.')) return checks + text;
+    if (!text.includes('.')) return adaptInsertOptions(text);
     const statement = new Statement(text, this.splitter.hasBackslashEscapes);
     this.rename(statement);
-    return checks + statement.render();
+    return adaptInsertOptions(statement.render());
   }
 
   /** The splitter never cuts a string as short as these. */
   private adaptRowEnds(rows: string): string {
+    if (!this.isInsertingHistory) return rows;
     const { own, foreign } = this.target.rowEnds;
     const adapted = rows.replaceAll(`'${foreign}'`, `'${own}'`);
     if (adapted !== rows)
@@ -143,24 +149,28 @@ export class DumpRewriter {
 
   private readComment(text: string): void {
     if (text.startsWith(OWN_FIRST_LINE)) this.isOwnDump = true;
-    if (text.startsWith(OWN_FIRST_LINE) || FIRST_LINE.test(text)) this.isUnfinished = true;
-    if (text.startsWith(LAST_LINE)) this.isUnfinished = false;
+    if (text.startsWith(OWN_FIRST_LINE) || FIRST_LINE.test(text)) this.awaitedLine = LAST_LINE;
+    if (text.startsWith(LAST_LINE)) this.awaitedLine = null;
+    if (text.startsWith('-- phpMyAdmin SQL Dump')) this.isFromPhpMyAdmin = true;
     if (this.isOwnDump && text.startsWith(NOTE_PREFIX)) this.addNote(decode(text.slice(NOTE_PREFIX.length)).trim());
-    const name = NAMING_COMMENT.exec(text)?.findLast(Boolean);
+    const name = (NAMING_COMMENT.exec(text) ?? TABLE_COMMENT.exec(text))?.findLast(Boolean);
     if (name !== undefined) this.formerName ??= unquote(name);
   }
 
   /** Returns what replaces a statement about the server or the whole database, and null for any other statement. */
   private findSubstitute(statement: Statement): string | null {
     if (LOCK.test(statement.code)) return '';
+    // This commits only if tables are locked, and a dump that has turned autocommit off may rely on it.
+    if (statement.code === 'UNLOCK TABLES;') return 'COMMIT; UNLOCK TABLES;';
     const [, used] = statement.find(USE)[0]?.texts ?? [];
     const [, verb = '', name] = statement.find(DATABASE)[0]?.texts ?? [];
     if (used === undefined && name === undefined && !SERVER_WIDE.test(statement.code)) return null;
+    this.assertSingle(statement);
     if (verb.toUpperCase() !== 'ALTER')
       this.addNote('Statements that create or select a database, or that set up the server, were skipped.');
-    if (used !== undefined) this.selectDatabase(unquote(used));
+    if (used !== undefined) this.selectDatabase(unquote(this.dropDelimiter(used)));
     if (name === undefined) return '';
-    this.formerName ??= unquote(name);
+    this.formerName ??= unquote(this.dropDelimiter(name));
     // Tables that name no character set get that of their database.
     const defaults = statement
       .find(DATABASE_DEFAULT)
@@ -168,6 +178,28 @@ export class DumpRewriter {
     return defaults.length === 0
       ? ''
       : `ALTER DATABASE ${quoteName(this.target.database)} ${defaults.join(' ')} ${this.splitter.delimiter}`;
+  }
+
+  /** A name without quotes can contain `$`, and so seems to include the delimiter `$$`. */
+  private dropDelimiter(text: string): string {
+    const { delimiter } = this.splitter;
+    return text.endsWith(delimiter) ? text.slice(0, -delimiter.length) : text;
+  }
+
+  /** Under another delimiter, statements that end in semicolons arrive as one, and would all be skipped. */
+  private assertSingle({ code }: Statement): void {
+    const end = this.dropDelimiter(code).search(/;\s*\w/);
+    if (end < 0) return;
+    const start = code.slice(0, end).trim().slice(0, 60);
+    const message = `The statement "${start}" cannot be imported. Remove it, or end it with ${this.splitter.delimiter}.`;
+    throw new DomainError('invalid-input', message);
+  }
+
+  /** phpMyAdmin adds all keys at the end of its dump, just before it commits. */
+  private followTransaction({ code }: Statement): void {
+    if (!this.isFromPhpMyAdmin) return;
+    if (code === 'START TRANSACTION;') this.awaitedLine = 'COMMIT;';
+    if (/^COMMIT\b/i.test(code)) this.awaitedLine = null;
   }
 
   private selectDatabase(name: string): void {
@@ -218,6 +250,15 @@ export class DumpRewriter {
     this.addNote(`The collation ${collation}, which this server does not know, was replaced with ${substitute}.`);
     return substitute;
   }
+}
+
+function adaptInsertOptions(insert: string): string {
+  return insert.replace(INSERT_OPTIONS, (options) => {
+    // While MariaDB fills an empty table without these checks, one ignored duplicate silently discards all rows.
+    const checks = /IGNORE/i.test(options) ? 'SET STATEMENT unique_checks = 1 FOR ' : '';
+    // InnoDB refuses DELAYED.
+    return checks + options.replace(/DELAYED/i, '');
+  });
 }
 
 export async function* rewriteDump(chunks: AsyncIterable<Buffer>, rewriter: DumpRewriter): AsyncGenerator<Buffer> {

@@ -20,11 +20,14 @@ const INSERT = new RegExp(
   String.raw`(?:INSERT|REPLACE)(?:\s+(?:IGNORE|DELAYED|INTO))+\s+${IDENTIFIER}(?:\.${IDENTIFIER})?(?=\s*(?:\([^)]{0,7000}\)\s*)?\bVALUES?\b)`,
   'iy',
 );
+const USE = String.raw`USE[ \t]+${IDENTIFIER}(?:-[\w-]{1,64})?`;
 /** These end without a delimiter. */
 const SHORT_PIECES: readonly (readonly [Piece['kind'], RegExp])[] = [
   ['verbatim', /[ \t\r\n]+/y],
-  ['delimiter', /DELIMITER[ \t]+(\S{1,15})[^\n]{0,1000}/iy],
-  ['statement', new RegExp(String.raw`USE[ \t]+${IDENTIFIER}(?=[ \t\r]*\n(?!\s*;))`, 'iy')],
+  ['delimiter', /DELIMITER[ \t]+['"`]?([^\s'"`]{1,15})[^\n]{0,1000}/iy],
+  ['statement', new RegExp(String.raw`${USE}(?=[ \t\r]*(?:(?:-- |#)[^\n]{0,1000})?\n(?!\s*;))`, 'iy')],
+  // Under another delimiter, further statements can follow the semicolon.
+  ['statement', new RegExp(`${USE} ?;(?!;)`, 'iy')],
   // The byte order mark of UTF-8, a command that only new clients know, and a prompt.
   ['comment', /\u00EF\u00BB\u00BF|\/\*M?!999999\\- enable the sandbox mode \*\/|Enter password: /y],
   // A dump has these harmless messages if it was written to a terminal, as with `docker exec -t`.

@@ -16,6 +16,8 @@ const ENGINE_WITHOUT_ROWS = /\bENGINE[\s=]+(?:MRG_MyISAM|MERGE|FEDERATED)\b/i;
 /** InnoDB lacks these row formats, or cannot store a row with many long texts in them. */
 const OLD_ROW_FORMAT = /\bROW_FORMAT[\s=]+(?:FIXED|PAGE|COMPACT|REDUNDANT)\b/dgi;
 const GENERATED_NULL = /\b(?:NOT )?NULL\b(?<=\) (?:STORED|VIRTUAL) (?:NOT )?NULL)/dgi;
+/** As MySQL Workbench writes it. After the type of a column, MariaDB knows the word too. */
+const INVISIBLE_INDEX = /\bINVISIBLE\b(?<=(?:\bASC|\bDESC|[`)])\) INVISIBLE)(?<=\b(?:INDEX|KEY) [^\n]{1,500})/dgi;
 const MYSQL_PARSER = new RegExp(String.raw`\bWITH PARSER (${IDENTIFIER})`, 'dgi');
 /** A key and its first column. */
 const KEY = new RegExp(
@@ -60,6 +62,7 @@ export class TableAdapter {
     if (isOwnDump) return;
     this.replaceAll(statement, OLD_ROW_FORMAT, 'ROW_FORMAT=DYNAMIC', 'Older row formats were replaced with DYNAMIC.');
     this.replaceAll(statement, GENERATED_NULL, '', 'Generated columns allow NULL, as MariaDB requires.');
+    this.replaceAll(statement, INVISIBLE_INDEX, '', 'Invisible indexes became ordinary ones.');
     for (const match of statement.find(MYSQL_PARSER).filter(({ texts }) => /ngram|mecab/.test(texts[1] ?? ''))) {
       statement.replace(match, '');
       this.addNote(`A full-text index of ${quoteName(name)} uses the default parser, because MariaDB lacks MySQL's.`);
