@@ -11,6 +11,7 @@ import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
 import type { HostedService } from '../hosted-service.js';
 import type { SqlAccess } from '../server/sql.js';
 import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty, nameDump } from './dump-database.js';
+import { summarizeNotes } from './dumping/dump-notes.js';
 import { guardImport } from './guard-import.js';
 import { explainUnsaved } from './load-dump.js';
 import { TableLockedError } from './lock-waits.js';
@@ -150,7 +151,7 @@ export class DatabaseTransfers {
         dumpAsAdmin({ access, name, output, signal }),
       );
       await rename(unfinished, file);
-      return { file, bytes: (await stat(file)).size, notes };
+      return { file, bytes: (await stat(file)).size, notes: summarizeNotes(notes) };
     } finally {
       await rm(unfinished, { force: true });
     }

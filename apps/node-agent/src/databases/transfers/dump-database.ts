@@ -5,6 +5,7 @@ import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
 import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
 import { PLAIN_SESSION, readDefaults } from '../checkpoints/stored-programs.js';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
+import { type DumpNote, summarizeNotes } from './dumping/dump-notes.js';
 import { dumpPrograms, ROUTINES, TRIGGERS_AND_EVENTS } from './dumping/dump-programs.js';
 import { correctSettings, dropLastLine, renderEnd, renderStart } from './dumping/dump-text.js';
 import { inspectDatabase } from './dumping/inspect-database.js';
@@ -24,7 +25,6 @@ const DUMP_OPTIONS = [
   '--skip-dump-date',
 ];
 const LOCK_WAIT_SECONDS = 60;
-const NOTES_MAX = 20;
 
 export interface Dump {
   readonly access: SqlAccess;
@@ -63,7 +63,7 @@ export const nameDump = (database: string, now: Date): string =>
   `${database}-${now.toISOString().replaceAll(/[-:.]/g, '')}.sql.gz`;
 
 /** Like `dumpDatabase`, for the agent's own account. Tables and views are read by an account that reaches only the site. */
-export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...dump }: AdminDump): Promise<string[]> {
+export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...dump }: AdminDump): Promise<DumpNote[]> {
   return streamTo(output, (target) =>
     withTemporaryAccount(dump.access, 'dump', [dump.name], (access) =>
       limitLockWaits(access, { seconds: lockWaitSeconds, signal: dump.signal }, (signal) =>
@@ -74,10 +74,10 @@ export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...du
 }
 
 /**
- * Streams a consistent dump of one database. The site can go on writing meanwhile. Returns sentences that name what the
+ * Streams a consistent dump of one database. The site can go on writing meanwhile. Returns notes that name what the
  * dump lacks or changes.
  */
-export function dumpDatabase({ output, ...dump }: Dump): Promise<string[]> {
+export function dumpDatabase({ output, ...dump }: Dump): Promise<DumpNote[]> {
   return streamTo(output, (target) => writeDump(dump, dump.access, target));
 }
 
@@ -97,7 +97,7 @@ async function streamTo<T>(output: Dump['output'], write: (target: Writable) => 
   return writing;
 }
 
-async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, target: Writable): Promise<string[]> {
+async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, target: Writable): Promise<DumpNote[]> {
   const { access, name } = dump;
   const { options, corrections, notes } = await withSql(access, (sql) => inspect(sql, dump, programAccess), INSPECT_MS);
   const defaults = await withSql(access, (sql) => readDefaults(sql, name));
@@ -115,11 +115,8 @@ async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, t
   });
   target.write(corrections.join(''));
   await withSql(programAccess, (sql) => appendPrograms(sql, TRIGGERS_AND_EVENTS), INSPECT_MS);
-  // A name can contain a line break, which would end the comment that holds the note.
-  const shown = notes.slice(0, NOTES_MAX).map((note) => note.replaceAll(/\p{Cc}/gu, ' '));
-  if (notes.length > NOTES_MAX) shown.push(`${notes.length - NOTES_MAX} more such notes are not shown.`);
-  target.end(renderEnd(shown));
-  return shown;
+  target.end(renderEnd(summarizeNotes(notes)));
+  return notes;
 }
 
 /**

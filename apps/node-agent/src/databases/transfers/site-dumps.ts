@@ -10,6 +10,7 @@ import { withSql } from '../server/sql.js';
 import { type ImportResult, markAsPrevious } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
+import { summarizeNotes } from './dumping/dump-notes.js';
 import { DumpRewriter, rewriteDump } from './rewriting/dump-rewriter.js';
 import { loadGuarded } from './guarded-load.js';
 import {
@@ -90,7 +91,7 @@ export class SiteDumps {
     try {
       // The customer may have created the directory with a mode that lets the web server in.
       await run('/usr/bin/install', ['-T', '-m', '0600', '/dev/null', unfinished], { signal });
-      const notes = await dumpDatabase({ access, name, output, signal });
+      const notes = summarizeNotes(await dumpDatabase({ access, name, output, signal }));
       await run('/usr/bin/mv', ['-T', unfinished, file], { signal });
       return { file, notes: seesPrograms ? notes : [WITHOUT_PROGRAMS, ...notes] };
     } catch (error) {

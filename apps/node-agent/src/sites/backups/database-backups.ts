@@ -12,7 +12,7 @@ import { nameSnapshots } from './backup-names.js';
 import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
 import { type BackupLabel, type Snapshot } from './snapshots.js';
 import { selectExpiredDumps } from './retention.js';
-import { namesOmission, objectListOf } from './saving/object-list.js';
+import { objectListOf } from './saving/object-list.js';
 import { dumpFileIn, type DumpPatience, saveDumps } from './saving/save-dumps.js';
 import type { BackupPart, SavedPart } from './verification/site-rotation.js';
 import { type FetchedDump, verifyDatabases } from './verification/verify-databases.js';
@@ -191,14 +191,14 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
       if (files !== fileCount || readErrors.size > 0) throw new Error('restic could not read all dumps');
       await this.verifications.recordBackup(service.id, databaseIds, begunAt);
     };
-    const { count, bytes, failures, notes } = await withDumpDirectory(databasesDir, (directory) =>
+    const { count, bytes, failures, omissions, changes } = await withDumpDirectory(databasesDir, (directory) =>
       saveDumps({ ...patience, access, databases, directory, saveSnapshot, clock, log }),
     );
     const summary = `Backed up ${count} database${count === 1 ? '' : 's'} (${Math.ceil(bytes / 1024 ** 2)} MiB) to ${restic.place}.`;
     return {
-      detail: [summary, ...failures, ...notes.filter((note) => !namesOmission(note))].join(' '),
+      detail: [summary, ...failures, ...changes].join(' '),
       isPartial: failures.length > 0,
-      omissions: notes.filter(namesOmission).join(' '),
+      omissions: omissions.join(' '),
     };
   }
 }

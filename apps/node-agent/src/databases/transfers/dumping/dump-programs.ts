@@ -1,5 +1,6 @@
 import { type DatabaseDefaults, listPrograms, readProgram } from '../../checkpoints/stored-programs.js';
 import { quoteName, type Sql } from '../../server/sql.js';
+import type { DumpNote } from './dump-notes.js';
 import { renderProgram } from './dump-text.js';
 
 export interface ProgramSource {
@@ -7,7 +8,7 @@ export interface ProgramSource {
   readonly sql: Sql;
   readonly database: string;
   readonly defaults: DatabaseDefaults;
-  readonly onNote: (note: string) => void;
+  readonly onNote: (note: DumpNote) => void;
 }
 
 /** These come before the tables, because a view can call them. */
@@ -25,8 +26,13 @@ export async function* dumpPrograms(
     const program = await readProgram(sql, listed);
     const subject = `The ${listed.kind.toLowerCase()} ${quoteName(listed.name)}`;
     if (program?.statement.includes('\uFFFD') === true)
-      onNote(`${subject} contains bytes that are not text, which the dump replaces with \uFFFD.`);
-    if (program === null) onNote(`${subject} is not in the dump, because it belongs to another database user.`);
+      onNote({ text: `${subject} contains bytes that are not text, which the dump replaces with \uFFFD.` });
+    if (program === null)
+      onNote({
+        text: `${subject} is not in the dump, because it belongs to another database user.`,
+        isOmission: true,
+        omitted: listed,
+      });
     else yield renderProgram(program, defaults);
   }
 }

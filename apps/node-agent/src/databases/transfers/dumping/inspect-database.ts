@@ -1,4 +1,5 @@
 import { quoteName, type Sql, type SqlRow } from '../../server/sql.js';
+import type { DumpNote } from './dump-notes.js';
 
 /** What a dump has to do about things that mariadb-dump stops at, or gets wrong without a warning. */
 export interface Inspection {
@@ -6,8 +7,7 @@ export interface Inspection {
   readonly options: string[];
   /** Statements that have to follow its output. */
   readonly corrections: string[];
-  /** What will be missing or different after a restore, for the user. */
-  readonly notes: string[];
+  readonly notes: DumpNote[];
 }
 
 interface Contents {
@@ -59,7 +59,11 @@ function checkViews({ database, tables, columns }: Contents): Partial<Inspection
   const broken = tables.filter((table) => table['type'] === 'VIEW' && !working.has(tableOf(table)));
   return {
     options: broken.map(({ tableName }) => `--ignore-table=${database}.${tableName}`),
-    notes: broken.map((view) => `The view ${tableOf(view)} is broken, so it is not in the dump.`),
+    notes: broken.map((view) => ({
+      text: `The view ${tableOf(view)} is broken, so it is not in the dump.`,
+      isOmission: true,
+      omitted: { kind: 'VIEW', name: view['tableName'] ?? '' },
+    })),
   };
 }
 
@@ -72,7 +76,12 @@ async function checkHistory({ sql, tables, columns }: Contents): Promise<Partial
   if (isSupported && obstacle === undefined) return { options: ['--dump-history'] };
   const reason =
     obstacle === undefined ? 'the server is older than 10.11' : `${tableOf(obstacle)} is versioned by transaction ids`;
-  return { notes: versioned.map((table) => `The history of ${tableOf(table)} is not in the dump, because ${reason}.`) };
+  return {
+    notes: versioned.map((table) => ({
+      text: `The history of ${tableOf(table)} is not in the dump, because ${reason}.`,
+      isOmission: true,
+    })),
+  };
 }
 
 /** mariadb-dump sets a used-up sequence to a value beyond its end. The server ignores that, and would repeat its numbers. */
@@ -95,9 +104,9 @@ async function checkEvents({ sql, database }: Contents): Promise<Partial<Inspect
     [database],
   );
   return {
-    notes: expired.map(
-      ({ name, effect }) => `The event ${quoteName(name ?? '')} has expired, so a restore ${effect} it.`,
-    ),
+    notes: expired.map(({ name, effect }) => ({
+      text: `The event ${quoteName(name ?? '')} has expired, so a restore ${effect} it.`,
+    })),
   };
 }
 
@@ -114,7 +123,7 @@ async function checkColumns({ sql, tables, columns }: Contents): Promise<Partial
     const isUnique = keys.some((key) => key['Non_unique'] === '0' && key['Column_name'] === column['name']);
     // Otherwise two values that have become equal would keep the whole database from being restored.
     if (isUnique) inspection.options.push('--insert-ignore');
-    inspection.notes.push(isUnique ? `${loss} Of rows whose keys become equal, only one is restored.` : loss);
+    inspection.notes.push({ text: isUnique ? `${loss} Of rows whose keys become equal, only one is restored.` : loss });
   }
   return inspection;
 }

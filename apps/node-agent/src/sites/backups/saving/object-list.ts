@@ -1,4 +1,5 @@
 import { quoteName, type SqlAccess, withSql } from '../../../databases/server/sql.js';
+import type { DumpNote } from '../../../databases/transfers/dumping/dump-notes.js';
 
 const QUERY = `SELECT 'table or view' AS type, BINARY table_name AS name FROM information_schema.tables WHERE table_schema = ?
   UNION ALL SELECT lower(routine_type), BINARY routine_name FROM information_schema.routines WHERE routine_schema = ?
@@ -14,8 +15,8 @@ export async function listObjects(access: SqlAccess, database: string): Promise<
   return rows.map(({ type, name }) => `${type} ${quoteName(name ?? '')}`);
 }
 
-/** Whether a note of a dump says that something is missing from it, rather than that a value is rounded. */
-export const namesOmission = (note: string): boolean => note.includes('is not in the dump');
-
-export const isOmitted = (object: string, notes: readonly string[]): boolean =>
-  notes.some((note) => namesOmission(note) && note.includes(object.slice(object.indexOf('`'))));
+/** Returns the entries of the objects that a dump has left out. */
+export const listOmitted = (notes: readonly DumpNote[]): string[] =>
+  notes
+    .flatMap(({ omitted }) => omitted ?? [])
+    .map(({ kind, name }) => `${kind === 'VIEW' ? 'table or view' : kind.toLowerCase()} ${quoteName(name)}`);

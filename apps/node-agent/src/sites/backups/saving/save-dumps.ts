@@ -7,6 +7,7 @@ import { errorOutputOf } from '#libs/host';
 import { isIncomplete, readCheckpoints } from '../../../databases/server/checkpoint-records.js';
 import { type SqlAccess, withSql } from '../../../databases/server/sql.js';
 import { dumpAsAdmin, isDatabaseEmpty } from '../../../databases/transfers/dump-database.js';
+import { type DumpNote, summarizeNotes } from '../../../databases/transfers/dumping/dump-notes.js';
 import { writeDumpFile } from '../../../databases/transfers/temporary-dumps.js';
 import type { Clock } from '../../../shared/clock.js';
 import { withHalfOfFreeSpace } from '../../../shared/free-space.js';
@@ -14,7 +15,7 @@ import type { Log } from '../../../shared/log.js';
 import { Mutex } from '../../../shared/mutex.js';
 import { HOUR_MS, withTimeLimit } from '../../../shared/time-limit.js';
 import { runDumpQueue } from './dump-queue.js';
-import { isOmitted, listObjects, objectListOf } from './object-list.js';
+import { listObjects, listOmitted, objectListOf } from './object-list.js';
 
 /** Each run of restic costs about a second, so dumps share a snapshot until they reach this size or number. */
 const SNAPSHOT_BYTES = 1024 ** 3;
@@ -43,14 +44,16 @@ export interface SavedDumps {
   count: number;
   bytes: number;
   readonly failures: string[];
-  /** What the dumps lack or change. */
-  readonly notes: string[];
+  /** What the dumps lack. */
+  readonly omissions: string[];
+  /** What the dumps change. */
+  readonly changes: string[];
 }
 
 /** Dumps the databases and saves them in as few snapshots as possible. A dump that fails does not stop the others. */
 export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
   const { databases, directory, stallMs, clock, log } = wanted;
-  const saved: SavedDumps = { count: 0, bytes: 0, failures: [], notes: [] };
+  const saved: SavedDumps = { count: 0, bytes: 0, failures: [], omissions: [], changes: [] };
   const saving = new Mutex();
   const finished: { database: HostedDatabase; bytes: number }[] = [];
   const sumBytes = (): number => finished.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -71,8 +74,10 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
     try {
       const notes = await writeDump(wanted, name, signal);
       if (notes === null) return;
-      for (const note of notes) log.warn('a dump differs from its database', { database: name, note });
-      saved.notes.push(...notes.map((note) => `${name}: ${note}`));
+      for (const note of summarizeNotes(notes)) log.warn('a dump differs from its database', { database: name, note });
+      const describe = (some: DumpNote[]): string[] => summarizeNotes(some).map((text) => `${name}: ${text}`);
+      saved.omissions.push(...describe(notes.filter(({ isOmission }) => isOmission)));
+      saved.changes.push(...describe(notes.filter(({ isOmission }) => !isOmission)));
       finished.push({ database, bytes: await measureBytes(database) });
     } catch (error) {
       await rm(dumpFileIn(directory, database), { force: true });
@@ -107,7 +112,7 @@ async function writeDump(
   { access, directory, lockWaitSeconds, clock }: DumpsToSave,
   name: string,
   stalled: AbortSignal,
-): Promise<string[] | null> {
+): Promise<DumpNote[] | null> {
   const path = dumpFileIn(directory, { name });
   await assertComplete(access, name);
   // After the loss of a disk, all databases are empty. Their dumps must not hide or expire the real backups.
@@ -120,9 +125,10 @@ async function writeDump(
       return dumpAsAdmin({ access, name, signal, lockWaitSeconds, output: (sql) => writeDumpFile(sql, path) });
     }),
   );
+  const omitted = new Set(listOmitted(notes));
   // The site may have created or dropped objects meanwhile.
   const objects = (await listObjects(access, name)).filter(
-    (object) => formerObjects.has(object) && !isOmitted(object, notes),
+    (object) => formerObjects.has(object) && !omitted.has(object),
   );
   await assertComplete(access, name);
   await writeFile(objectListOf(path), JSON.stringify(objects));

@@ -50,6 +50,8 @@ describe.runIf(process.getuid?.() === 0)('the backups of databases', { timeout: 
       'CREATE PROCEDURE one() SELECT 1',
       'CREATE TABLE gone (id int)',
       'CREATE VIEW broken AS SELECT id FROM gone',
+      // A result shows fewer notes than this.
+      ...Array.from({ length: 25 }, (_, index) => `CREATE VIEW reports.broken_${index} AS SELECT id FROM gone`),
       'DROP TABLE gone',
     );
     await node.asUser(
