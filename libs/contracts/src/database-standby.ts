@@ -12,6 +12,8 @@ export const observedStandby = z.object({
   lagSeconds: z.int().min(0),
   /** The database whose transaction holds up the others, if that is known. */
   busyWith: line(64).nullable(),
+  /** Why it makes no progress. Present if it has stopped, or has finished no pending transaction for a minute. */
+  stall: line(200).optional(),
 });
 export type ObservedStandby = z.infer<typeof observedStandby>;
 
@@ -20,11 +22,12 @@ const BEHIND_SECONDS = 10;
 export const isBehind = ({ lagSeconds }: ObservedStandby): boolean => lagSeconds >= BEHIND_SECONDS;
 
 export function describeBacklog(standby: ObservedStandby, site: string | null = null): string {
-  const { lagSeconds, pendingTransactions, busyWith } = standby;
+  const { lagSeconds, pendingTransactions, busyWith, stall } = standby;
   const pending = pendingTransactions === 1 ? '1 transaction' : `${pendingTransactions} transactions`;
   const owner = site === null ? '' : ` of the site ${site}`;
   const cause = busyWith === null ? '' : ` The database ${busyWith}${owner} holds it up.`;
-  return `It is ${durationText(lagSeconds * 1000)} behind, with ${pending} received but not yet applied.${cause}`;
+  const backlog = `It is ${durationText(lagSeconds * 1000)} behind, with ${pending} received but not yet applied.${cause}`;
+  return stall === undefined ? backlog : `${backlog} ${stall}`;
 }
 
 /** Returns the release series, such as 10.11, from a text that contains a MariaDB version. */

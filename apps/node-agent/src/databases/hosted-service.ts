@@ -57,7 +57,7 @@ export class HostedService {
   ) {
     const { clock, log } = context;
     this.server = new MariadbServer(context, id);
-    this.member = new PairMember(this.server, log);
+    this.member = new PairMember(this.server, log, () => this.wanted?.pair ?? null);
     this.checkpoints = new Checkpoints({
       access: () => this.access(),
       refresh: () => this.refresh(),

@@ -11,7 +11,7 @@ import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { type DatabaseMeasure, DatabaseMeasures } from './database-measures.js';
-import { describeForAdmins, type ServiceCondition } from './service-conditions.js';
+import { adviseOnOutage, describeForAdmins, type ServiceCondition } from './service-conditions.js';
 import { StandbyAlarms } from './standby-alarms.js';
 
 const INTERVAL_MS = 15_000;
@@ -81,13 +81,12 @@ function toServiceAlarm(condition: ServiceCondition): NewAlarm[] {
   const { id, name } = service;
   const common = { code: 'database-service', subject: { type: 'database-service', id, name } } as const;
   if (writer === null) {
-    const hint = `"directorate database-services show ${name}" shows the current state.`;
     return [
       {
         ...common,
         severity: 'error',
         message: `No node serves the database service ${name}. ${describeForAdmins(condition)}`,
-        hint,
+        hint: adviseOnOutage(condition),
       },
     ];
   }

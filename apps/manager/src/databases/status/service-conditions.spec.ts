@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { DatabaseServiceEntity } from '../model/database-service.entity.js';
-import { describeForAdmins, findLagSeconds, judgeService } from './service-conditions.js';
+import { adviseOnOutage, describeForAdmins, findLagSeconds, judgeService } from './service-conditions.js';
 import { StandbyAlarms } from './standby-alarms.js';
 
 const pair = { id: 'main', spec: { nodeId: 'a', standbyNodeId: 'b', address: '10.0.0.7' } } as DatabaseServiceEntity;
@@ -40,9 +40,18 @@ it('does not call a running standby starting while the writer has no current sta
   });
 });
 
-function judgeLag(lagSeconds: number, { version = '10.11.18-MariaDB', isProtected = true, isWriterDead = false } = {}) {
+function judgeLag(
+  lagSeconds: number,
+  { version = '10.11.18-MariaDB', isProtected = true, isWriterDead = false, stall = '' } = {},
+) {
   const serving = { id: 'main', state: 'serving', version: '10.11.19-MariaDB-log', isProtected, sizes: [] };
-  const standby = { version, lagSeconds, pendingTransactions: lagSeconds, busyWith: 'shop_wp' };
+  const standby = {
+    version,
+    lagSeconds,
+    pendingTransactions: lagSeconds,
+    busyWith: 'shop_wp',
+    ...(stall && { stall }),
+  };
   const report = {
     databaseServers: [{ id: 'main', state: 'standby', standby }],
     writerRoles: [
@@ -69,6 +78,14 @@ it('names the database that delays a failover to admins, but not to other custom
   expect(condition.reason).toContain('first applies the writes');
   expect(condition.reason).not.toContain('shop');
   expect(describeForAdmins(condition)).toContain('shop_wp of the site shop');
+});
+
+it('calls a pair down whose failover is stuck, and names the cause and the way out', () => {
+  expect(judgeLag(70, { isWriterDead: true }).state).toBe('starting');
+  const condition = judgeLag(70, { isWriterDead: true, stall: 'Its disk is full.' });
+  expect(condition.state).toBe('down');
+  expect(describeForAdmins(condition)).toContain('Its disk is full.');
+  expect(adviseOnOutage(condition)).toContain('--node db-2 --without-standby --accept-data-loss');
 });
 
 it.each([

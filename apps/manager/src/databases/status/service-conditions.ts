@@ -64,6 +64,13 @@ export function describeForAdmins({ reason, writer, standby }: ServiceCondition)
   return writer === null ? [reason, ...describeLag(standby)].join(' ') : reason;
 }
 
+/** Returns what an admin can do about a service that no node serves. */
+export function adviseOnOutage({ service: { name }, standby }: ServiceCondition): string {
+  if (standby?.stall === undefined) return `"directorate database-services show ${name}" shows the current state.`;
+  const command = `directorate database-services update ${name} --node ${standby.node} --without-standby --accept-data-loss`;
+  return `Fix the cause on ${standby.node}, or bring the last writer back. Do not restart ${standby.node}. To continue without the writes that it has not applied, run "${command}".`;
+}
+
 /** Null if it is unknown: a standby that has not received everything is behind even with nothing left to apply. */
 export function findLagSeconds({ writer, standby }: ServiceCondition): number | null {
   return standby !== null && (standby.lagSeconds > 0 || writer?.server.isProtected === true)
@@ -129,6 +136,7 @@ export function judgeService(
   );
   if (silentHolder !== undefined)
     return { ...common, isHolderSilent: true, state: 'unknown', reason: silentHolder.silence };
+  if (standby?.stall !== undefined) return { ...common, state: 'down', reason: reasons.join(' ') };
   const isStarting = members.some(({ node, server, role }) =>
     service.spec.address === null
       ? node.report !== null && server?.state !== 'failed'

@@ -31,6 +31,6 @@ export class DatabaseStandbyView {
 
 export function toStandbyView(condition: ServiceCondition): DatabaseStandbyView | null {
   if (condition.standby === null) return null;
-  const { busyWith, ...progress } = condition.standby;
+  const { busyWith, stall: _stall, ...progress } = condition.standby;
   return { ...progress, lagSeconds: findLagSeconds(condition), database: busyWith };
 }

@@ -23,6 +23,8 @@ export interface ReplicaStatus {
   readonly relayLog: { readonly file: string; readonly offset: number };
   /** The error with which replication has stopped, if it can mean that the data differs from the writer's. */
   readonly divergence: string | null;
+  /** The number of the error with which applying has stopped, or 0. */
+  readonly applyErrno: number;
   readonly connectionError: string;
 }
 
@@ -45,9 +47,14 @@ export async function readReplicaStatus(sql: Sql): Promise<ReplicaStatus | null>
     receivedPosition: row['Gtid_IO_Pos'] ?? '',
     relayLog: { file: row['Relay_Log_File'] ?? '', offset: Number(row['Relay_Log_Pos']) },
     divergence: row['Last_SQL_Error'] || (isUnknown ? (row['Last_IO_Error'] ?? '') : null),
+    applyErrno: Number(row['Last_SQL_Errno']),
     connectionError: row['Last_IO_Error'] ?? '',
   };
 }
+
+/** The text of the error can contain one site's data, and the owners of all sites see why their service is down. */
+export const describeStop = ({ applyErrno }: ReplicaStatus): string =>
+  `Replication has stopped${applyErrno === 0 ? '' : ` with error ${applyErrno}`}; see mariadb.log.`;
 
 /**
  * Makes this node a standby of the writer. Replication is set up only once in each run of the server, and repaired by

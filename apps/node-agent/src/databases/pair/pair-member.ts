@@ -4,7 +4,7 @@ import type { ArbiterView, Term } from '#libs/redundancy';
 import type { Log } from '../../shared/log.js';
 import type { MariadbServer, ServerStatus } from '../server/mariadb-server.js';
 import { serveCopies } from './data-copy.js';
-import { Follower, readReplicaStatus } from './follower.js';
+import { describeStop, Follower, readReplicaStatus } from './follower.js';
 import { prepareHandover } from './handover.js';
 import { type PairRecord, parsePairRecord, partnerAccess } from './pair-record.js';
 import { StandbyProgress } from './standby-progress.js';
@@ -17,6 +17,13 @@ export type PairedServer = DatabaseServer & {
 };
 
 const OUTDATED = 'Its data may lack writes that the last writer has confirmed.';
+const UNPROVEN =
+  'The arbiter has lost its data, and the other node of the pair may have had newer writes. To continue with this copy, update the service with --without-standby --accept-data-loss.';
+/** A failover that makes no progress releases the role this often, so that a writer that has returned can take it. */
+const STALLED_START_MINUTES = 5;
+
+const mayLoseWrites = (pair: DatabaseServer['pair']): boolean =>
+  pair?.acceptsDataLoss === true && pair.partner === null;
 
 /** This node's half of a database pair. It follows the protocol of `RoleDriver`, for one service. */
 export class PairMember {
@@ -29,6 +36,8 @@ export class PairMember {
   constructor(
     private readonly server: MariadbServer,
     private readonly log: Log,
+    /** The present settings, which can change while an activation waits. */
+    private readonly getPair: () => DatabaseServer['pair'],
   ) {
     this.follower = new Follower(server);
     this.progress = new StandbyProgress(server);
@@ -59,10 +68,12 @@ export class PairMember {
       }
       // Otherwise this node would keep confirming writes that it cannot apply.
       await server.query((sql) => sql('STOP SLAVE IO_THREAD'));
-      return `Replication has stopped: ${replica?.divergence ?? 'no reason is known'}`;
+      if (mayLoseWrites(wanted.pair)) return null;
+      return replica === null ? OUTDATED : describeStop(replica);
     }
     if (await this.mayWriteOwnData(wanted, record)) return null;
     const { partner } = wanted.pair;
+    if (record === null && partner === null) return UNPROVEN;
     if (record === null) return 'The arbiter does not know yet which node has the newest data.';
     if (partner?.machineId !== record.writerId || view.holderId !== record.writerId) return OUTDATED;
     // A standby that the record still names may yet have to take over, which it could not do after a restart.
@@ -82,8 +93,10 @@ export class PairMember {
       if ((await server.directory.readState()) === null) await server.directory.create();
       status = await this.startAsWriter(wanted, term);
     }
-    if (!status.isWriter && !(await this.applyReceived(term.signal)) && isCurrentStandby)
-      throw new Error('The standby could not apply all writes that it has received.');
+    if (!status.isWriter && !(await this.applyReceived(term.signal))) {
+      if (mayLoseWrites(this.getPair())) status = await this.skipUnapplied(wanted, term);
+      else if (isCurrentStandby) throw new Error('The standby could not apply all writes that it has received.');
+    }
     const secret = record?.secret ?? randomBytes(16).toString('hex');
     const isUninterrupted = record?.epoch === term.epoch && !status.isReadOnly;
     const standbyRunId = isUninterrupted ? record.standbyRunId : null;
@@ -93,7 +106,7 @@ export class PairMember {
       standbyRunId,
       secret,
     });
-    if (!isUninterrupted) await this.openForWrites(synchrony);
+    if (!isUninterrupted) await this.openForWrites(wanted, synchrony);
     this.synchrony = synchrony;
     this.progress.latest = null;
   }
@@ -107,7 +120,8 @@ export class PairMember {
       (await server.findProcess()) === null ? await this.startAsWriter(wanted, term) : await server.readStatus();
     // A hung writer lasts long enough to be killed only if no standby can take over.
     if (status === null) return (await server.killIfHung()) ?? 'MariaDB does not answer.';
-    if (status.isReadOnly) await this.openForWrites(synchrony);
+    if (status.isReadOnly) await this.openForWrites(wanted, synchrony);
+    await this.recordDuty(wanted);
     await this.offerCopies(wanted, synchrony);
     return synchrony.step();
   }
@@ -145,10 +159,14 @@ export class PairMember {
   private async mayWriteOwnData({ machineId, pair }: PairedServer, record: PairRecord | null): Promise<boolean> {
     const { directory } = this.server;
     const state = await directory.readState();
-    const isLastNode = pair.acceptsDataLoss && pair.partner === null;
+    const isLastNode = mayLoseWrites(pair);
     if (state === null) return (record === null && pair.isFounder) || isLastNode;
     if (!(await directory.hasData())) return false;
-    if (record === null) return state.duty !== 'standby' || isLastNode;
+    if (record === null) {
+      // A partner that has left the service since this node last served may have taken over in between.
+      const hasLostPartner = state.partnerId !== null && state.partnerId !== (pair.partner?.machineId ?? null);
+      return state.duty === 'single' || (state.duty === 'writer' && !hasLostPartner) || isLastNode;
+    }
     // The service was recovered on this node, and the record is still that of its lost pair.
     if (state.duty === 'single' && pair.isFounder && record.writerId !== pair.partner?.machineId) return true;
     return record.writerId === machineId || isLastNode;
@@ -162,8 +180,10 @@ export class PairMember {
 
   /** Stops receiving, which also keeps the previous writer from confirming anything. False if the rest cannot be applied. */
   private applyReceived(signal: AbortSignal): Promise<boolean> {
+    const { clock } = this.server.context;
     return this.server.query(async (sql) => {
       await sql('STOP SLAVE IO_THREAD');
+      let advancingAtMs = clock.monotonicMs();
       for (;;) {
         signal.throwIfAborted();
         const replica = await readReplicaStatus(sql);
@@ -171,14 +191,37 @@ export class PairMember {
         const [wait] = await sql('SELECT MASTER_GTID_WAIT(?, 0.5) AS result', [replica.receivedPosition]);
         if (wait?.['result'] === '0') return true;
         if (!replica.isApplying) return false;
+        const stall = this.progress.latest?.stall;
+        if (stall === undefined) advancingAtMs = clock.monotonicMs();
+        else if (mayLoseWrites(this.getPair())) return false;
+        else if (clock.monotonicMs() - advancingAtMs > STALLED_START_MINUTES * 60_000)
+          throw new Error(`The standby has applied nothing for more than ${STALLED_START_MINUTES} minutes. ${stall}`);
       }
     });
   }
 
-  private async openForWrites(synchrony: Synchrony): Promise<void> {
+  /** Restarts the server, because STOP SLAVE would wait for the transaction that is stuck. */
+  private async skipUnapplied(wanted: PairedServer, term: Term): Promise<ServerStatus> {
+    const { server } = this;
+    const appliedPosition = this.progress.latest?.appliedPosition;
+    await server.kill();
+    const keptIn = await server.directory.keepRelayLog(server.context.clock.now());
+    this.log.warn('a database service continues without its unapplied writes', { appliedPosition, keptIn });
+    return this.startAsWriter(wanted, term);
+  }
+
+  /** Must precede naming a standby in the record, from when on that standby can take over. */
+  private async recordDuty({ pair }: PairedServer): Promise<void> {
+    const { directory } = this.server;
+    const [state, partnerId] = [await directory.readState(), pair.partner?.machineId ?? null];
+    if (state?.duty !== 'writer' || state.partnerId !== partnerId)
+      await directory.writeState({ duty: 'writer', partnerId });
+  }
+
+  private async openForWrites(wanted: PairedServer, synchrony: Synchrony): Promise<void> {
     const { server } = this;
     await synchrony.release();
-    await server.directory.writeState({ duty: 'writer' });
+    await this.recordDuty(wanted);
     await server.query(async (sql) => {
       await sql('STOP SLAVE');
       await sql('RESET SLAVE ALL');

@@ -119,6 +119,11 @@ async function withStandbyHeldUp(statement: string, during: (standby: DatabaseNo
   });
 }
 
+function readStallAfter(node: DatabaseNode, skippedMs: number): string {
+  node.clock.skip(skippedMs);
+  return node.report().standby?.stall ?? '';
+}
+
 const pidOf = async ({ service }: DatabaseNode): Promise<number> => (await service.server.findProcess())?.pid ?? NaN;
 
 beforeAll(async () => {
@@ -317,6 +322,73 @@ describe('a database pair', { timeout: 180_000 }, () => {
       expect(await standBy(standby)).toBeNull();
     });
     await activate(held.node);
+    await expectNothingLost();
+  });
+
+  it('names why a failover is stuck, and leaves the role to a writer that has returned', async () => {
+    const writer = held.node;
+    await withStandbyHeldUp('DELETE FROM shop.hits', async (standby) => {
+      await writeUntil(() => crash(writer));
+      let outcome = 'waiting';
+      void activate(standby).catch((error: unknown) => (outcome = String(error)));
+      await expect
+        .poll(() => `${outcome} ${readStallAfter(standby, 30_000)}`, PATIENT)
+        .toMatch(/applied nothing.*waits for a lock/);
+      endTerm();
+      await standby.agent.part.driver.deactivate(role);
+      expect([await standBy(standby), await standBy(writer)]).toEqual([null, null]);
+      await activate(writer);
+    });
+    await expectNothingLost();
+  });
+
+  it.each([
+    ['a lock', 'LOCK TABLES shop.hits READ', /waits for a lock/],
+    ['an error', 'SET STATEMENT sql_log_bin = 0 FOR DELETE FROM shop.hits', /error 1032/],
+  ])('skips the writes behind %s only if the admin accepts that, and keeps them', async (_, fault, stall) => {
+    const [lost, left] = [held.node, otherThan(held.node)];
+    const pair = { isFounder: false, acceptsDataLoss: false, partner: null };
+    await lost.asUser('anna', 'CREATE OR REPLACE TABLE shop.hits AS SELECT 1 AS n');
+    await expectNothingLost();
+    await left.service.server.query(async (sql) => {
+      await sql(fault);
+      await lost.asUser('anna', 'DELETE FROM shop.hits WHERE n < 4711');
+      await crash(lost);
+      await left.apply({ ...single, pair });
+      const isStarted = activate(left).then(
+        () => true,
+        () => false,
+      );
+      await expect.poll(() => readStallAfter(left, 2000), PATIENT).toMatch(stall);
+      await expect(insertRow(left)).rejects.toThrow(/read.only/);
+      await left.apply({ ...single, pair: { ...pair, acceptsDataLoss: true } });
+      if (await isStarted) return;
+      expect(await standBy(left)).toBeNull();
+      await activate(left);
+    });
+    const read = 'mariadb-binlog unapplied-*/relay.0* | grep -a 4711; rm -r unapplied-*';
+    expect(String(execFileSync('sh', ['-c', read], { cwd: left.service.server.directory.path }))).toContain('DELETE');
+    await left.apply(pairedOn(left));
+    await expectNothingLost();
+  });
+
+  it('trusts a former writer after the loss of the arbiter only if no removed node can have newer data', async () => {
+    const { node } = held;
+    const pair = { isFounder: true, acceptsDataLoss: false, partner: null };
+    const stranger = { machineId: shop.id, address: '127.0.0.4', name: 'new' };
+    const askNewArbiter = async (changes: Partial<DatabaseServer['pair']>) => {
+      await node.apply({ ...single, pair: { ...pair, ...changes } });
+      return node.agent.part.driver.standBy(role, { ...arbiter, record: null });
+    };
+    await crash(node);
+    expect(await askNewArbiter({})).toMatch(/--accept-data-loss/);
+    expect(await askNewArbiter({ partner: stranger })).not.toBeNull();
+    expect(await askNewArbiter({ acceptsDataLoss: true })).toBeNull();
+    await activate(node);
+    await crash(node);
+    expect(await askNewArbiter({})).toBeNull();
+    await node.apply(pairedOn(node));
+    await activate(node);
     await expectNothingLost();
   });
 

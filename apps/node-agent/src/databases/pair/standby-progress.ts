@@ -3,19 +3,21 @@ import { oneLine } from '../../shared/one-line.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import type { Sql } from '../server/sql.js';
 import { BacklogClock, countTransactions } from './backlog-clock.js';
-import { readReplicaStatus, type ReplicaStatus } from './follower.js';
+import { describeStop, readReplicaStatus, type ReplicaStatus } from './follower.js';
 
 /** Transactions commit in order, so the workers that only wait for their turn are not the cause of a delay. */
-const BUSY_WORKER = `SELECT db, LEFT(info, 500) AS statement FROM information_schema.processlist
+const BUSY_WORKER = `SELECT db, state, LEFT(info, 500) AS statement FROM information_schema.processlist
   WHERE command = 'Slave_worker' AND state NOT RLIKE '^Waiting for (prior transaction|work)' ORDER BY time_ms DESC LIMIT 1`;
 /** A statement such as ALTER TABLE can run without a current database, and then has the name in front of the table. */
 const QUALIFIER = /([\w-]+)`?\s*\./;
+const STALL_MS = 60_000;
 
 /** Observes how much of the received writes this node has applied. */
 export class StandbyProgress {
   /** Null unless the server replicates and has answered the last check. */
   latest: ObservedStandby | null = null;
   private readonly backlog = new BacklogClock();
+  private lastAdvance = { position: '', atMs: 0 };
 
   constructor(private readonly server: MariadbServer) {}
 
@@ -39,6 +41,9 @@ export class StandbyProgress {
     const found = lagSeconds === 0 ? undefined : await findBusyDatabase(sql, replica);
     // A worker that is between two statements, or busy with the agent's own tables, leaves the last name standing.
     const busyWith = databases.find(({ name }) => name === found)?.name ?? this.latest?.busyWith ?? null;
+    if (lagSeconds === 0 || appliedPosition !== this.lastAdvance.position)
+      this.lastAdvance = { position: appliedPosition, atMs: nowMs };
+    const isStalled = nowMs - this.lastAdvance.atMs >= STALL_MS || (!replica.isApplying && received > applied);
     return {
       version: oneLine(row?.['version'] ?? '', 100),
       receivedPosition: oneLine(replica.receivedPosition, 200),
@@ -46,7 +51,17 @@ export class StandbyProgress {
       pendingTransactions: Math.max(0, received - applied),
       lagSeconds,
       busyWith: lagSeconds === 0 ? null : busyWith,
+      ...(isStalled && { stall: await this.explainStall(sql, replica) }),
     };
+  }
+
+  private async explainStall(sql: Sql, replica: ReplicaStatus): Promise<string> {
+    if (!replica.isApplying) return describeStop(replica);
+    if (await this.server.directory.isDiskFull()) return 'Its disk is full.';
+    const [worker] = await sql(BUSY_WORKER);
+    return /^Waiting for .*lock/.test(worker?.['state'] ?? '')
+      ? 'It waits for a lock that another session on its server holds.'
+      : 'One transaction has been running for more than a minute.';
   }
 }
 

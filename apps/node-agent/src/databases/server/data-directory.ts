@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { chmod, chown, mkdir, readFile, rename, rm, statfs } from 'node:fs/promises';
+import { chmod, chown, mkdir, readdir, readFile, rename, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { findUser, pipeProgram, writeWhole } from '#libs/host';
@@ -13,6 +13,8 @@ const dataState = z.object({
   duty: z.enum(['single', 'writer', 'standby', 'replacing']),
   /** The GTID position of a new copy, until the server's own binary log has it. */
   copyPosition: z.string().optional(),
+  /** For a writer: the other node of its pair, which may have taken over since. Null if it had none. Since 0.4. */
+  partnerId: z.string().nullable().optional(),
 });
 export type DataState = z.infer<typeof dataState>;
 
@@ -58,6 +60,15 @@ export class DataDirectory {
     for (const path of [dirname(this.path), this.path]) await chmod(path, 0o755);
     await chmod(this.pathOf('run'), 0o700);
     await chown(this.pathOf('run'), uid, gid);
+  }
+
+  /** Moves the relay log to where the next start does not delete it, and returns that place. The server must not run. */
+  async keepRelayLog(now: Date): Promise<string> {
+    const target = this.pathOf(`unapplied-${now.toISOString().replaceAll(/[-:.]/g, '')}`);
+    await mkdir(target, { mode: 0o700 });
+    for (const name of await readdir(this.pathOf('data')))
+      if (/^relay\.\d+$/.test(name)) await rename(this.pathOf(`data/${name}`), join(target, name));
+    return target;
   }
 
   /** Creates the data of an empty server. */
