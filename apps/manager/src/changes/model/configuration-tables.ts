@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import { KIND_TYPES, type KindType } from '#libs/kinds';
 
 export type ConfigurationType = KindType;
@@ -23,7 +24,12 @@ export interface ConfigurationTable {
   readonly unrecorded?: readonly string[];
   /** Columns that a restore leaves unchanged in existing rows. */
   readonly unrestored?: readonly string[];
+  /** For settings whose earlier value could delete data. It is called before an undo, restore or rollback writes. */
+  readonly guardRestore?: (tx: EntityManager) => Promise<RestoreCorrection>;
 }
+
+/** Corrects the rows after they were restored. Returns a note for the user, or null if it changed nothing. */
+export type RestoreCorrection = () => Promise<string | null>;
 
 /** Metadata columns, which are not part of an object's body. */
 const BOOKKEEPING = ['id', 'revision', 'created_at', 'updated_at'];

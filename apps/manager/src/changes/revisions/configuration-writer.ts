@@ -3,13 +3,20 @@ import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
-import { type ConfigurationTable, ConfigurationTables } from '../model/configuration-tables.js';
+import { type ConfigurationTable, ConfigurationTables, type RestoreCorrection } from '../model/configuration-tables.js';
 import { keepKernelForms } from './kernel-forms.js';
 import { labelOf, type ConfigurationObject } from '../model/revision.js';
 
 /** The desired state of an object. A null `body` means that the object should not exist. */
 export interface WantedObject extends Omit<ConfigurationObject, 'body'> {
   readonly body: ConfigurationObject['body'] | null;
+}
+
+interface Written {
+  /** The objects that could not be restored because their node is no longer a member. */
+  readonly leftOut: readonly WantedObject[];
+  /** What was kept so that no data is deleted. */
+  readonly notes: readonly string[];
 }
 
 interface Column {
@@ -28,13 +35,16 @@ export class ConfigurationWriter {
     private readonly tables: ConfigurationTables,
   ) {}
 
-  /** Returns the objects that could not be restored because their node is no longer a member. */
-  async write(tx: EntityManager, wanted: readonly WantedObject[]): Promise<WantedObject[]> {
+  async write(tx: EntityManager, wanted: readonly WantedObject[]): Promise<Written> {
+    const corrections: RestoreCorrection[] = [];
+    for (const { guardRestore } of this.tables.list()) if (guardRestore) corrections.push(await guardRestore(tx));
     const leftOut: WantedObject[] = [];
     for (const table of [...this.tables.list()].reverse()) await this.remove(tx, table, wanted);
     for (const table of this.tables.list()) leftOut.push(...(await this.put(tx, table, wanted)));
     await keepKernelForms(tx);
-    return leftOut;
+    const notes: (string | null)[] = [];
+    for (const correct of corrections) notes.push(await correct());
+    return { leftOut, notes: notes.filter((note) => note !== null) };
   }
 
   private async remove(

@@ -18,6 +18,8 @@ export interface Restored {
   readonly objects: readonly string[];
   /** The objects that could not be restored because their node is no longer a member. */
   readonly leftOut: readonly string[];
+  /** What was kept so that no data is deleted. */
+  readonly notes: readonly string[];
 }
 
 const NAMED_AT_MOST = 20;
@@ -84,9 +86,10 @@ export class Restorations {
   private async write(tx: EntityManager, revision: number, pairs: readonly ObjectPair[]): Promise<Restored> {
     for (const type of KIND_TYPES) await this.kinds.get(type).assertRestorable?.(tx, pairs);
     const wanted = pairs.map(formerOf);
-    const leftOut = (await this.writer.write(tx, wanted)).map(labelOf);
+    const written = await this.writer.write(tx, wanted);
+    const leftOut = written.leftOut.map(labelOf);
     const objects = wanted.map(labelOf).filter((label) => !leftOut.includes(label));
-    return { revision, objects, leftOut };
+    return { revision, objects, leftOut, notes: written.notes };
   }
 
   private changed(number: number, present: number, object: Restored): Awaited<ReturnType<Change<Restored>['work']>> {

@@ -117,6 +117,6 @@ export class RevisionsController {
   ): Promise<OperationAnswer<RestoredView>> {
     const view = ({ revision, objects, leftOut }: Restored): Promise<RestoredView> =>
       Promise.resolve({ revision, objects: [...objects], leftOut: [...leftOut] });
-    return this.answers.respond(reply, result, { waitSeconds, view });
+    return this.answers.respond(reply, result, { waitSeconds, view, hint: ({ notes }) => notes.join(' ') || null });
   }
 }

@@ -9,6 +9,7 @@ import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../../changes/kinds/kind-objects.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { BackupScheduleEntity, type BackupScheduleSpec, readBackupSchedule } from './backup-schedule.entity.js';
+import { guardRetention } from './guard-retention.js';
 
 const kind = kindOf('backup-schedule');
 const time = z
@@ -26,11 +27,27 @@ export const backupScheduleApi: KindApi = {
 @Injectable()
 export class BackupSchedules extends KindObjects<BackupScheduleEntity, Partial<BackupScheduleSpec>> {
   constructor(services: KindServices) {
-    super(services, backupScheduleApi, { entity: BackupScheduleEntity, lock: 'hosting' });
+    super(services, backupScheduleApi, {
+      entity: BackupScheduleEntity,
+      lock: 'hosting',
+      table: { guardRestore: guardRetention },
+    });
   }
 
   override hint(): string {
     return 'Backups also need a destination. "directorate backups status" shows whether there is one.';
+  }
+
+  protected override assertUnused(_tx: EntityManager, { name, spec }: BackupScheduleEntity): Promise<void> {
+    if (spec.keptWeeks > 0 || spec.keptMonths > 0)
+      throw new DomainError(
+        'conflict',
+        `Without the schedule ${name}, its weekly and monthly backups would be deleted.`,
+        {
+          hint: 'If you no longer need them, first set its weeks and months to 0.',
+        },
+      );
+    return Promise.resolve();
   }
 
   protected override async completeSpec(

@@ -24,6 +24,7 @@ export class RollBack {
   async revertRevision(revision: Revision, reason: string): Promise<void> {
     const { number } = revision;
     const subject = { type: 'revision', id: String(number), name: `revision ${number}` };
+    const sentences = [`Revision ${number} (${revision.title}) was rolled back: ${reason}`];
     await this.changes.apply({
       actor: SYSTEM_ACTOR,
       dryRun: false,
@@ -32,7 +33,8 @@ export class RollBack {
       work: async (tx) => {
         const locked = await this.revisions.lock(tx, number);
         if (locked.state !== 'unconfirmed') throw new AlreadyDecided(`Revision ${number} is ${locked.state}`);
-        const objects = await this.revert(tx, number);
+        const { objects, notes } = await this.revert(tx, number);
+        sentences.push(...notes);
         await this.revisions.end(tx, number, 'rolled-back', reason);
         return { subject, before: { revision: number }, after: { reason, objects }, object: { revision: number } };
       },
@@ -41,19 +43,19 @@ export class RollBack {
           type: 'revision-rolled-back',
           severity: 'warning',
           subject: { type: 'manager', id: subject.id, name: subject.name },
-          message: `Revision ${number} (${revision.title}) was rolled back: ${reason}`,
+          message: sentences.join(' '),
         });
         return 0;
       },
     });
   }
 
-  private async revert(tx: EntityManager, number: number): Promise<string[]> {
+  private async revert(tx: EntityManager, number: number): Promise<{ objects: string[]; notes: readonly string[] }> {
     const pairs = await this.history.between(tx, number - 1, number);
     const present = await this.history.presentBodies(tx, pairs);
     const wanted = pairs.flatMap((pair) => reverted(pair, present.get(`${pair.type}/${pair.id}`) ?? null) ?? []);
-    await this.writer.write(tx, wanted);
-    return wanted.map(labelOf);
+    const { notes } = await this.writer.write(tx, wanted);
+    return { objects: wanted.map(labelOf), notes };
   }
 }
 
