@@ -171,6 +171,26 @@ describe('the backup destination', () => {
     expect(server.mails.join()).not.toContain('/mnt/dry');
   });
 
+  it('counts no backup for a new place until the node reports from there', async () => {
+    await cli('stores add main --node storage-1 --size 10G');
+    await expect.poll(() => first.sections.stores).toHaveLength(1);
+    const at = new Date().toISOString();
+    const store = { detail: '', since: at, totalBytes: 2 ** 33, freeBytes: 2 ** 33, archives: [], folders: [] };
+    const backup = { state: 'done', detail: 'Backed up.', at } as const;
+    first.report.stores = [{ ...store, id: first.sections.stores![0]!.id, state: 'ready', backup }];
+    first.report.backupDestination = { place: '/mnt/new', markerId: MARKER_ID };
+    const readStore = async () => (await view()).coverage.find(({ kind }) => kind === 'store');
+    await expect.poll(readStore).toMatchObject({ place: '/mnt/new', state: 'done' });
+
+    await cli('backups enable /mnt/newer --wait');
+    expect(await readStore()).toMatchObject({ place: '/mnt/newer', state: 'waiting', backedUpAt: null });
+    first.report.backupDestination = { place: '/mnt/newer', markerId: MARKER_ID };
+    await expect.poll(readStore).toMatchObject({ state: 'done' });
+    // The disk at that place has been replaced since.
+    first.report.backupDestination = { place: '/mnt/newer', markerId: 'cd'.repeat(32) };
+    await expect.poll(readStore).toMatchObject({ state: 'waiting' });
+  });
+
   it('warns of nodes that the kit does not cover', async () => {
     second.report.ownBackupPlace = '/mnt/own';
     await expect.poll(() => cli('backups status')).toContain('does not cover storage-2, which backs up to /mnt/own');
@@ -187,5 +207,13 @@ describe('the backup destination', () => {
     expect(first.sections.backupSchedule).toMatchObject({ keptDays: 7, keptWeeks: 4, keptMonths: 6 });
     expect(old.sections.backupSchedule?.keptDays).toBe(186);
     expect(await cli('backups status')).toContain('does not cover old-1');
+  });
+
+  it('does not blame the destination for a node that is down', async () => {
+    const machine = await HandMachine.join(cluster.manager, cluster.stores, 'down-1', ['storage']);
+    endings.push(() => machine.leave());
+    expect((await view()).warnings.filter((warning) => warning.includes('down-1'))).toEqual([
+      'down-1 sends no reports, so it is unknown whether it can make backups.',
+    ]);
   });
 });

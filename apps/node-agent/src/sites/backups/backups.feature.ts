@@ -1,4 +1,4 @@
-import { formatBackupLocation } from '#libs/contracts';
+import { formatBackupLocation, type MachineReport } from '#libs/contracts';
 import { keptAt } from '#libs/storage';
 import type { CommandHandlers } from '../../commands/command-handlers.js';
 import type { FeatureContext } from '../../context.js';
@@ -55,8 +55,11 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
         ...neededIf(kind === 'sftp', { ssh: 'openssh-client' }),
       };
     },
-    report: ({ acceptsNewFields }): { ownBackupPlace?: string } =>
-      acceptsNewFields && ownPlace !== null ? { ownBackupPlace: formatBackupLocation(ownPlace) } : {},
+    report: ({ acceptsNewFields }): Pick<MachineReport, 'ownBackupPlace' | 'backupDestination'> => {
+      if (!acceptsNewFields) return {};
+      if (ownPlace !== null) return { ownBackupPlace: formatBackupLocation(ownPlace) };
+      return backups.current === null ? {} : { backupDestination: backups.current.destination };
+    },
     exports: parts,
   } satisfies Feature;
 }
@@ -88,6 +91,7 @@ function buildBackups(
   const databaseBackups = new DatabaseBackups({ ...options, services, databasesDir: config.databasesDir });
   const loops = [storeBackups, databaseBackups];
   return {
+    destination: { place: formatBackupLocation(destination.access.to), markerId: destination.markerId },
     storeBackups,
     databaseBackups,
     load: () => Promise.all(loops.map((loop) => loop.load())),

@@ -37,7 +37,9 @@ export class BackupCoverage {
     const row = changed ?? (await readDestinationRow(this.transactor.reader));
     const settings = describeDestination(row);
     const place = settings.isEnabled ? settings.place : null;
-    const subjects = (await this.listSubjects()).map((subject) => describeSubject(subject, place));
+    const subjects = (await this.listSubjects()).map((subject) =>
+      describeSubject(subject, place, row?.markerId ?? null),
+    );
     const coverage = [describeManager(await this.managerBackups.status(), place), ...subjects];
     const warnings = row?.isEnabled === true ? [...row.warnings, ...(await this.warnOfNodes(row, subjects))] : [];
     return { ...settings, coverage, warnings };
@@ -86,9 +88,11 @@ export class BackupCoverage {
 function warnOfNode(node: ReportingNode, isProven: boolean): string | null {
   const { name, report } = node;
   const uncovered = `The recovery kit does not cover ${name}`;
-  if (report !== null && !knowsDestination(node))
-    return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
-  if (report?.ownBackupPlace !== undefined)
+  // Without a report, the backups that the node has made are unknown too.
+  if (report === null)
+    return isProven ? null : `${name} sends no reports, so it is unknown whether it can make backups.`;
+  if (!knowsDestination(node)) return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
+  if (report.ownBackupPlace !== undefined)
     return `${uncovered}, which backs up to ${report.ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
   // A standby makes no backups, so it would meet a missing mount or a firewall only after a failover.
   return isProven
@@ -108,13 +112,20 @@ function describeManager(backup: BackupStatus | null, place: string | null): Bac
   };
 }
 
-function describeSubject(subject: BackupSubject, clusterPlace: string | null): BackupCoverageView {
+function describeSubject(
+  subject: BackupSubject,
+  clusterPlace: string | null,
+  markerId: string | null,
+): BackupCoverageView {
   const { kind, name, node, backup, isExternalStore } = subject;
   const row = { kind, name, nodeName: node?.name ?? null, place: null, backedUpAt: null };
   if (isExternalStore) return { ...row, state: 'off', detail: 'Directorate does not back up external NFS servers.' };
   if (node === undefined) return { ...row, state: 'unknown', detail: 'No node reports that it serves this data.' };
   const place = knowsDestination(node) ? (node.report?.ownBackupPlace ?? clusterPlace) : null;
-  if (backup !== undefined) return { ...row, place, state: backup.state, detail: backup.detail, backedUpAt: backup.at };
+  const used = node.report?.backupDestination;
+  const isOutdated = used !== undefined && (used.place !== place || used.markerId !== markerId);
+  if (backup !== undefined && !isOutdated)
+    return { ...row, place, state: backup.state, detail: backup.detail, backedUpAt: backup.at };
   if (place === null) return { ...row, state: 'off', detail: `${node.name} has no backup destination.` };
   return { ...row, place, state: 'waiting', detail: `${node.name} has not applied the destination yet.` };
 }
