@@ -14,7 +14,7 @@ import { type BackupDestination, composeBackups, findDestination, resticOf } fro
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
 import { restoreSite } from '../sites/backups/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
-import { saveDatabasesFirst } from '../sites/backups/saving/databases-first.js';
+import { finishAll, saveDatabasesFirst } from '../sites/backups/saving/databases-first.js';
 import { SiteSnapshots } from '../sites/backups/site-snapshots.js';
 import { coversDirectory, type Snapshot } from '../sites/backups/snapshots.js';
 import { StoreBackups } from '../sites/backups/store-backups.js';
@@ -99,8 +99,8 @@ export async function backUpNode(
   const requestedAt = clock.now();
   const backUp = async <T extends BackupSubject>(backups: NightlyBackups<T>, subjects: readonly T[]): Promise<void> => {
     await backups.load();
+    await finishAll(subjects.map((subject) => backups.make(subject, consent, requestedAt)));
     for (const subject of subjects) {
-      await backups.make(subject, consent, requestedAt);
       const { state, detail } = backups.statusOf(subject.id);
       if (state === 'done') lines.push(`${subject.name}: ${detail}`);
       else failures.push(`The backup of ${subject.name} failed: ${detail}`);

@@ -12,9 +12,13 @@ export async function saveDatabasesFirst(
   saveStores: () => Promise<void>,
 ): Promise<void> {
   const saved = new AbortController();
-  const outcomes = await Promise.allSettled([
+  await finishAll([
     saveDatabases().finally(() => saved.abort()),
     clock.sleep(HEAD_START_MS, saved.signal).then(saveStores),
   ]);
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
+}
+
+/** Unlike `Promise.all`, this waits for the other backups before it throws the error of one. */
+export async function finishAll(backups: readonly Promise<void>[]): Promise<void> {
+  for (const outcome of await Promise.allSettled(backups)) if (outcome.status === 'rejected') throw outcome.reason;
 }
