@@ -33,6 +33,7 @@ let path: string;
 let working = Promise.resolve();
 let usedBytes = 0;
 let backedUpAt = '2020-01-01T00:00:00.000Z';
+let olderBackup = { name: '2026-12-19', at: '2019-12-31T00:00:00.000Z' };
 const endings: (() => unknown)[] = [];
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
@@ -47,7 +48,8 @@ async function readAlarm(): Promise<string> {
 function listBackups(payload: unknown): object {
   const { store, databaseIds } = siteParts.parse(payload);
   const databases = Object.fromEntries(databaseIds.map((id) => [id, ['2026-12-20']]));
-  return { files: store === null ? [] : ['2026-12-20', '2026-12-19'], databases, times: { '2026-12-20': backedUpAt } };
+  const times = { '2026-12-20': backedUpAt, [olderBackup.name]: olderBackup.at };
+  return { files: store === null ? [] : Object.keys(times), databases, times };
 }
 
 /** A directory with two files, one on each page. */
@@ -152,6 +154,13 @@ describe('the backups of a site', () => {
     ];
     await expect.poll(list).toEqual({ backups, warnings: [] });
     expect(await cli('sites backups list shop')).toMatch(/2026-12-20 +yes +shop_wp/);
+  });
+
+  it('are sorted by their time, although an extra backup from before the nightly one has a later name', async () => {
+    const former = olderBackup;
+    onTestFinished(() => void (olderBackup = former));
+    olderBackup = { ...former, name: '2026-12-20T00:10:00Z' };
+    expect((await list()).backups.map(({ name }) => name)).toEqual(['2026-12-20', olderBackup.name]);
   });
 
   it.each([
@@ -344,11 +353,14 @@ describe('the backups of a site', () => {
     expect((await customer.post(own, { databases: ['shop_wp'] })).text).toContain('is not a database of this site');
     expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({ backups: [{ databases: [] }, {}] });
 
+    const allPages = { ...restore, paths: ['tmp', '/srv/www/blog/html/'] };
+    for (let count = 0; count < 2; count++) await finish(`${own}/restore`, allPages);
     const oneFile = { ...restore, paths: ['html/index.php'] };
     for (let count = 0; count < 20; count++) await finish(`${own}/restore`, oneFile);
     expect(storage.orders.at(-1)).toMatchObject({ paths: oneFile.paths, hidesDestination: true });
     expect(problemOf(await customer.post(`${own}/restore`, oneFile)).detail).toContain('20 restores of single paths');
     await finish(`${own}/restore`, restore);
+    expect(problemOf(await customer.post(`${own}/restore`, allPages)).detail).toContain('3 restores of a site');
     usedBytes = 2 ** 31;
     await expect
       .poll(async () => (await customer.get(`/sites/${id}`)).body as object)

@@ -6,6 +6,8 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 
 const DAY_MS = 86_400_000;
+/** A restore of this path replaces all pages, so it counts as a full one. */
+export const PAGES_PATH = 'html';
 const LIMITS = {
   backup: { type: 'backup.create', perDay: 3, what: 'extra backups' },
   restore: { type: 'backup.restore', perDay: 3, what: 'restores' },
@@ -29,8 +31,9 @@ export async function assertBelowDailyLimit(
   const runs = await rowsOf(
     tx,
     `SELECT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3 GROUP BY operation_id
-     HAVING bool_and(payload ?| '{paths,mailboxes}' AND payload->'databaseIds' = '[]') = $4`,
-    [type, siteName, new Date(now.getTime() - DAY_MS), kind === 'partial-restore'],
+     HAVING bool_and(payload ?| '{paths,mailboxes}' AND payload->'databaseIds' = '[]'
+       AND NOT coalesce(payload->'paths' ? $5, false)) = $4`,
+    [type, siteName, new Date(now.getTime() - DAY_MS), kind === 'partial-restore', PAGES_PATH],
   );
   if (runs.length < perDay) return;
   const message = `A grant allows ${perDay} ${what} of a site in 24 hours, and ${siteName} has had ${runs.length}.`;

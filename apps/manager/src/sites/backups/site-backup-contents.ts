@@ -73,9 +73,11 @@ export class SiteBackupContents {
         }
       }),
     );
+    // Names do not sort by time: a day is in the node's time zone, and says nothing about the hour.
+    const timeOf = ({ name }: SiteBackupView): number => Date.parse(times[name] ?? name);
     return {
       times,
-      backups: [...byName.values()].sort((one, other) => (one.name < other.name ? 1 : -1)),
+      backups: [...byName.values()].sort((one, other) => timeOf(other) - timeOf(one)),
       warnings: results.flatMap((result) => (result.status === 'rejected' ? messageOf(result.reason) : [])),
     };
   }

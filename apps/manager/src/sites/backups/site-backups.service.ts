@@ -14,7 +14,7 @@ import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { FormerObjects, type ObjectRestore } from './former-objects.js';
-import { assertBelowDailyLimit, assertWithinQuota, isOwner, type RunKind } from './grant-limits.js';
+import { assertBelowDailyLimit, assertWithinQuota, isOwner, PAGES_PATH, type RunKind } from './grant-limits.js';
 import { type FileTerms, isPartial, nameParts, readRestoreRequest } from './restore-terms.js';
 import { SiteBackupContents } from './site-backup-contents.js';
 import { SiteBackupRuns } from './site-backup-runs.js';
@@ -171,6 +171,7 @@ export class SiteBackups {
 
 function classify({ terms, holders }: Order): RunKind {
   if (terms === undefined) return 'backup';
+  if (terms.paths?.includes(PAGES_PATH)) return 'restore';
   return isPartial(terms) && holders.every(({ databases }) => databases.length === 0) ? 'partial-restore' : 'restore';
 }
 
