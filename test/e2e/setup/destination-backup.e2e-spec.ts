@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { ManagerRepository } from '../../../apps/manager/src/backup/repository/manager-repository.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { requestFileOf } from '../../../apps/manager/src/fleet/backups/destination-record.js';
@@ -48,6 +48,11 @@ async function backUp(...flags: string[]): Promise<string> {
 const backUpToDestination = (...flags: string[]) => backUp('--only', 'destination', ...flags);
 const findFiles = async (...args: string[]) => (await run('find', args)).stdout;
 
+function restoreOn({ dir }: Stores, { config }: TestManager, file: string): Promise<unknown> {
+  const directories = { stateDir: config.stateDir, settingsDir: join(dir, 'etc'), runDir: join(dir, 'run') };
+  return restore({ ...installedSite(), ...directories }, config, { file, passphrase: null });
+}
+
 async function readAlarms(): Promise<string> {
   await manager.app.get(ManagerBackupWatch, { strict: false }).work();
   const rows = await database.rows(`SELECT message FROM alarm WHERE code = 'manager-backup' AND cleared_at IS NULL`);
@@ -71,6 +76,7 @@ beforeAll(async () => {
        manager_password, ssh_private_key, ssh_public_key) SELECT id, 1, true, $1, $2, '{}', $3, $4, '', '' FROM cluster`,
     [location, marker.id, await encrypt(PASSWORDS['_cluster']), await encrypt(PASSWORDS['_manager'])],
   );
+  await database.rows(`INSERT INTO sms.opt_out (number, reason) VALUES ('447700900001', 'STOP')`);
   await run('chown', ['-R', `${USER}:`, manager.config.stateDir]);
   repository = new ManagerRepository({ location, managerPassword: PASSWORDS['_manager'] }, join(stores.dir, 'reader'));
 });
@@ -170,15 +176,28 @@ describe("the manager's backup at the cluster's destination", { timeout: 300_000
     expect(await listChanges()).toBe(before);
 
     await manager.stop();
-    const { stateDir } = manager.config;
-    const site = {
-      ...installedSite(),
-      stateDir,
-      settingsDir: join(stores.dir, 'etc'),
-      runDir: join(stores.dir, 'run'),
-    };
-    await restore(site, manager.config, { file, passphrase: null });
+    await database.rows('DELETE FROM sms.opt_out');
+    await restoreOn(stores, manager, file);
+    // The number has opted in again since the backup.
+    expect(await database.rows('SELECT number FROM sms.opt_out')).toEqual([]);
     expect(await database.rows('SELECT is_rehearsal FROM cluster')).toEqual([{ is_rehearsal: false }]);
     manager = await TestManager.start(stores);
+  });
+
+  it("is fetched with the manual's restic command, and brings the SMS opt-outs to a new host", async () => {
+    const newStores = await Stores.start();
+    onTestFinished(() => newStores.stop());
+    const newManager = await TestManager.start(newStores);
+    await newManager.stop();
+    const manual = await readFile(join(import.meta.dirname, '../../../docs/backup.md'), 'utf8');
+    const [line] = /restic -r PLACE\S* dump [^`]*/.exec(manual)!;
+    const file = join(newStores.dir, 'dumped.backup');
+    const env = { RESTIC_PASSWORD: PASSWORDS['_manager'], HOME: newStores.dir, PLACE: disk, FILE: file };
+    await run('sh', ['-c', line.replaceAll(/PLACE|FILE/g, (name) => `"$${name}"`)], { env });
+
+    await restoreOn(newStores, newManager, file);
+    const restored = await TestDatabase.connect(newStores.postgres.url);
+    const optOuts = await restored.rows('SELECT number FROM sms.opt_out').finally(() => restored.close());
+    expect(optOuts).toEqual([{ number: '447700900001' }]);
   });
 });

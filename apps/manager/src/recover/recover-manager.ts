@@ -71,7 +71,8 @@ async function loadAndAdapt(recovery: Recovery, file: string, nodeId: string): P
   await systemctl(site, 'disable', '--now', MANAGER_UNIT, REDIS_UNIT, ...TIMERS);
   await writeRecoveryRecord(site, { stage: 'loading', clusterId });
   const source = { file, passphrase: null };
-  const { files } = await restore(site, config, { ...source, clusterId });
+  // The opt-outs wait for the confirmation, because undoing the restore would not remove them.
+  const { files } = await restore(site, config, { ...source, clusterId }, { skipsOptOuts: true });
   await asOwnerOf(owner, () => init(config, site.now()));
 
   const cluster = await withTransaction(config, readLostCluster);

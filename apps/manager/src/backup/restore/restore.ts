@@ -45,7 +45,12 @@ interface Source {
  * Replaces the current state with a backup. The previous state is kept until the next restore. A failure changes
  * nothing.
  */
-export async function restore(site: Site, config: ManagerConfig, source: Source): Promise<Restored> {
+export async function restore(
+  site: Site,
+  config: ManagerConfig,
+  source: Source,
+  { skipsOptOuts = false } = {},
+): Promise<Restored> {
   const handle = await open(source.file, 'r').catch((error: unknown) => {
     throw new DomainError('not-found', `${source.file} cannot be read: ${messageOf(error)}`, { cause: error });
   });
@@ -67,6 +72,7 @@ export async function restore(site: Site, config: ManagerConfig, source: Source)
         const { dump } = await splitContent((await openAgain(handle, source)).content);
         await loadDump(config.database, Readable.from(dump));
         await replaceFiles(config.stateDir, stamp, files.state);
+        if (!skipsOptOuts && (await hasNeverHadOptOuts(client))) await loadOptOuts(config, handle, source);
         await settle(client, stamp, hasFormer);
       } catch (error) {
         await rollBackTables(client, stamp);
@@ -87,12 +93,22 @@ export async function restoreOptOuts(config: ManagerConfig, source: Source): Pro
   try {
     await withDatabase(config, await ownerOf(config.stateDir), async (client) => {
       await client.query('TRUNCATE sms.opt_out, sms.opt_out_change');
-      const { dump } = await splitContent((await openAgain(handle, source)).content);
-      await loadDump(config.database, Readable.from(dump), 'sms-opt-outs');
+      await loadOptOuts(config, handle, source);
     });
   } finally {
     await handle.close();
   }
+}
+
+async function loadOptOuts(config: ManagerConfig, handle: FileHandle, source: Source): Promise<void> {
+  const { dump } = await splitContent((await openAgain(handle, source)).content);
+  await loadDump(config.database, Readable.from(dump), 'sms-opt-outs');
+}
+
+/** True on a new host. Any other journal knows better than the backup who has opted out, or in again. */
+async function hasNeverHadOptOuts(client: pg.Client): Promise<boolean> {
+  const table = await client.query(`SELECT WHERE to_regclass('sms.opt_out_change') IS NOT NULL`);
+  return table.rowCount === 1 && (await client.query('SELECT FROM sms.opt_out_change LIMIT 1')).rowCount === 0;
 }
 
 /** Swaps the current state with the one that the last restore set aside. */
