@@ -65,4 +65,19 @@ describe(LinuxSystem.name, () => {
     await system.startUpgrade('SECOND', null);
     expect(lines.at(-2)).toBe(`systemctl ${verb} directorate-upgrade.service`);
   });
+
+  it.each([
+    ['no mask', '', {}, true],
+    ["an admin's mask", 'masked\n', {}, false],
+    [
+      'the mask of an interrupted installation',
+      'masked\n',
+      { '/etc/systemd/system/.etcd.service.masked-by-directorate': '' },
+      true,
+    ],
+  ])('removes only its own masks after an installation: %s', async (_case, systemctl, files, unmasks) => {
+    const { system, lines } = scripted({ systemctl }, files);
+    await system.installPackages(['etcd-server'], ['etcd.service']);
+    expect(lines.at(-1)?.includes('systemctl unmask')).toBe(unmasks);
+  });
 });

@@ -81,6 +81,7 @@ export class LinuxSystem implements SystemPort {
     packages: readonly string[],
     unwantedUnits: readonly string[],
   ): ReturnType<SystemPort['installPackages']> {
+    const maskings = await Promise.all(unwantedUnits.map((name) => this.planMasking(name)));
     const unit = [
       '--unit=directorate-install.service',
       // systemd-run waits for the end of such a unit. Its option --wait needs D-Bus, which a minimal Debian lacks.
@@ -89,12 +90,7 @@ export class LinuxSystem implements SystemPort {
       '--quiet',
       `--property=StandardOutput=append:${INSTALL_LOG}`,
       ...APT_ENVIRONMENT,
-      // The masks are permanent, so that a power cut during the installation does not let these units start.
-      ...unwantedUnits.flatMap((name) => [
-        `--property=ExecStartPre=-systemctl mask --quiet ${name}`,
-        `--property=ExecStopPost=systemctl unmask --quiet ${name}`,
-        `--property=ExecStopPost=-systemctl disable --quiet ${name}`,
-      ]),
+      ...maskings.flat(),
       // apt refuses to work until an interrupted installation is completed.
       '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold',
       `--property=ExecStartPre=-apt-get install --fix-broken --no-install-recommends ${UNATTENDED_INSTALL.join(' ')}`,
@@ -126,6 +122,31 @@ export class LinuxSystem implements SystemPort {
 
   async readAgentPackageVersion(): Promise<string | null> {
     return (await this.readInstalledVersions()).get(AGENT) ?? null;
+  }
+
+  /**
+   * Returns the options of systemd-run that mask a unit during an installation. The mask is permanent, so that a power
+   * cut does not let the unit start. A marker file distinguishes such a leftover from an admin's mask, which must stay.
+   */
+  private async planMasking(name: string): Promise<string[]> {
+    const marker = `/etc/systemd/system/.${name}.masked-by-directorate`;
+    const { stdout } = await this.commands.run({
+      program: 'systemctl',
+      args: ['is-enabled', name],
+      timeoutMs: SYSTEMD_TIMEOUT_MS,
+      // An unknown unit gives 1 or 4, depending on the version of systemd.
+      expectedExitCodes: [0, 1, 4],
+    });
+    // This has no effect on a masked unit, but a package may lift the mask that its earlier removal has left.
+    const disable = `--property=ExecStopPost=-systemctl disable --quiet ${name}`;
+    if (stdout.trim() === 'masked' && (await this.files.read(marker)) === null) return [disable];
+    return [
+      `--property=ExecStartPre=touch ${marker}`,
+      `--property=ExecStartPre=-systemctl mask --quiet ${name}`,
+      `--property=ExecStopPost=systemctl unmask --quiet ${name}`,
+      disable,
+      `--property=ExecStopPost=rm -f ${marker}`,
+    ];
   }
 
   /** A package that a failed upgrade has left unconfigured counts as installed, so that the next upgrade repairs it. */
