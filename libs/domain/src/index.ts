@@ -10,3 +10,4 @@ export * from './duration.js';
 export * from './byte-size.js';
 export * from './decode-text.js';
 export * from './group-by.js';
+export * from './join-names.js';

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { MachineRole } from '#libs/domain';
+import { formatSize } from '#libs/domain';
 import { readDatabaseServices } from '../databases/model/database-service.entity.js';
 import { startAloneOn } from '../databases/services/lost-service.js';
 import type { ReportingNode } from '../fleet/node-reports/reports.js';
@@ -10,7 +11,7 @@ import { isOn } from '../storage/model/replica.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
 import { STORE_HOST_ROLES } from '../storage/model/store.js';
 import type { Part } from './model/recovery.js';
-import { formatSize, type FormerSize, sizeImages } from './size-images.js';
+import { type FormerSize, sizeImages } from './size-images.js';
 
 /** Lists the roles that the node lacks for these parts. */
 export function listMissingRoles(

@@ -1,3 +1,4 @@
+import { formatSize } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 
 const MIB = 1024 ** 2;
@@ -12,9 +13,6 @@ export interface FormerSize {
   readonly sizeBytes: number;
   readonly usedBytes: number;
 }
-
-export const formatSize = (bytes: number): string =>
-  bytes < 1024 * MIB ? `${Math.round(bytes / MIB)} MiB` : `${(bytes / 1024 / MIB).toFixed(1)} GiB`;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 

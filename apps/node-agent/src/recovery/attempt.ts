@@ -1,4 +1,5 @@
 import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
+import { joinNames } from '#libs/domain';
 import { errorOutputOf, resticFaultOf } from '#libs/host';
 import { oneLine } from '../shared/one-line.js';
 import { formatLocalTime, parseEndOfLocalDay } from '../sites/backups/local-time.js';
@@ -8,10 +9,7 @@ export type Progress = Omit<ObservedRecovery, 'id' | 'attemptId'>;
 
 const NAMED_AT_MOST = 20;
 
-function listNames(names: readonly string[]): string {
-  const more = names.length - NAMED_AT_MOST;
-  return names.slice(0, NAMED_AT_MOST).join(', ') + (more > 0 ? ` and ${more} more` : '');
-}
+const listNames = (names: readonly string[]): string => joinNames(names, NAMED_AT_MOST);
 
 /** One attempt at restoring a store or a database service. It collects what became of each item. */
 export class Attempt {

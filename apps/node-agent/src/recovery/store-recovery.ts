@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { lstat, mkdir, readdir, rename } from 'node:fs/promises';
 import type { KeptStore, LostItem, StoreDirectory } from '#libs/contracts';
-import { pipeProgram, setProject, SpawnRunner } from '#libs/host';
+import { setProject, SpawnRunner } from '#libs/host';
 import { ARCHIVE, RECOVERED } from '#libs/storage';
+import { syncStore } from '../sites/backups/extraction/fetch-files.js';
 import { withScratchDirectory } from '../sites/backups/extraction/scratch.js';
 import { formatLocalDay } from '../sites/backups/local-time.js';
 import type { Snapshot } from '../sites/backups/snapshots.js';
@@ -57,7 +58,7 @@ export class StoreRecovery {
   /** Lets backups accept the store, although it is younger than its last backup. */
   async finish(): Promise<void> {
     await mkdir(`${this.root}/${RECOVERED}`, { recursive: true, mode: 0o700 });
-    await this.flush();
+    await syncStore(this.root);
   }
 
   private async locate(own: BackupRepository, item: LostItem, folder: StoreDirectory): Promise<SavedDirectory | null> {
@@ -135,7 +136,7 @@ export class StoreRecovery {
     }
     const paths = batch.map(({ path }) => path);
     await repository.extract(snapshot, paths, scratch);
-    await this.flush();
+    await syncStore(this.root);
   }
 
   private async place({ name, state, path, snapshot }: LostDirectory, scratch: string): Promise<void> {
@@ -149,9 +150,5 @@ export class StoreRecovery {
     }
     this.attempt.restored.set(name, snapshot.at);
     if (snapshot.incomplete?.includes(name) === true) this.attempt.incomplete.push(name);
-  }
-
-  private flush(): Promise<void> {
-    return pipeProgram({ program: '/usr/bin/sync', args: ['--file-system', this.root] });
   }
 }

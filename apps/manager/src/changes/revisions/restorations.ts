@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { joinNames } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { KIND_TYPES, nounOf } from '#libs/kinds';
@@ -111,9 +112,8 @@ function touchedLater(
   number: number,
   later: readonly { readonly number: number; readonly type: string; readonly name: string }[],
 ): DomainError {
-  const named = later.slice(0, NAMED_AT_MOST).map((one) => `${nounOf(one.type)} ${one.name} (revision ${one.number})`);
-  const more = later.length > NAMED_AT_MOST ? ` and ${later.length - NAMED_AT_MOST} more` : '';
-  return new DomainError('conflict', `Newer revisions changed the same objects: ${named.join(', ')}${more}.`, {
+  const named = later.map((one) => `${nounOf(one.type)} ${one.name} (revision ${one.number})`);
+  return new DomainError('conflict', `Newer revisions changed the same objects: ${joinNames(named, NAMED_AT_MOST)}.`, {
     hint: `Undo those revisions first, or restore the whole configuration of revision ${number - 1}.`,
   });
 }

@@ -2,8 +2,10 @@ import type { EntityManager } from 'typeorm';
 import { familyOf, hostPrefixLength } from '#libs/domain';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { networkOf } from '../../redundancy/groups/networks.js';
+import { toNameSuffix } from '../../sites/core/site-services.js';
 import type { RecoveryPlan } from '../plan/describe-plan.js';
-import { type AddressMoves, findNetwork } from '../plan/new-addresses.js';
+import type { AddressMoves } from '../plan/new-addresses.js';
 import { listZoneAddresses, replaceRecordAddresses } from '../plan/zone-addresses.js';
 
 /** Replaces addresses wherever the configuration has them. `own` are the addresses of this host. */
@@ -15,7 +17,7 @@ export async function moveAddresses(
   for (const { address: from } of cluster.addresses) {
     const to = moves.get(from) ?? from;
     // The prefix length can differ also for an address that stays.
-    await moveServiceAddress(tx, from, to, findNetwork(to, own)?.prefixLength ?? hostPrefixLength(familyOf(to)));
+    await moveServiceAddress(tx, from, to, networkOf(to, own)?.prefixLength ?? hostPrefixLength(familyOf(to)));
   }
   // The director then checks that no other host has an address before it assigns it.
   await tx.query(
@@ -60,14 +62,13 @@ async function moveServiceAddress(tx: EntityManager, from: string, to: string, p
 
 /** The services that the manager created are named after their address, such as `web-192-0-2-80`. */
 async function renameServices(tx: EntityManager, moves: AddressMoves): Promise<void> {
-  const toSuffix = (address: string): string => `-${address.replaceAll(/[.:]+/g, '-')}`.replace(/-$/, '-0');
   const names = (await rowsOf<{ name: string }>(tx, 'SELECT name FROM virtual_service')).map(({ name }) => name);
   for (const [from, to] of moves) {
-    for (const name of names.filter((one) => one.endsWith(toSuffix(from)))) {
+    for (const name of names.filter((one) => one.endsWith(toNameSuffix(from)))) {
       await tx.query(
         `UPDATE virtual_service SET name = $2
          WHERE name = $1 AND length($2) < 64 AND NOT EXISTS (SELECT FROM virtual_service WHERE name = $2)`,
-        [name, name.slice(0, -toSuffix(from).length) + toSuffix(to)],
+        [name, name.slice(0, -toNameSuffix(from).length) + toNameSuffix(to)],
       );
     }
   }

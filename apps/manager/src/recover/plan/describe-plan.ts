@@ -1,5 +1,5 @@
+import { formatSize, joinNames } from '#libs/domain';
 import { counted } from '#libs/pool';
-import { formatSize } from '../../recovery/size-images.js';
 import type { LostCluster } from './lost-cluster.js';
 import type { AddressMoves } from './new-addresses.js';
 import { listZoneAddresses } from './zone-addresses.js';
@@ -13,13 +13,9 @@ export interface RecoveryPlan {
 
 const NAMES_SHOWN = 10;
 
-function joinNames(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN).join(', ');
-  return names.length > NAMES_SHOWN ? `${shown} and ${names.length - NAMES_SHOWN} more` : shown;
-}
-
 export function describePlan({ cluster, moves, quorumIp, isRehearsal }: RecoveryPlan): string[] {
   const { counts, zones, nodes, roles } = cluster;
+  const nodeNames = nodes.map(({ name }) => name);
   const contents = [
     `${counted(counts.sites, 'site')} (${formatSize(cluster.fileBytes)})`,
     counted(counts.databases, 'database'),
@@ -39,7 +35,7 @@ export function describePlan({ cluster, moves, quorumIp, isRehearsal }: Recovery
     ...(isRehearsal
       ? ['Rehearsal     this copy sends no mail or SMS, runs no cron job, takes no address and writes no backup']
       : [
-          `Lost nodes    ${joinNames(nodes.map(({ name }) => name)) || 'none'}`,
+          `Lost nodes    ${joinNames(nodeNames, NAMES_SHOWN) || 'none'}`,
           ...[...new Set([...uses.keys(), ...moves.keys()])].map(describeAddress),
         ]),
   ];
@@ -48,7 +44,7 @@ export function describePlan({ cluster, moves, quorumIp, isRehearsal }: Recovery
 /** Lists what the recovery leaves to the admin. */
 export function listNotes({ cluster, moves, quorumIp, isRehearsal }: RecoveryPlan): string[] {
   const ifAny = (names: readonly string[], text: string): string[] =>
-    names.length === 0 ? [] : [`${text}: ${joinNames(names)}.`];
+    names.length === 0 ? [] : [`${text}: ${joinNames(names, NAMES_SHOWN)}.`];
   const external = [...cluster.externalStores, ...cluster.externalDatabases];
   if (isRehearsal) return ifAny(external, 'The rehearsal leaves out these external NFS and database servers');
 

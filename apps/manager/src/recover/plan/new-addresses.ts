@@ -1,16 +1,14 @@
 import { isIP } from 'node:net';
-import { canonicalAddress, isInNetwork, reservedPlaceOf, unusableBecause } from '#libs/domain';
+import { canonicalAddress, reservedPlaceOf, unusableBecause } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
+import { networkOf } from '../../redundancy/groups/networks.js';
 import type { Terminal } from '../../setup/questions.js';
 import type { LostCluster, ServiceAddress } from './lost-cluster.js';
 import { listZoneAddresses } from './zone-addresses.js';
 
 /** The new address for each old one. */
 export type AddressMoves = ReadonlyMap<string, string>;
-
-export const findNetwork = (address: string, own: readonly MachineAddress[]): MachineAddress | undefined =>
-  own.find((network) => isInNetwork(address, network.address, network.prefixLength));
 
 /**
  * Decides on the address of each service. An address stays if it is in a network of this host. Any other one needs a
@@ -25,7 +23,7 @@ export async function decideAddresses(
   assertKnown(cluster, given);
   const moves = new Map(given);
   const isUsable = (service: ServiceAddress): boolean =>
-    findNetwork(service.address, own) !== undefined && findFault(service, service.address, own) === null;
+    networkOf(service.address, own) !== undefined && findFault(service, service.address, own) === null;
   const undecided = cluster.addresses.filter((service) => !moves.has(service.address) && !isUsable(service));
   const networks = own.map(({ address, prefixLength }) => `${address}/${prefixLength}`).join(', ');
   const keeping = 'To keep a virtual IP that is routed to this host, give its old address again.';
@@ -62,7 +60,7 @@ function assertKnown({ addresses, zones }: Pick<LostCluster, 'addresses' | 'zone
 function findFault(service: ServiceAddress, address: string, own: readonly MachineAddress[]): string | null {
   if (isIP(address) !== isIP(service.address)) return `is not an IPv${isIP(service.address)} address`;
   if (own.some((one) => one.address === address)) return 'is the address of this host, and a service needs its own';
-  const network = findNetwork(address, own);
+  const network = networkOf(address, own);
   const isReserved = network !== undefined && reservedPlaceOf(address, network.prefixLength) !== null;
   if (isReserved || unusableBecause(address) !== null) return 'is a reserved address';
   return network === undefined && service.use === 'mail address' ? 'is not in a network of this host' : null;

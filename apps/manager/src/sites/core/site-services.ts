@@ -110,9 +110,12 @@ export class SiteServices {
 export const servicesAt = (tx: EntityManager, addresses: readonly string[]): Promise<VirtualServiceEntity[]> =>
   readEntities(tx, VirtualServiceEntity, 'WHERE coalesce(addresses, ARRAY[address]) && $1 ORDER BY id', [addresses]);
 
+/** Writes an address as the end of a name, which cannot end in a hyphen. */
+export const toNameSuffix = (address: string): string => `-${address.replaceAll(/[.:]+/g, '-')}`.replace(/-$/, '-0');
+
 /** Returns an unused name such as `web-192-0-2-80`, so that the service can be found by its address. */
 export async function freeName(tx: EntityManager, template: string, virtualIp: string): Promise<string> {
-  const stem = `${template}-${virtualIp.replaceAll(/[.:]+/g, '-')}`.replace(/-$/, '-0');
+  const stem = template + toNameSuffix(virtualIp);
   for (let number = 1; ; number += 1) {
     const name = number === 1 ? stem : `${stem}-${number}`;
     if (!(await tx.existsBy(VirtualServiceEntity, { name }))) return name;

@@ -1,4 +1,5 @@
 import { describeDamage } from '#libs/contracts';
+import { joinNames } from '#libs/domain';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import type { BackupSubject } from '../destination/backup-coverage.js';
 import type { RepositoryRow, UnverifiedPart } from './verification-rows.js';
@@ -58,11 +59,8 @@ function describeUnchecked(row: RepositoryRow | undefined, now: Date): string | 
 function describeParts(parts: readonly UnverifiedPart[]): string | null {
   const [first] = parts;
   if (first === undefined) return null;
-  const names = parts
-    .slice(0, NAMES_SHOWN)
-    .map(({ name }) => name)
-    .join(', ');
-  const listed = parts.length > NAMES_SHOWN ? `${names} and ${parts.length - NAMES_SHOWN} more` : names;
+  const names = parts.map(({ name }) => name);
+  const listed = joinNames(names, NAMES_SHOWN);
   if (first.failure === null) return `Not verified for ${UNVERIFIED_DAYS} days: ${listed}.`;
   return `Not verified: ${listed}. ${parts.length > 1 ? `For ${first.name}: ` : ''}${first.failure}`;
 }
