@@ -63,3 +63,4 @@ export {
   serverNameOf,
   SETTINGS_FILE,
 } from './server-files.js';
+export * from './local-time.js';

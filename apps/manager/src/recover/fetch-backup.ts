@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { RecoveryKit } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
+import { parseEndOfLocalDay } from '#libs/storage';
 import type { PrintLine } from '../setup/print-line.js';
 import { ManagerRepository, type ManagerSnapshot } from '../backup/repository/manager-repository.js';
 import type { RecoverOptions } from './options.js';
@@ -18,7 +19,7 @@ export async function fetchManagerBackup(
   const repository = new ManagerRepository(kit, directory);
   print(`Backups       ${repository.place}`);
   const snapshots = await repository.list();
-  const end = day === undefined || managerBackupId !== '' ? null : new Date(`${day}T23:59:59.999`);
+  const end = day === undefined || managerBackupId !== '' ? null : parseEndOfLocalDay(day);
   const snapshot = snapshots.find(({ id, at }) => id.startsWith(managerBackupId) && (end === null || at <= end));
   if (snapshot === undefined) {
     const [newest, oldest] = [snapshots[0], snapshots.at(-1)];

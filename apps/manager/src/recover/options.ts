@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { parseArgs } from 'node:util';
 import { canonicalAddress } from '#libs/domain';
 import { DomainError } from '#libs/errors';
+import { parseEndOfLocalDay } from '#libs/storage';
 
 export const RECOVER_USAGE = `directorate-manager recover KIT
   Rebuilds a cluster whose servers are all lost, on this empty host. KIT is the file from "directorate backups kit".
@@ -48,7 +49,8 @@ export function parseRecoverOptions(args: readonly string[]): RecoverOptions | n
   });
   const [kitFile, ...more] = positionals;
   if (kitFile === undefined || more.length > 0) return null;
-  if (values.day !== undefined) assertDay(values.day);
+  // Refuse a mistyped day before anything is set up.
+  if (values.day !== undefined) parseEndOfLocalDay(values.day);
   return {
     kitFile,
     addresses: parseAddresses(values.address ?? []),
@@ -60,13 +62,6 @@ export function parseRecoverOptions(args: readonly string[]): RecoverOptions | n
     isDryRun: values['dry-run'] === true,
     isConfirmed: values.yes === true,
   };
-}
-
-function assertDay(day: string): void {
-  const date = new Date(`${day}T00:00:00Z`);
-  // Date accepts 31 February, and reads it as a day in March.
-  if (Number.isNaN(date.getTime()) || date.toISOString().slice(0, 10) !== day)
-    throw new DomainError('invalid-input', `--day needs a date such as 2026-12-20, not ${day}.`);
 }
 
 function parseAddresses(values: readonly string[]): Map<string, string> {

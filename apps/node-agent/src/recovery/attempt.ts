@@ -1,8 +1,8 @@
 import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
 import { joinNames } from '#libs/domain';
 import { errorOutputOf, resticFaultOf } from '#libs/host';
+import { formatLocalTime, parseEndOfLocalDay } from '#libs/storage';
 import { oneLine } from '../shared/one-line.js';
-import { formatLocalTime, parseEndOfLocalDay } from '../sites/backups/local-time.js';
 import type { Snapshot } from '../sites/backups/snapshots.js';
 
 export type Progress = Omit<ObservedRecovery, 'id' | 'attemptId'>;

@@ -1,6 +1,7 @@
 import type { BackupSchedule, BackupStatus } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { errorOutputOf } from '#libs/host';
+import { formatLocalDay } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
@@ -10,7 +11,6 @@ import type { StateDirectory } from '../../shared/state-directory.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import { FIRST_BACKUP, formatTimeName, isDayName } from './backup-names.js';
 import { removeAbandonedScratch } from './extraction/scratch.js';
-import { formatLocalDay } from './local-time.js';
 import { ensureRepository } from './repositories.js';
 import type { Restic } from './restic.js';
 import { isDiskFull } from './save-store.js';

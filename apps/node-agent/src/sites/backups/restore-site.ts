@@ -3,11 +3,11 @@ import { rename } from 'node:fs/promises';
 import type { RestoredFiles } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { mailboxHomeOf } from '#libs/mail';
+import { formatLocalDay, parseEndOfLocalDay } from '#libs/storage';
 import { asSiteUser, replacePages, type RunAsSite, statAsSite } from '../../shared/site-user.js';
 import { fetchFiles, type SiteOnStore, syncStore } from './extraction/fetch-files.js';
 import { addMissingFiles, replacePaths } from './extraction/place-files.js';
 import { measurePaths, readOwners, type RepositoryReader, RestoreRefused } from './extraction/snapshot-entries.js';
-import { formatLocalDay, parseEndOfLocalDay } from './local-time.js';
 import { mergeRestoredMail } from './restore-mail.js';
 import { coversDirectory, type Snapshot } from './snapshots.js';
 

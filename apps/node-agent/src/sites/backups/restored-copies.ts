@@ -1,7 +1,7 @@
 import { MAIL_QUEUE_OWNER, type StoreDirectory } from '#libs/contracts';
+import { formatLocalDay, formatLocalTime } from '#libs/storage';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import { lendQuota, type QuotaLoan } from '../../storage/quota-loans.js';
-import { formatLocalDay, formatLocalTime } from './local-time.js';
 import type { RestoredSite, SiteRestore } from './restore-site.js';
 
 /** Raises the site's quota for a while by the size of the copies that a restore has left in its directory. */

@@ -1,5 +1,4 @@
-import { type BackupRetention, selectKeptDays } from '#libs/storage';
-import { formatLocalDay } from './local-time.js';
+import { type BackupRetention, formatLocalDay, selectKeptDays } from '#libs/storage';
 import { backupNameOf, coversAllOf, coversDirectory, type Snapshot } from './snapshots.js';
 
 /** A name with a time is in UTC, where the day can differ from that of the node's nightly backup. */

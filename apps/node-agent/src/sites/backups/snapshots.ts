@@ -1,4 +1,4 @@
-import { formatLocalDay } from './local-time.js';
+import { formatLocalDay } from '#libs/storage';
 
 export interface Snapshot {
   readonly id: string;

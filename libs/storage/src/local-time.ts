@@ -2,7 +2,7 @@ import { DomainError } from '#libs/errors';
 
 const toWallClock = (at: Date): string => new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString();
 
-/** Formats a day such as `2026-12-20` in the node's time zone, which the backup schedule and retention use too. */
+/** Formats a day such as `2026-12-20` in this host's time zone, which the backup schedule and retention use too. */
 export const formatLocalDay = (at: Date): string => toWallClock(at).slice(0, 10);
 
 /** Formats a time such as `2026-12-20 02:30 GMT+9`. */
