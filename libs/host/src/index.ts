@@ -78,6 +78,7 @@ export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';
 export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';
+export { RESTIC_CHECK_LINES } from './restic/restic-damage.js';
 export { explainResticError, resticFaultOf, resticOutputOf, shortenResticLine } from './restic/restic-errors.js';
 export { retryAfterUnlock } from './restic/restic-locks.js';
 export { type ResticAccess, ResticProgram } from './restic/restic-program.js';

@@ -1,5 +1,6 @@
 import { DomainError } from '#libs/errors';
 import { CommandFailed, errorOutputOf } from '../command/command-failed.js';
+import { DAMAGE } from './restic-damage.js';
 
 /** The first match counts. Exit statuses are of no use here, because restic before 0.17 has one for all of these. */
 const FAULTS = [
@@ -24,10 +25,7 @@ const FAULTS = [
     /(Save\(<|Remove\(<|create lock|create repository).*(read-only file system|(permission|access) denied)/i,
   ],
   ['missing', /(does not exist|no such file or directory)\.?\s+Is there a repository at/],
-  [
-    'damaged',
-    /ciphertext verification failed|nonce is invalid|(decrypting|decompressing) blob .* failed|invalid data returned|not found in (the )?(index|repository)|missing from the repo|packs from index missing|index is not complete|<data\/.*(no such file|does not exist|too short|unexpected EOF)|Unknown blob/,
-  ],
+  ['damaged', DAMAGE],
 ] as const;
 
 export type ResticFault = (typeof FAULTS)[number][0];

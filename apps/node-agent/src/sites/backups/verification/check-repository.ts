@@ -1,5 +1,5 @@
 import { DomainError } from '#libs/errors';
-import { shortenResticLine } from '#libs/host';
+import { RESTIC_CHECK_LINES, shortenResticLine } from '#libs/host';
 import { HOUR_MS } from '../../../shared/time-limit.js';
 import { withScratchDirectory } from '../extraction/scratch.js';
 import type { Restic } from '../restic.js';
@@ -8,15 +8,7 @@ import type { Restic } from '../restic.js';
 export const SHARES = 30;
 export const CHECK_MS = 12 * HOUR_MS;
 
-/** The index names a file that is missing or cut short, or cannot be read itself. */
-const WRONG_INDEX =
-  /^pack \w+: (does not exist|unexpected file size)|^error.* loading index .*(invalid data|ciphertext|nonce is invalid|too short)/;
-const CORRUPT_PACK = /^Pack ID does not match, want (\w{64})|^pack (\w{64}) contains \d+ errors/;
-const CORRUPT_SNAPSHOT = /^error: .*<snapshot\/(\w+)>\)?: invalid data returned/;
-const CORRUPT_TREE = /^ +decrypting blob .* failed/;
-/** restic 0.18 reports a download that broke off as an error in the pack. */
-const FAILED_DOWNLOAD = /failed to download|^download error|partial download error/;
-const LACKING_DATA = /^ +.* not found in (index|repository)$/;
+const { wrongIndex, corruptPack, corruptSnapshot, corruptTree, lackingData, failedDownload } = RESTIC_CHECK_LINES;
 
 export interface Repository {
   readonly restic: Pick<Restic, 'place' | 'run' | 'snapshots' | 'setAside' | 'clearCache'>;
@@ -66,10 +58,10 @@ async function runCheck(
   const decided = new AbortController();
   let unreadable = '';
   const onErrorLine = (line: string): void => {
-    if (FAILED_DOWNLOAD.test(line)) unreadable ||= shortenResticLine(line);
+    if (failedDownload.test(line)) unreadable ||= shortenResticLine(line);
     else addFinding(findings, line);
     // restic 0.14 would go on to retry each missing file for most of a minute.
-    if (WRONG_INDEX.test(line)) decided.abort();
+    if (wrongIndex.test(line)) decided.abort();
   };
   try {
     await restic.run(name, ['check', '--no-lock', ...options], {
@@ -89,8 +81,8 @@ async function runCheck(
 }
 
 function addFinding(findings: Findings, line: string): void {
-  const [, oldStylePack, pack = oldStylePack] = CORRUPT_PACK.exec(line) ?? [];
-  const snapshot = CORRUPT_SNAPSHOT.exec(line)?.[1];
+  const [, oldStylePack, pack = oldStylePack] = corruptPack.exec(line) ?? [];
+  const snapshot = corruptSnapshot.exec(line)?.[1];
   let reason: string;
   if (pack !== undefined) {
     findings.corruptPacks.push(pack);
@@ -98,10 +90,10 @@ function addFinding(findings: Findings, line: string): void {
   } else if (snapshot !== undefined) {
     findings.corruptSnapshots.push(snapshot);
     reason = `snapshot ${snapshot} is corrupt, so that backup is gone`;
-  } else if (WRONG_INDEX.test(line) || CORRUPT_TREE.test(line)) {
+  } else if (wrongIndex.test(line) || corruptTree.test(line)) {
     reason = line;
   } else {
-    if (LACKING_DATA.test(line)) findings.reason ||= 'data is missing';
+    if (lackingData.test(line)) findings.reason ||= 'data is missing';
     return;
   }
   if (!findings.hasBadFiles) findings.reason = shortenResticLine(reason);
