@@ -238,7 +238,7 @@ export const machineReport = z.object({
   /** The node's own backup destination, which replaces the cluster's. Absent if it has none. */
   ownBackupPlace: line(1000).optional(),
   /** The destination of the cluster that the reported backups are in. After a change, it is briefly the former one. */
-  backupDestination: z.object({ place: line(1100), markerId: line(64).nullable() }).optional(),
+  backupDestination: z.object({ place: z.string().max(1100), markerId: line(64).nullable() }).optional(),
   /** The Debian packages that the node's stores, sites and databases need, and that it lacks. Absent if none. */
   missingPackages: z.array(line(60)).max(200).optional(),
   /** The addresses and bonds that were configured through the cluster. Agents before 0.3 omit it. */
