@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ApiClient, type Schemas, unwrap } from '#libs/api-client';
-import { DomainError } from '#libs/errors';
+import { DomainError, messageOf } from '#libs/errors';
 import type { AdaptedRecord } from '../installation/recovery-record.js';
 import { AGAIN, finish, joinOwnHost, poll, POLL_MS } from '../setup/api-steps.js';
 import type { PrintLine } from '../setup/print-line.js';
@@ -32,7 +32,10 @@ export async function recoverNode(
   const { error, warning } = await followOperation(api, operation.id, print);
   if (warning !== null) print(`Warning       ${warning}`);
   // The sites that were restored should be served even if others were not.
-  await installMissingPackages(api, id, print);
+  await installMissingPackages(api, id, print).catch((failure: unknown) => {
+    if (error === null) throw failure;
+    print(`Warning       ${messageOf(failure)}`);
+  });
   if (error !== null) {
     const hint = `${AGAIN} Add --day to use earlier backups for what is missing. To do without it, run "directorate nodes recover ${name} --accept-data-loss".`;
     throw new DomainError('command-failed', error.message, { hint });
@@ -71,13 +74,19 @@ async function followOperation(api: ApiClient, id: string, print: PrintLine): Pr
   }
 }
 
-/** Returns whether any was missing. */
+/**
+ * The manager installs packages only while it restores data. This installs those that the node needs afterwards, or in
+ * a cluster without data. Returns whether any was missing.
+ */
 async function installMissingPackages(api: ApiClient, id: string, print: PrintLine): Promise<boolean> {
   const params = { path: { id } };
   const { missingPackages } = unwrap(await api.GET('/api/v1/nodes/{id}', { params })).body.status;
   if (missingPackages.length === 0) return false;
+  const answer = await api.POST('/api/v1/nodes/{id}/install-packages', { params });
+  // The manager's own installation has ended meanwhile, so nothing is missing.
+  if (answer.error?.code === 'conflict') return false;
   print(`Packages      installing ${missingPackages.join(', ')}`);
-  await finish(api, unwrap(await api.POST('/api/v1/nodes/{id}/install-packages', { params })).body);
+  await finish(api, unwrap(answer).body);
   return true;
 }
 
