@@ -274,10 +274,11 @@ describe('the backups of a site', () => {
   });
 
   it('can be restored again after a node was lost in the middle of a restore', async () => {
-    const lost = await HandMachine.join(manager, stores, 'lost', ['witness']);
-    endings.push(() => lost.leave());
     const restore = 'sites backups restore shop 2026-12-20 --no-databases --wait';
     await cli(restore);
+    // If it joined earlier, the restore's operation could also be waiting for the node's first document.
+    const lost = await HandMachine.join(manager, stores, 'lost', ['witness']);
+    endings.push(() => lost.leave());
     await manager.query(
       `WITH reopened AS (
          UPDATE command SET machine_id = '${lost.id}', machine_name = 'lost', state = 'sent', outcome = NULL, finished_at = NULL
