@@ -9,7 +9,7 @@ export function RehearsalBanner(): ReactElement | null {
   const { data } = useQuery({ ...healthQuery, ...AS_KNOWN });
   if (data?.isRehearsal !== true) return null;
   return (
-    <Banner color="purple">
+    <Banner color="purple" isSticky>
       <div className="banner-line">{texts.rehearsal}</div>
     </Banner>
   );
