@@ -1,3 +1,4 @@
+import { Alert } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { texts } from '../texts/index.js';
@@ -38,6 +39,7 @@ export function BackDialog({ kind, revision, onDone, onClose }: BackDialogProps)
       onClose={onClose}
       impact={<Loaded query={trial}>{({ impact }) => impact !== null && <Impact impact={impact} />}</Loaded>}
     >
+      {trial.data?.hint !== undefined && <Alert isInline variant="info" component="p" title={trial.data.hint} />}
       {trial.data !== undefined && <KernelSteps plan={trial.data.plan ?? []} />}
     </ConfirmDialog>
   );

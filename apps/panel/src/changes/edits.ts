@@ -49,6 +49,7 @@ export interface ChangeAnswer {
   readonly object: { readonly id: string } | null;
   readonly plan: Schemas['MachinePlanView'][] | null;
   readonly impact: Schemas['ImpactView'] | null;
+  readonly hint?: string;
 }
 
 /** Applies the edit through the API route of its resource. */

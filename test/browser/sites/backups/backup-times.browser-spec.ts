@@ -69,3 +69,17 @@ it("shows when a site's files and databases were backed up and verified", async 
   );
   await expectFit(page, 'site-backup-times');
 });
+
+it('keeps the banner in view on a long page', async () => {
+  await page.getByRole('region', { name: 'Backups' }).scrollIntoViewIfNeeded();
+  expect((await page.locator('.banner-line', { hasText: 'rehearsal' }).boundingBox())?.y).toBeGreaterThan(0);
+});
+
+it('says before an undo that the schedule keeps its backups', async () => {
+  await cluster.admin.post('/backup-schedules', { name: 'nightly', spec: { keptMonths: 12 } });
+  await page.goto('/panel/revisions');
+  await page.getByRole('row', { name: 'Add the backup schedule' }).getByRole('button').last().click();
+  await page.getByRole('menuitem', { name: 'Undo' }).click();
+  await page.getByRole('dialog').getByText('12 monthly backups').waitFor();
+  await expectFit(page, 'undo-backup-schedule');
+});
