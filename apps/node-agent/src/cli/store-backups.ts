@@ -14,7 +14,8 @@ import { type BackupDestination, composeBackups, findDestination, resticOf } fro
 import type { BackupConsent, BackupSubject, NightlyBackups } from '../sites/backups/nightly-backups.js';
 import { restoreSite } from '../sites/backups/restore-site.js';
 import { describeRestore, lendQuotaForCopies } from '../sites/backups/restored-copies.js';
-import { finishAll, saveDatabasesFirst } from '../sites/backups/saving/databases-first.js';
+import { finishAll } from '../shared/finish-all.js';
+import { saveDatabasesFirst } from '../sites/backups/saving/databases-first.js';
 import { SiteSnapshots } from '../sites/backups/site-snapshots.js';
 import { coversDirectory, type Snapshot } from '../sites/backups/snapshots.js';
 import { StoreBackups } from '../sites/backups/store-backups.js';

@@ -8,6 +8,7 @@ import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { selectListed } from './backup-names.js';
 import { RestoreRefused } from './extraction/snapshot-entries.js';
+import { type LeaderState, overlap } from './overlap.js';
 import { RepositoryQuestions } from './repository-questions.js';
 import type { Snapshot } from './snapshots.js';
 import type { StoreBackups } from './store-backups.js';
@@ -53,20 +54,27 @@ async function createBackup(
   { site, store, databaseIds, backup, hidesDestination }: CommandPayload<'backup.create'>,
   context: CommandContext,
 ): Promise<{ backup: string }> {
-  const report = (percent: number, place: string, summary: string): void =>
-    context.progress(
-      percent,
-      hidesDestination === true ? summary.replaceAll(place, 'the backup destination') : summary,
-    );
-  // The databases are saved first, so that the backup has every uploaded file that they refer to.
-  if (databaseIds.length > 0) {
-    const databases = requireBackups(parts.databaseBackups);
-    report(50, databases.place, await databases.backUpSelected(databases.select(databaseIds), backup));
-  }
-  if (store !== null) {
-    const stores = requireBackups(parts.storeBackups);
-    report(99, stores.place, await stores.backUpSite(store, site, backup));
-  }
+  let savedParts = 0;
+  const report = (place: string, summary: string): void => {
+    savedParts += 1;
+    const text = hidesDestination === true ? summary.replaceAll(place, 'the backup destination') : summary;
+    context.progress(savedParts === 1 ? 50 : 99, text);
+  };
+  // The files wait for the dumps, so that the backup has every uploaded file that the databases refer to.
+  await overlap(
+    async (release) => {
+      if (databaseIds.length === 0) return;
+      const databases = requireBackups(parts.databaseBackups);
+      const selection = databases.select(databaseIds);
+      report(databases.place, await databases.backUpSelected(selection, backup, () => void release()));
+    },
+    async ({ released }) => {
+      if (store === null) return;
+      const stores = requireBackups(parts.storeBackups);
+      await released;
+      report(stores.place, await stores.backUpSite(store, site, backup));
+    },
+  );
   return { backup };
 }
 
@@ -79,13 +87,14 @@ async function restoreBackup(
   const { site, store, backup, until, restores = 'pages', paths, mailboxes, isTrial } = asked;
   if (Date.parse(until) < parts.clock.now().getTime())
     throw new RestoreRefused('conflict', 'The request reached this node too late, so nothing was restored here.');
-  const beforeReplacing = (): Promise<void> => restoreDatabases(parts, asked, context);
-  if (store === null || isTrial === true) {
-    await restoreDatabases(parts, asked, context);
-  } else {
-    const choice = { replaces: restores, paths, mailboxes, beforeReplacing };
-    context.progress(99, await requireBackups(parts.storeBackups).restoreFiles(store, site, backup, choice));
-  }
+  await overlap(
+    async (beforeReplacing) => {
+      if (store === null || isTrial === true) return;
+      const choice = { replaces: restores, paths, mailboxes, beforeReplacing };
+      context.progress(99, await requireBackups(parts.storeBackups).restoreFiles(store, site, backup, choice));
+    },
+    (files) => restoreDatabases(parts, asked, context, files),
+  );
   return { backup };
 }
 
@@ -93,12 +102,14 @@ async function restoreDatabases(
   { databaseBackups, databaseTransfers }: BackupParts,
   { databaseIds, backup, discardsDamaged, isTrial }: CommandPayload<'backup.restore'>,
   context: CommandContext,
+  files: LeaderState,
 ): Promise<void> {
   if (databaseIds.length === 0) return;
   const databases = requireBackups(databaseBackups);
   const selection = databases.select(databaseIds);
-  await databases.fetchDumps(selection, backup, async (paths) => {
+  await databases.fetchDumps(selection, backup, files.failed, async (paths) => {
     if (isTrial === true) return;
+    await files.released;
     const results = await databaseTransfers
       .replace(selection.id, paths, { discardsDamaged })
       .catch((cause: unknown) => {
@@ -120,11 +131,17 @@ async function listBackups(parts: BackupParts, { site, store, databaseIds }: Sit
     for (const [name, { at }] of snapshots) if (names.includes(name)) times[name] ??= at.toISOString();
     return names;
   };
-  const files = store === null ? [] : listNames(await requireBackups(parts.storeBackups).listSnapshotsOf(store, site));
-  const list: BackupList = { files, databases: {}, times };
-  if (databaseIds.length === 0) return list;
-  const databases = requireBackups(parts.databaseBackups);
-  const snapshots = await databases.listSnapshots(databases.select(databaseIds));
-  for (const id of databaseIds) list.databases[id] = listNames(nameDumps(snapshots, id));
-  return list;
+  const listFiles = async (): Promise<Map<string, Snapshot>> =>
+    store === null ? new Map() : requireBackups(parts.storeBackups).listSnapshotsOf(store, site);
+  const listDumps = async (): Promise<Snapshot[]> => {
+    if (databaseIds.length === 0) return [];
+    const databases = requireBackups(parts.databaseBackups);
+    return databases.listSnapshots(databases.select(databaseIds));
+  };
+  const [files, dumps] = await Promise.all([listFiles(), listDumps()]);
+  return {
+    files: listNames(files),
+    databases: Object.fromEntries(databaseIds.map((id) => [id, listNames(nameDumps(dumps, id))])),
+    times,
+  };
 }

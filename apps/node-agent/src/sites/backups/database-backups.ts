@@ -1,3 +1,4 @@
+import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { DatabaseServer, HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -13,7 +14,7 @@ import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-
 import { type BackupLabel, type Snapshot } from './snapshots.js';
 import { selectExpiredDumps } from './retention.js';
 import { objectListOf } from './saving/object-list.js';
-import { dumpFileIn, type DumpPatience, saveDumps } from './saving/save-dumps.js';
+import { dumpFileIn, type DumpPatience, type DumpsToSave, saveDumps } from './saving/save-dumps.js';
 import type { BackupPart, SavedPart } from './verification/site-rotation.js';
 import { type FetchedDump, verifyDatabases } from './verification/verify-databases.js';
 
@@ -75,9 +76,10 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
   }
 
   /** Backs up the selected databases now, and returns a summary. */
-  async backUpSelected(selection: ServedService, backupName: string): Promise<string> {
+  async backUpSelected(selection: ServedService, backupName: string, onDumped?: () => void): Promise<string> {
     await this.prepareRepository(selection);
-    const { detail, isPartial, omissions = '' } = await this.saveDumps(selection, { backupName }, REQUEST_PATIENCE);
+    const terms = { ...REQUEST_PATIENCE, onDumped };
+    const { detail, isPartial, omissions = '' } = await this.saveDumps(selection, { backupName }, terms);
     if (isPartial) throw new DomainError('command-failed', detail);
     return `${detail} ${omissions}`.trim();
   }
@@ -86,6 +88,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
   async fetchDumps(
     selection: ServedService,
     backupName: string,
+    signal: AbortSignal,
     use: (paths: ReadonlyMap<string, string>) => Promise<void>,
   ): Promise<void> {
     const { databasesDir } = this.options;
@@ -95,7 +98,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
         const snapshot = nameDumps(snapshots, database.id).get(backupName);
         if (snapshot === undefined)
           throw new DomainError('not-found', `The backup ${backupName} does not have the database ${database.name}.`);
-        await this.fetchDump(selection, snapshot, database, directory);
+        await this.fetchDump(selection, snapshot, database, { directory, signal });
       }
       await use(new Map(selection.databases.map((database) => [database.name, dumpFileIn(directory, database)])));
     });
@@ -139,7 +142,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
       for (const database of service.databases) {
         const snapshot = parts.find(({ key }) => key === database.id)?.snapshot;
         if (snapshot === undefined) continue;
-        await this.fetchDump(service, snapshot, database, directory);
+        await this.fetchDump(service, snapshot, database, { directory, signal });
         const objects = await this.fetchObjectList(service, snapshot, database);
         dumps.push({ database, path: dumpFileIn(directory, database), objects });
       }
@@ -152,11 +155,10 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     { name }: ServedService,
     { id, path }: Snapshot,
     database: HostedDatabase,
-    directory: string,
+    { directory, signal }: { readonly directory: string; readonly signal: AbortSignal },
   ): Promise<void> {
-    return this.options.restic.dump(name, id, dumpFileIn(path, database), (sql) =>
-      writeDumpFile(sql, dumpFileIn(directory, database)),
-    );
+    const write = (sql: Readable): Promise<void> => writeDumpFile(sql, dumpFileIn(directory, database));
+    return this.options.restic.dump(name, id, dumpFileIn(path, database), write, signal);
   }
 
   private async fetchObjectList(
@@ -177,7 +179,11 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     return z.array(z.string()).parse(JSON.parse(list));
   }
 
-  private async saveDumps(service: ServedService, label: BackupLabel, patience: DumpPatience): Promise<SavedBackup> {
+  private async saveDumps(
+    service: ServedService,
+    label: BackupLabel,
+    terms: DumpPatience & Pick<DumpsToSave, 'onDumped'>,
+  ): Promise<SavedBackup> {
     const { restic, databasesDir, clock, log } = this.options;
     const { access } = service;
     const begunAt = clock.now();
@@ -192,7 +198,7 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
       await this.verifications.recordBackup(service.id, databaseIds, begunAt);
     };
     const { count, bytes, failures, omissions, changes } = await withDumpDirectory(databasesDir, (directory) =>
-      saveDumps({ ...patience, access, databases, directory, saveSnapshot, clock, log }),
+      saveDumps({ ...terms, access, databases, directory, saveSnapshot, clock, log }),
     );
     const summary = `Backed up ${count} database${count === 1 ? '' : 's'} (${Math.ceil(bytes / 1024 ** 2)} MiB) to ${restic.place}.`;
     return {

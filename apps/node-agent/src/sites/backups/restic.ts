@@ -183,8 +183,16 @@ export class Restic {
   }
 
   /** Streams one file of a snapshot. */
-  async dump(store: string, id: string, path: string, to: (file: Readable) => Promise<void>): Promise<void> {
-    await withIdleLimit(this.clock, to, (io) => this.pipeUnlocked(store, ['dump', id, path], io));
+  async dump(
+    store: string,
+    id: string,
+    path: string,
+    to: (file: Readable) => Promise<void>,
+    signal?: AbortSignal,
+  ): Promise<void> {
+    await withIdleLimit(this.clock, to, ({ output, signal: stalled }) =>
+      this.pipeUnlocked(store, ['dump', id, path], { output, signal: AbortSignal.any([stalled, signal ?? stalled]) }),
+    );
   }
 
   /** Runs a command that does not change the repository, such as `ls` or `restore`. */

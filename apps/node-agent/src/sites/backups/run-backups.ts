@@ -3,7 +3,8 @@ import { DomainError } from '#libs/errors';
 import type { CommandContext } from '../../commands/command-handlers.js';
 import { type BackupParts, requireBackups } from './backup-commands.js';
 import type { BackupSubject, NightlyBackups } from './nightly-backups.js';
-import { finishAll, saveDatabasesFirst } from './saving/databases-first.js';
+import { finishAll } from '../../shared/finish-all.js';
+import { saveDatabasesFirst } from './saving/databases-first.js';
 
 const POLL_MS = 500;
 

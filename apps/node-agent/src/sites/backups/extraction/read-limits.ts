@@ -29,7 +29,7 @@ export async function withStallLimit(
 export function withIdleLimit(
   clock: Clock,
   consume: (output: Readable) => Promise<void>,
-  run: (io: Pick<PipedProgram, 'output' | 'signal'>) => Promise<void>,
+  run: (io: { readonly output: typeof consume; readonly signal: AbortSignal }) => Promise<void>,
 ): Promise<void> {
   let lastChunkMs = 0;
   async function* observe(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../shared/clock.js';
+import { finishAll } from '../../../shared/finish-all.js';
 
 const HEAD_START_MS = 60_000;
 
@@ -16,9 +17,4 @@ export async function saveDatabasesFirst(
     saveDatabases().finally(() => saved.abort()),
     clock.sleep(HEAD_START_MS, saved.signal).then(saveStores),
   ]);
-}
-
-/** Unlike `Promise.all`, this waits for the other backups before it throws the error of one. */
-export async function finishAll(backups: readonly Promise<void>[]): Promise<void> {
-  for (const outcome of await Promise.allSettled(backups)) if (outcome.status === 'rejected') throw outcome.reason;
 }

@@ -36,6 +36,8 @@ export interface DumpsToSave extends DumpPatience {
   /** An empty temporary directory. */
   readonly directory: string;
   readonly saveSnapshot: (path: string, databaseIds: readonly string[], fileCount: number) => Promise<void>;
+  /** Is called when every dump has succeeded, which is before the last snapshot is saved. */
+  readonly onDumped?: (() => void) | undefined;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -69,10 +71,13 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
       if (batch.length > 0) await saveBatch(wanted, batch);
       saved.count += batch.length;
     });
+  let dumpedCount = 0;
   const dump = async (database: HostedDatabase, signal: AbortSignal): Promise<void> => {
     const { name } = database;
     try {
       const notes = await writeDump(wanted, name, signal);
+      dumpedCount += 1;
+      if (dumpedCount === databases.length) wanted.onDumped?.();
       if (notes === null) return;
       for (const note of summarizeNotes(notes)) log.warn('a dump differs from its database', { database: name, note });
       const describe = (some: DumpNote[]): string[] => summarizeNotes(some).map((text) => `${name}: ${text}`);
