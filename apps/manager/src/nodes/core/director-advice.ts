@@ -18,6 +18,6 @@ export async function directorAdvice(tx: EntityManager, { id, name }: Machine): 
   }
   return (
     `The kernel of ${name} has no IPVS, which a director needs. Install the distribution's kernel with modules ` +
-    '(Debian: apt install linux-image-amd64, not the cloud flavour) and reboot it, or remove the director role.'
+    '(Debian: apt install linux-image-amd64) and reboot it, or remove the director role.'
   );
 }
