@@ -8,6 +8,7 @@ import { installServer, installWitness, SLIM_RSPAMD } from '../cluster/install.j
 import { MAILBOX, RECOVERY, ROLE_ADDRESSES, SITE, VIRTUAL_IP } from '../cluster/layout.js';
 import { makeHighlyAvailable } from '../cluster/second-server.js';
 import { deliverThroughForwarder, fetchPage, OPTED_OUT, SITES, until } from './customers.js';
+import { addArchive, interruptBackup, interruptRestore } from './interruptions.js';
 import { viewFromOutside } from './outside-view.js';
 import { KIT_FILE, listObjects } from './storage.js';
 
@@ -105,7 +106,7 @@ async function checkNewWork({ lost, provider }: Disaster): Promise<void> {
 
 /** The second server gets no backup settings by hand, and must still make the backups once it has taken over. */
 export async function pairAgain({ lost, say }: Disaster, first: Machine): Promise<void> {
-  say('  Make the recovered server highly available, and cut its power');
+  say('  Make the recovered server highly available, and cut its power during a backup');
   const { grounds } = lost;
   const [second, witness] = await Promise.all([
     installServer(grounds, RECOVERY.second),
@@ -115,11 +116,17 @@ export async function pairAgain({ lost, say }: Disaster, first: Machine): Promis
   await bootOwnKernel(second);
   const cluster = new WholeCluster(grounds, [first, second], witness);
   cluster.managerAddress = first.address;
+  await addArchive(first);
   const before = await viewFromOutside(cluster, RECOVERED);
   await makeHighlyAvailable(cluster);
   await cluster.untilProtected();
-  await first.cutPower();
+  await interruptBackup(cluster, first);
   const after = await until('the second server to take over', () => viewFromOutside(cluster, RECOVERED));
   expectEqual(after, before, 'what clients get from the second server');
   await until('the backups of the second server', () => cluster.cli('backups run --wait'));
+
+  say('  Start the first server again, and cut the power of the second during a restore');
+  await first.boot();
+  await cluster.untilProtected();
+  await interruptRestore(cluster, second);
 }
