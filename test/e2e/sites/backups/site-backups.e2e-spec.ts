@@ -1,8 +1,10 @@
+import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { backupBrowsing, type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/database-watch.js';
+import { AbandonedTransfers } from '../../../../apps/manager/src/sites/backups/abandoned-transfers.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
@@ -17,6 +19,7 @@ interface PlayedNode {
   document: MachineState | null;
   backup: BackupStatus | undefined;
   agentVersion: string;
+  isSilent?: boolean;
   /** Why the node's restores fail. */
   failure: string | null;
   /** The commands that make or restore a backup. They are answered when `working` has resolved. */
@@ -117,7 +120,7 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
     if (type === 'backup.create') await working;
     await machine.answer(redis, commandId, answerTo(type, payload, node));
   });
-  const timer = setInterval(() => void report(), 500);
+  const timer = setInterval(() => node.isSilent || void report(), 500);
   endings.push(
     () => clearInterval(timer),
     () => machine.leave(),
@@ -273,24 +276,48 @@ describe('the backups of a site', () => {
     });
   });
 
-  it('can be restored again after a node was lost in the middle of a restore', async () => {
-    const restore = 'sites backups restore shop 2026-12-20 --no-databases --wait';
-    await cli(restore);
-    // If it joined earlier, the restore's operation could also be waiting for the node's first document.
+  it.each([
+    ['sites backups restore shop 2026-12-20 --no-databases', 'backup.restore', 'restore'],
+    ['sites backups create shop --no-files', 'backup.create', 'backup'],
+    ['sites databases dump shop shop_wp', 'database.dump', 'dump'],
+  ])('end "%s" when its node is lost and another has taken over', async (line, type, work) => {
+    await cli(line);
+    const readLast = () =>
+      manager.query(`SELECT state, error FROM operation WHERE kind = '${type}' ORDER BY id DESC LIMIT 1`);
+    await expect.poll(readLast).toMatchObject([{ state: 'succeeded' }]);
+    // If it joined earlier, the operation could also be waiting for the node's first document.
     const lost = await HandMachine.join(manager, stores, 'lost', ['witness']);
-    endings.push(() => lost.leave());
+    onTestFinished(async () => {
+      await lost.leave();
+      await cli('nodes remove lost --force --confirm lost --wait');
+      for (const { orders } of [storage, database]) orders.length = 0;
+    });
     await manager.query(
       `WITH reopened AS (
          UPDATE command SET machine_id = '${lost.id}', machine_name = 'lost', state = 'sent', outcome = NULL, finished_at = NULL
-         WHERE id = (SELECT max(id) FROM command WHERE type = 'backup.restore') RETURNING operation_id)
+         WHERE id = (SELECT max(id) FROM command WHERE type = '${type}') RETURNING operation_id)
        UPDATE operation SET state = 'running', finished_at = NULL FROM reopened WHERE id = operation_id`,
     );
-    await cli(restore);
-    expect((await admin.get(`${path}/runs`)).body).toMatchObject({
-      runs: [{ state: 'succeeded' }, { state: 'failed', messages: ['lost did not finish the restore.'] }, {}],
-    });
-    await cli('nodes remove lost --force --confirm lost --wait');
-    storage.orders.length = 0;
+    await expect
+      .poll(readLast)
+      .toMatchObject([{ state: 'failed', error: { message: `lost did not finish the ${work}.` } }]);
+    await cli(line);
+    await expect.poll(readLast).toMatchObject([{ state: 'succeeded' }]);
+  });
+
+  it('wait for a silent node whose data no other node serves', async () => {
+    const finish = new AbortController();
+    working = once(finish.signal, 'abort').then(() => undefined);
+    await cli('sites backups create shop --no-files');
+    database.isSilent = true;
+    await expect.poll(async () => (await admin.post(path, {})).text).toContain('No node serves the databases');
+    await manager.app.get(AbandonedTransfers, { strict: false }).work();
+    database.isSilent = false;
+    finish.abort();
+    const readRuns = async () => ((await admin.get(`${path}/runs`)).body as Schemas['BackupRunsView']).runs;
+    await expect.poll(async () => (await readRuns())[0]?.state).toBe('succeeded');
+    await expect.poll(list).toMatchObject({ warnings: [] });
+    database.orders.length = 0;
   });
 
   it('are made on request under one name, one at a time', async () => {

@@ -57,6 +57,13 @@ const REQUIRED_WORK: Partial<Record<Command['type'], string>> = {
   'backup.run': 'backup',
   'backup.restore': 'restore',
   'backup.verify': 'verification',
+  'database.dump': 'dump',
+  'database.import': 'import',
+  'database.guard-import': 'import',
+  'database.site-dump': 'transfer',
+  'cpanel.import': 'import',
+  'site.import': 'import',
+  'wordpress.install': 'installation',
 };
 
 function findFailure(commands: readonly Command[]): OperationFailure | null {

@@ -1,7 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { CommandAnswers } from '../../fleet/commands/command-answers.js';
-import { CommandRepository } from '../../fleet/commands/command.repository.js';
-import { Reports } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -9,10 +6,8 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { Operation } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { SitesService } from '../core/sites.service.js';
-import type { SiteEntity } from '../model/site.entity.js';
 import { isOwner } from './grant-limits.js';
 import type { BackupRunsView, BackupRunView } from './site-backup.dto.js';
-import { SiteHolders } from './site-holders.js';
 
 const SHOWN_RUNS = 3;
 const SHOWN_MS = 7 * 86_400_000;
@@ -24,11 +19,7 @@ const RESULT_LINE = /^(?:\S+: \d+ % |(?=Restore |Skip ))(.*)/s;
 export class SiteBackupRuns {
   constructor(
     private readonly sites: SitesService,
-    private readonly holders: SiteHolders,
-    private readonly reports: Reports,
     private readonly operations: OperationsService,
-    private readonly commands: CommandRepository,
-    private readonly answers: CommandAnswers,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {}
@@ -44,20 +35,6 @@ export class SiteBackupRuns {
       [site.id, new Date(this.clock.now().getTime() - SHOWN_MS), isOwner(actor), actor.userId],
     );
     return { runs: await Promise.all(rows.map(async ({ id }) => toRunView(await this.operations.get(id)))) };
-  }
-
-  /** A node that lost power in a restore never answers. Once another has taken over, that must not block a new restore. */
-  async endAbandoned(site: SiteEntity): Promise<void> {
-    if ((await this.holders.find(site, {})).warnings.length > 0) return;
-    const silentIds = (await this.reports.readAll()).filter(({ report }) => report === null).map(({ id }) => id);
-    await this.transactor.run(async (tx) => {
-      for (const machineId of silentIds) {
-        for (const command of await this.commands.openOf(tx, machineId)) {
-          if (command.type === 'backup.restore' && (command.payload as { site: string }).site === site.name)
-            await this.answers.cancel(tx, command, `${command.machineName} is down, and another node has taken over.`);
-        }
-      }
-    });
   }
 }
 

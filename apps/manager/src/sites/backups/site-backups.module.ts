@@ -11,7 +11,9 @@ import { DnsModule } from '../../dns/dns.module.js';
 import { SitesModule } from '../sites.module.js';
 import { SiteObjectsModule } from '../objects/site-objects.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
+import { RedisModule } from '../../platform/redis/redis.module.js';
 import { OperationsModule } from '../../records/operations/operations.module.js';
+import { AbandonedTransfers } from './abandoned-transfers.js';
 import { BackupScheduleEntity, readScheduleSections } from './backup-schedule.entity.js';
 import { backupScheduleApi, BackupSchedules } from './backup-schedules.service.js';
 import { BackupDestinationModule } from './destination/backup-destination.module.js';
@@ -40,11 +42,20 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
     MachineStatesModule,
     OutboxModule,
     RelayModule,
+    RedisModule,
     OperationsModule,
     TypeOrmModule.forFeature([BackupScheduleEntity]),
   ],
   controllers: [kindController(backupScheduleApi, BackupSchedules), SiteBackupsController],
-  providers: [BackupSchedules, FormerObjects, SiteBackupContents, SiteBackupRuns, SiteBackups, SiteHolders],
+  providers: [
+    AbandonedTransfers,
+    BackupSchedules,
+    FormerObjects,
+    SiteBackupContents,
+    SiteBackupRuns,
+    SiteBackups,
+    SiteHolders,
+  ],
 })
 export class SiteBackupsModule {
   constructor(view: ClusterViewReader) {

@@ -17,7 +17,6 @@ import { FormerObjects, type ObjectRestore } from './former-objects.js';
 import { assertBelowDailyLimit, assertWithinQuota, isOwner, PAGES_PATH, type RunKind } from './grant-limits.js';
 import { type FileTerms, isPartial, nameParts, readRestoreRequest } from './restore-terms.js';
 import { SiteBackupContents } from './site-backup-contents.js';
-import { SiteBackupRuns } from './site-backup-runs.js';
 import type { RestoreSiteBackup, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
 import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 
@@ -47,7 +46,6 @@ export class SiteBackups {
     private readonly holders: SiteHolders,
     private readonly formerObjects: FormerObjects,
     private readonly contents: SiteBackupContents,
-    private readonly runs: SiteBackupRuns,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
@@ -81,7 +79,6 @@ export class SiteBackups {
     const { backups, warnings, times } = await this.contents.queryHolders(actor, site, asked);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
     assertHasParts(backups, { site, holders, backup });
-    if (!dryRun) await this.runs.endAbandoned(site);
     const title = `Restore ${isPartial(terms) || !choice.files ? 'parts of ' : ''}the site ${site.name} from the backup ${backup}`;
     const at = times[backup];
     const mail = { mail: terms.restores !== 'pages', mailboxes: terms.mailboxes };
