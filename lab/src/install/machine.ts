@@ -7,6 +7,8 @@ import { controlCgroup, makeCgroups } from './cgroups.js';
 import { type BootMethod, type Emulated, OwnKernel } from './own-kernel.js';
 
 const host = new Runner(new LocalPrograms());
+/** A bridge without a MAC of its own changes to the lowest of its ports, and drops what running machines send to it. */
+const SWITCH_MAC = '02:00:00:00:01:00';
 /** The network namespace that contains the bridge `br0`. */
 export const SWITCH = 'switch';
 /** The address of the test's visitors, on the switch itself. */
@@ -34,7 +36,7 @@ export async function makeSwitch(): Promise<void> {
   await mustRun(host, ['mount', '-t', 'tmpfs', 'run', '/run']);
   await mkdir('/run/netns');
   await mustRun(host, ['ip', 'netns', 'add', SWITCH]);
-  await mustRun(host, ['ip', '-n', SWITCH, 'link', 'add', 'br0', 'type', 'bridge']);
+  await mustRun(host, ['ip', '-n', SWITCH, 'link', 'add', 'br0', 'address', SWITCH_MAC, 'type', 'bridge']);
   await mustRun(host, ['ip', '-n', SWITCH, 'address', 'add', `${SWITCH_ADDRESS}/24`, 'dev', 'br0']);
   for (const device of ['lo', 'br0']) await mustRun(host, ['ip', '-n', SWITCH, 'link', 'set', device, 'up']);
 }
