@@ -81,6 +81,11 @@ describe(rewriteDump.name, () => {
     expect(await rewrite('DELIMITER ;;\nFLUSH LOGS; ;;')).toBe('DELIMITER ;;\n');
   });
 
+  it('refuses a dump whose line endings would make all of it one comment', async () => {
+    await expect(rewrite('-- A dump\rDO 1;\rDO 2;\r')).rejects.toThrow('carriage returns');
+    expect(await rewrite('-- Table `a;\rb`\nDO 1;\r\n-- DO 2;\r')).toContain('DO 1;');
+  });
+
   it('refuses a dump of phpMyAdmin that ends before its commit', async () => {
     const dump = '-- phpMyAdmin SQL Dump\nSTART TRANSACTION;\nINSERT INTO t VALUES (1);\n';
     await expect(rewrite(dump)).rejects.toThrow(/incomplete.*COMMIT/);

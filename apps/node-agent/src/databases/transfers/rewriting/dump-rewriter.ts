@@ -148,6 +148,7 @@ export class DumpRewriter {
   }
 
   private readComment(text: string): void {
+    assertLineFeeds(text);
     if (text.startsWith(OWN_FIRST_LINE)) this.isOwnDump = true;
     if (text.startsWith(OWN_FIRST_LINE) || FIRST_LINE.test(text)) this.awaitedLine = LAST_LINE;
     if (text.startsWith(LAST_LINE)) this.awaitedLine = null;
@@ -250,6 +251,13 @@ export class DumpRewriter {
     this.addNote(`The collation ${collation}, which this server does not know, was replaced with ${substitute}.`);
     return substitute;
   }
+}
+
+/** Only a line feed ends a comment, so the rest of such a dump would be skipped without an error. */
+function assertLineFeeds(comment: string): void {
+  if (comment.includes('\n') || !/^(?:--|#)[^\r]*\r[^;]*;/.test(comment)) return;
+  const message = 'The lines of the dump end in carriage returns. Save it with Unix or Windows line endings.';
+  throw new DomainError('invalid-input', message);
 }
 
 function adaptInsertOptions(insert: string): string {
