@@ -12,7 +12,7 @@ export const observedStandby = z.object({
   lagSeconds: z.int().min(0),
   /** The database whose transaction holds up the others, if that is known. */
   busyWith: line(64).nullable(),
-  /** Why it makes no progress. Present if it has stopped, or has finished no pending transaction for a minute. */
+  /** Why the standby is stuck. Present if it has stopped, or has finished no pending transaction for a minute. */
   stall: line(200).optional(),
 });
 export type ObservedStandby = z.infer<typeof observedStandby>;

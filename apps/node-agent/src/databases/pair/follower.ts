@@ -52,7 +52,7 @@ export async function readReplicaStatus(sql: Sql): Promise<ReplicaStatus | null>
   };
 }
 
-/** The text of the error can contain one site's data, and the owners of all sites see why their service is down. */
+/** Names only the error's number, because its text can contain one site's data and all site owners see this message. */
 export const describeStop = ({ applyErrno }: ReplicaStatus): string =>
   `Replication has stopped${applyErrno === 0 ? '' : ` with error ${applyErrno}`}; see mariadb.log.`;
 

@@ -16,7 +16,7 @@ const ENGINE_WITHOUT_ROWS = /\bENGINE[\s=]+(?:MRG_MyISAM|MERGE|FEDERATED)\b/i;
 /** InnoDB lacks these row formats, or cannot store a row with many long texts in them. */
 const OLD_ROW_FORMAT = /\bROW_FORMAT[\s=]+(?:FIXED|PAGE|COMPACT|REDUNDANT)\b/dgi;
 const GENERATED_NULL = /\b(?:NOT )?NULL\b(?<=\) (?:STORED|VIRTUAL) (?:NOT )?NULL)/dgi;
-/** As MySQL Workbench writes it. After the type of a column, MariaDB knows the word too. */
+/** Matches INVISIBLE on an index, as MySQL Workbench writes it, but not on a column, where MariaDB accepts it. */
 const INVISIBLE_INDEX = /\bINVISIBLE\b(?<=(?:\bASC|\bDESC|[`)])\) INVISIBLE)(?<=\b(?:INDEX|KEY) [^\n]{1,500})/dgi;
 const MYSQL_PARSER = new RegExp(String.raw`\bWITH PARSER (${IDENTIFIER})`, 'dgi');
 /** A key and its first column. */

@@ -15,7 +15,7 @@ export async function listObjects(access: SqlAccess, database: string): Promise<
   return rows.map(({ type, name }) => `${type} ${quoteName(name ?? '')}`);
 }
 
-/** Returns the entries of the objects that a dump has left out. */
+/** Lists the objects that a dump has left out, in the format of `listObjects`. */
 export const listOmitted = (notes: readonly DumpNote[]): string[] =>
   notes
     .flatMap(({ omitted }) => omitted ?? [])
