@@ -128,4 +128,5 @@ const viewOf = ({ id, name, roles, addresses, agentPort, isInMaintenance, facts 
   isInMaintenance,
   messages: messagesVersionOf(facts?.agentVersion),
   sections: facts?.sections ?? [],
+  networkPaths: facts?.networkPaths,
 });

@@ -1,5 +1,6 @@
 import type { DirectorVirtualService } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import type { NetworkPath } from '../machines/network-paths.js';
 import type { SettingsLayers } from './settings-layers.js';
 
 /** An IP address with its prefix length in bits. */
@@ -19,6 +20,7 @@ export interface ViewedMachine {
   readonly messages: number;
   /** The configuration document sections that the node's agent supports. Undefined means none. */
   readonly sections?: readonly string[];
+  readonly networkPaths?: readonly NetworkPath[] | undefined;
   /** A node in maintenance gets no new connections from any service. */
   readonly isInMaintenance: boolean;
 }

@@ -1,5 +1,6 @@
 import type { NodeFacts } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import type { NetworkPath } from './network-paths.js';
 
 /** A `quarantined` node blocked the queue, and cannot communicate with the manager until an admin readmits it. */
 export const MACHINE_STATES = ['joining', 'member', 'leaving', 'quarantined'] as const;
@@ -14,6 +15,8 @@ export interface MachineAddress {
 export interface MachineFacts extends NodeFacts {
   /** The configuration document sections that the node's agent supports. Undefined means none. */
   readonly sections?: readonly string[];
+  /** The result of the last network test. Undefined if the node was never tested. */
+  readonly networkPaths?: readonly NetworkPath[];
 }
 
 /** A cluster node as the manager stores it. */
