@@ -89,6 +89,7 @@ import { BackupVerification1799100300000 } from './1799100300000-backup-verifica
 import { Recovery1799100400000 } from './1799100400000-recovery.js';
 import { CommandOrder1799100550000 } from './1799100550000-command-order.js';
 import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
+import { AddressProvider1799300000000 } from './1799300000000-address-provider.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -183,4 +184,5 @@ export const MIGRATIONS = [
   Recovery1799100400000,
   CommandOrder1799100550000,
   MailPlacement1799100700000,
+  AddressProvider1799300000000,
 ];

@@ -18,6 +18,7 @@ import { ImportsModule } from './load-balancing/imports/imports.module.js';
 import { PoliciesModule } from './load-balancing/policies/policies.module.js';
 import { LoadBalancingModule } from './load-balancing/services/load-balancing.module.js';
 import { SiteMailModule } from './mail/mail.module.js';
+import { AddressProvidersModule } from './load-balancing/providers/address-providers.module.js';
 import { MailRelaysModule } from './mail/relays/mail-relays.module.js';
 import { ProbesModule } from './monitoring/probes/probes.module.js';
 import { ClusterApiModule } from './nodes/cluster-setup/cluster-api.module.js';
@@ -66,6 +67,7 @@ export class AppModule {
         ManagerPairModule,
         StoreReplicasModule,
         AddressesModule,
+        AddressProvidersModule,
         LoadBalancingModule,
         StorageModule,
         SitesModule,

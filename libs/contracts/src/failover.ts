@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { instant, ip, line, name } from './values.js';
+import { uplinkIp } from './address-providers.js';
 
 /** How directors send each other their VRRP adverts (RFC 9568). */
 export const ADVERT_TRANSPORTS = ['unicast', 'multicast'] as const;
@@ -18,6 +19,7 @@ export const failoverGroup = z.object({
         prefixLength: z.int().min(1).max(128),
         /** True if another program had assigned the address to a director before Directorate adopted it. */
         adopted: z.boolean().optional(),
+        uplinkIp,
       }),
     )
     .min(1)

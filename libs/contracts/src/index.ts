@@ -1,3 +1,12 @@
+export {
+  ADDRESS_PROVIDERS_MAX,
+  type AddressProvider,
+  type ObservedRouting,
+  PROVIDER_NETWORKS_MAX,
+  type RoutedNetwork,
+  ROUTING_FAULTS,
+  type RoutingFault,
+} from './address-providers.js';
 export * from './values.js';
 export * from './peers.js';
 export * from './health-check.js';

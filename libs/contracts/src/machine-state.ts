@@ -18,6 +18,7 @@ import {
   virtualServiceConfig,
   virtualServiceKey,
 } from './values.js';
+import { uplinkIp } from './address-providers.js';
 
 export const directorRealServer = z.object({
   id,
@@ -73,6 +74,7 @@ export const machineAddress = z.object({
    * version 2.
    */
   askFirst: z.boolean().optional(),
+  uplinkIp,
 });
 
 /** What a node needs in order to be a real server behind one virtual IP or mark with one forwarding method. */

@@ -3,6 +3,7 @@ import { servedMailRelay } from './mail-relay.js';
 import { siteImport } from './site-import.js';
 import { directoryName, siteUid } from './storage.js';
 import { id, instant, line } from './values.js';
+import { uplinkIp } from './address-providers.js';
 
 export const MAIL_PORTS = { smtp: 25, pop3: 110, imap: 143, submissions: 465, submission: 587, imaps: 993, pop3s: 995 } as const; // prettier-ignore
 export const MESSAGE_MAX_MEGABYTES = 50;
@@ -108,6 +109,7 @@ export const mailSection = z.object({
 export const singleMailSection = z.object({
   /** Of the service's address, which the node adds and announces. Null if the node has that address anyway. */
   prefixLength: z.int().min(1).max(32).nullable(),
+  uplinkIp,
 });
 
 export const observedMailServer = z.object({

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { addressProvider } from './address-providers.js';
 import { backupDestinationSection } from './backup-destination.js';
 import { backupSchedule } from './backups.js';
 import { challengesSection } from './challenges.js';
@@ -77,6 +78,8 @@ export const documentSections = z.object({
   hostMonitors: z.array(hostMonitor).max(HOST_MONITORS_MAX).optional(),
   /** The virtual IPs that fail over between this node and other directors. They are not listed in `addresses`. */
   failover: failoverSection.optional(),
+  /** The providers that route addresses which this node may hold. */
+  addressProviders: z.array(addressProvider).optional(),
   /** Who votes on writer roles. */
   arbiter: arbiterSection.optional(),
   /**
@@ -120,6 +123,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   sms: 'SMS gateway',
   hostMonitors: 'host monitors',
   failover: 'automatic failover between directors',
+  addressProviders: 'address providers',
   arbiter: 'voting on writer roles',
   partnership: 'voting without a witness',
   managerPair: 'manager pair',

@@ -36,6 +36,10 @@ export function splitPrefix(text: string): { readonly address: string; readonly 
   return { address: text.slice(0, at), prefixLength: /^\d{1,3}$/.test(length) ? Number(length) : Number.NaN };
 }
 
+/** Writes a network as `192.0.2.0/24`, and a single host without its prefix length. */
+export const formatNetwork = ({ address, prefixLength }: { address: string; prefixLength: number }): string =>
+  prefixLength === hostPrefixLength(familyOf(address)) ? address : `${address}/${prefixLength}`;
+
 /** Explains why a service or server cannot use an address. Returns null if it can. */
 export function unusableBecause(address: string): string | null {
   const reasons: Record<string, string> = {

@@ -1,3 +1,4 @@
+import { addressProvider } from './descriptors/address-provider.js';
 import { backupSchedule } from './descriptors/backup-schedule.js';
 import { certificateAuthority } from './descriptors/certificate-authority.js';
 import { cronJob } from './descriptors/cron-job.js';
@@ -27,6 +28,7 @@ import type { Kind } from './kind.js';
  * objects in this order.
  */
 const ALL = [
+  addressProvider,
   address,
   policy,
   directorSettings,

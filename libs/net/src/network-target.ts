@@ -127,12 +127,12 @@ function addressesFor(
   placement: (address: string) => string,
 ): NetworkTarget['addresses'] {
   const tunneled = servedByTunnel(desired);
-  const carried = desired.addresses.map(({ address: text, prefixLength, purpose, announce, adopted }) => {
+  const carried = desired.addresses.map(({ address: text, prefixLength, purpose, announce, adopted, uplinkIp }) => {
     const address = canonicalAddress(text);
     const reason = purpose === 'quorum-ip' ? 'the quorum IP of the cluster' : 'a virtual IP that this director carries';
     const asItWas = (one: DeviceAddress): boolean => one.address === address && isCarrying(one.device);
     const place = adopted === true ? managed.addresses.find(asItWas) : undefined;
-    return { address: place ?? { device: placement(address), address, prefixLength }, announce, reason };
+    return { address: place ?? { device: placement(uplinkIp ?? address), address, prefixLength }, announce, reason };
   });
   const local = (device: string, address: string, reason: string): NetworkTarget['addresses'][number] => ({
     address: { device, address, prefixLength: hostPrefixLength(familyOf(address)) },

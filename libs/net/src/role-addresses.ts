@@ -2,7 +2,10 @@ import { isInNetwork } from '#libs/domain';
 import { findAheadOfOwn, isSameSubnet } from './address-order.js';
 import type { DeviceAddress, MachineNetwork } from './network.js';
 
-type RoleAddress = Pick<DeviceAddress, 'address' | 'prefixLength'>;
+interface RoleAddress extends Pick<DeviceAddress, 'address' | 'prefixLength'> {
+  /** An address that a provider routes goes on the device of this own address. */
+  readonly uplinkIp?: string | undefined;
+}
 type Network = Pick<MachineNetwork, 'links' | 'addresses'>;
 
 export interface DesiredRoleAddresses {
@@ -43,8 +46,8 @@ export function planRoleAddresses(desired: DesiredRoleAddresses, network: Networ
   const present = classifyAddresses(network.addresses, desired.guarded);
   const keep: DeviceAddress[] = [];
   const add: DeviceAddress[] = [];
-  for (const { address, prefixLength } of desired.carried) {
-    const devices = listSuitableDevices(address, present.own, network.links);
+  for (const { address, prefixLength, uplinkIp } of desired.carried) {
+    const devices = listSuitableDevices(uplinkIp ?? address, present.own, network.links);
     const kept = present.ofRoles.find((one) => one.address === address && mayStay(one, devices, present));
     const device = devices.includes(desired.device) ? desired.device : devices[0];
     if (kept !== undefined) keep.push(kept);

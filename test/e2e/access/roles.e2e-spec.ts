@@ -46,6 +46,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   'nodes/{id}/recovery': 'cluster',
   'dns-services': 'sites',
   'dns-zones': 'sites',
+  'address-providers': 'cluster',
   'mail-relays': 'sites',
   'mail-services': 'sites',
   'mail-domains': 'sites',

@@ -130,6 +130,10 @@ beforeAll(async () => {
   const smsLink = await idOf('/sms/links', { name: 'trial', spec: { transport: { kind: 'loopback' } } });
   const smsRoute = await idOf('/sms/routes', { name: 'all', spec: { links: [{ link: smsLink }] } });
   const schedule = await idOf('/backup-schedules', { name: 'nightly', spec: {} });
+  const provider = await idOf('/address-providers', {
+    name: 'own',
+    spec: { type: 'program', program: 'own', addresses: ['198.51.100.77'] },
+  });
   const mailRelay = await idOf('/mail-relays', { name: 'provider', spec: { host: 'smtp.example.net' } });
   const smsKeyword = await idOf('/sms/keywords', { name: 'stop', spec: { action: { kind: 'opt-out', text: '' } } });
   const smsGroup = await idOf('/sms/groups', { name: 'sales', spec: {} });
@@ -281,6 +285,8 @@ beforeAll(async () => {
     'DELETE /backup-destination': ['/backup-destination'],
     'PATCH /backup-schedules/{id}': [`/backup-schedules/${schedule}`, { tags: ['a'] }],
     'DELETE /backup-schedules/{id}': [`/backup-schedules/${schedule}`],
+    'PATCH /address-providers/{id}': [`/address-providers/${provider}`, { tags: ['a'] }],
+    'DELETE /address-providers/{id}': [`/address-providers/${provider}`],
     'PATCH /mail-relays/{id}': [`/mail-relays/${mailRelay}`, { tags: ['a'] }],
     'DELETE /mail-relays/{id}': [`/mail-relays/${mailRelay}`],
     'PATCH /sms-pairs/{id}': [`/sms-pairs/${PAIR}`, { tags: ['a'] }],

@@ -84,6 +84,9 @@ export class AddressWatch {
   private carried(): { readonly address: string; readonly device: string }[] {
     const wanted = new Set((this.options.document()?.addresses ?? []).map(({ address }) => canonicalAddress(address)));
     for (const address of this.options.roleAddresses()) wanted.add(address);
+    // A provider's router may answer for every address that it routes.
+    const routed = (this.options.document()?.sections?.addressProviders ?? []).flatMap(({ networks }) => networks);
+    for (const address of routed.flatMap(({ usedAddresses }) => usedAddresses)) wanted.delete(address);
     return this.options
       .ownAddresses()
       .map(({ address, device }) => ({ address: canonicalAddress(address), device }))

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { identityHealth } from '../health-check.js';
 import { id, instant, ip, line, name, port } from '../values.js';
 import { LONE_GROUNDS } from './arbiter.js';
+import { uplinkIp } from '../address-providers.js';
 
 /**
  * The roles that only one node may hold at a time: the manager with its database, the identity of a protected server,
@@ -37,7 +38,7 @@ export const writerRole = z.object({
   /** In order of preference. The first candidate is the only `regular`. */
   candidates: z.array(roleCandidate).min(1).max(64),
   /** These addresses answer only on the holder, where the gate is open. */
-  addresses: z.array(z.object({ address: ip, prefixLength: z.int().min(1).max(128) })).max(64),
+  addresses: z.array(z.object({ address: ip, prefixLength: z.int().min(1).max(128), uplinkIp })).max(64),
   /** Services from the node's own catalogue that run on the holder. */
   services: z.array(name).max(64),
   /** Sent only to the role's candidates, and only from message version 3 on. */

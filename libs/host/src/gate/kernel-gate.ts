@@ -163,7 +163,7 @@ export class KernelGate implements Gate {
   private async keepAddresses(): Promise<void> {
     if (this.carried === null || this.guarded.size === 0) return;
     const carried = this.carried
-      .map(({ address, prefixLength }) => ({ address: canonicalAddress(address), prefixLength }))
+      .map((one) => ({ ...one, address: canonicalAddress(one.address) }))
       .filter(({ address }) => this.guarded.has(address));
     await this.addresses.reconcile(this.guarded, carried);
   }

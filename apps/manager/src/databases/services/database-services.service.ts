@@ -12,7 +12,7 @@ import { namesIn } from '../../platform/common/names-in.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { given } from '../../platform/schemas/written.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
-import { networkOf } from '../../redundancy/groups/networks.js';
+import { prefixLengthFor } from '../../redundancy/groups/networks.js';
 import { listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { readClaims } from '../model/claims.js';
@@ -69,8 +69,8 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
     const context = await this.cluster.context(tx);
     const { machines } = context;
     const address = merged.address && canonicalAddress(merged.address);
-    const networks = machines.find(({ id }) => id === merged.nodeId)?.addresses ?? [];
-    const prefixLength = address === null ? null : (networkOf(address, networks)?.prefixLength ?? null);
+    const node = machines.find(({ id }) => id === merged.nodeId);
+    const prefixLength = address === null ? null : (prefixLengthFor(address, node) ?? null);
     const spec = { ...merged, address, prefixLength, founderId: present?.spec.founderId ?? merged.nodeId };
 
     const otherServices = (await readDatabaseServices(tx)).filter(({ id }) => id !== present?.id);

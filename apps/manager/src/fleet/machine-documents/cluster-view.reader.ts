@@ -16,6 +16,7 @@ import type {
 } from './cluster-view.js';
 import type { SectionSteps } from './section-steps.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
+import { withRoutedNetworks } from './routed-addresses.js';
 
 type SectionReaders = { [K in keyof ContributedSections]: (tx: EntityManager) => Promise<ContributedSections[K]> };
 /**
@@ -67,9 +68,14 @@ export class ClusterViewReader {
 
   private async contextOf(tx: EntityManager, cluster: ClusterRecord): Promise<SectionContext> {
     const machines = await this.machines.list(tx);
+    const addressProviders = (await this.sections.addressProviders?.(tx)) ?? [];
     return {
-      machines: machines.filter(({ state }) => state === 'member' || state === 'quarantined').map(viewOf),
+      machines: machines
+        .filter(({ state }) => state === 'member' || state === 'quarantined')
+        .map(viewOf)
+        .map((node) => withRoutedNetworks(node, addressProviders)),
       privateIp: privateIpOf(cluster),
+      addressProviders,
       quorumIp: await this.section('quorumIp', tx),
       virtualIps: await this.section('virtualIps', tx),
     };

@@ -1,4 +1,4 @@
-import type { DirectorVirtualService } from '#libs/contracts';
+import type { AddressProvider, DirectorVirtualService } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import type { NetworkPath } from '../machines/network-paths.js';
 import type { SettingsLayers } from './settings-layers.js';
@@ -21,6 +21,8 @@ export interface ViewedMachine {
   /** The configuration document sections that the node's agent supports. Undefined means none. */
   readonly sections?: readonly string[];
   readonly networkPaths?: readonly NetworkPath[] | undefined;
+  /** The networks that an address provider can route to this node. None if its agent cannot call a provider. */
+  readonly routedNetworks?: readonly NetworkAddress[];
   /** A node in maintenance gets no new connections from any service. */
   readonly isInMaintenance: boolean;
 }
@@ -55,6 +57,11 @@ export interface VirtualIpPin {
   readonly until: string;
 }
 
+/** An address provider. Its secret is encrypted. */
+export interface ViewedProvider extends Omit<AddressProvider, 'networks' | 'nodes'> {
+  readonly networks: readonly NetworkAddress[];
+}
+
 /** The parts of the view that feature modules contribute. */
 export interface ContributedSections {
   readonly quorumIp: NetworkAddress | null;
@@ -63,13 +70,14 @@ export interface ContributedSections {
   readonly adoptions: Adoptions;
   readonly settings: SettingsLayers;
   readonly pins?: readonly VirtualIpPin[];
+  readonly addressProviders?: readonly ViewedProvider[];
 }
 
 /** The sections of one node's configuration document, by name. */
 export type MachineSections = Readonly<Record<string, unknown>>;
 
 /** The shared data that section readers may use in addition to their own. */
-export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | 'virtualIps'> {
+export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | 'virtualIps' | 'addressProviders'> {
   /** An address that identifies the private network. Undefined unless the topology is `two-nic`. */
   readonly privateIp?: string | undefined;
   readonly machines: readonly ViewedMachine[];

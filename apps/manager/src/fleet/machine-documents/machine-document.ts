@@ -18,6 +18,7 @@ import type { ClusterView, NetworkAddress, ViewedMachine } from './cluster-view.
 import { readableSections } from './readable-document.js';
 import { Preparations } from './real-server-preparations.js';
 import { isolateDocument } from '../rehearsal/isolate-document.js';
+import { findProvider, markRoutedAddresses } from './routed-addresses.js';
 
 function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[] {
   const virtualIps = view.virtualIps
@@ -25,7 +26,11 @@ function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[
     .filter(({ address }) => activeDirectorOfAddress(address, view)?.id === machine.id);
   const isCarrier = view.quorumCarrierIds?.includes(machine.id) ?? machine.roles.includes('manager');
   const quorumIp = view.quorumIp !== null && isCarrier ? [view.quorumIp] : [];
-  const unasked = new Set(virtualIps.filter(({ isUnasked }) => isUnasked === true).map(({ address }) => address));
+  const unasked = new Set(
+    virtualIps
+      .filter(({ address, isUnasked }) => isUnasked === true && findProvider(address, view) === undefined)
+      .map(({ address }) => address),
+  );
   const carried = (purpose: MachineAddress['purpose']) => {
     return ({ address, prefixLength }: NetworkAddress): MachineAddress => ({
       address,
@@ -144,7 +149,7 @@ export function buildMachineState(
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),
   };
-  return view.isRehearsal === true ? isolateDocument(document, machine) : document;
+  return view.isRehearsal === true ? isolateDocument(document, machine) : markRoutedAddresses(document, machine);
 }
 
 /** True if two configuration documents describe the same state, ignoring revision and epoch. */

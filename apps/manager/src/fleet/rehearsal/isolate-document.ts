@@ -36,6 +36,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   sms: drop,
   hostMonitors: drop,
   failover: drop,
+  addressProviders: drop,
   arbiter: drop,
   partnership: drop,
   managerPair: drop,

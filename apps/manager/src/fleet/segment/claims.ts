@@ -1,6 +1,7 @@
 import { canonicalAddress } from '#libs/domain';
 import type { MachineState } from '#libs/contracts';
 import type { ChangedDocument, MachinePreview } from '../machine-documents/machine-state-publisher.js';
+import { findProvider } from '../machine-documents/routed-addresses.js';
 
 /** A node that is to hold an IP address that no node of the cluster had before. */
 export interface Claim {
@@ -43,6 +44,8 @@ export function claimsIn(documents: readonly ChangedDocument[]): Claim[] {
   );
   return documents.flatMap(({ after }) =>
     carriedBy(after)
+      // A provider's router may answer ARP requests for every address that it routes.
+      .filter(({ address }) => findProvider(address, after.sections ?? {}) === undefined)
       // If several directors share an address, only the first one checks it.
       .filter(({ address, isClaimed }) => isClaimed && !known.has(address) && known.add(address))
       .map(({ address }) => ({

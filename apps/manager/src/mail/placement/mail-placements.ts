@@ -10,7 +10,7 @@ import { Clock } from '../../platform/config/clock.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
 import { readArbiter } from '../../redundancy/arbiter/arbiter-record.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
-import { networkOf } from '../../redundancy/groups/networks.js';
+import { prefixLengthFor } from '../../redundancy/groups/networks.js';
 import { defineServiceRole } from '../../redundancy/groups/role-addresses.js';
 import type { RoleDefinition } from '../../redundancy/sources/role-sources.js';
 import { listMailNodes } from '../model/mail-nodes.js';
@@ -88,7 +88,7 @@ export class MailPlacements {
   /** A rehearsal has no writer roles, and serves mail at the node's own address. */
   private selectNodes(nodes: readonly ViewedMachine[], { spec }: MailServiceEntity): ViewedMachine[] {
     if (this.rehearsal.isOn) return nodes.slice(0, 1);
-    return nodes.filter(({ addresses }) => networkOf(spec.address, addresses) !== undefined);
+    return nodes.filter((node) => prefixLengthFor(spec.address, node) !== undefined);
   }
 
   private async readFacts(

@@ -17,7 +17,7 @@ import { freeUids } from '../../sites/core/site-rows.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { Voters } from '../../redundancy/arbiter/voters.js';
-import { networkOf } from '../../redundancy/groups/networks.js';
+import { prefixLengthFor } from '../../redundancy/groups/networks.js';
 import { describeAddressFault, listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
@@ -106,14 +106,14 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     const owners = listAddressOwners(await this.roles.read(tx, context), context, this.manager.list());
     const fault = describeAddressFault(address, nodes, owners);
     if (fault !== null) throw refuse('address', fault);
-    const network = networkOf(address, nodes[0]?.addresses ?? []);
-    if (network === undefined)
+    const prefixLength = prefixLengthFor(address, nodes[0]);
+    if (prefixLength === undefined)
       throw new DomainError('conflict', 'No node has the roles mail and app-server, and an agent that supports mail.', {
         hint: 'Give these roles to the nodes that should run the service.',
       });
     const canRunAlone = nodes.length === 1 && nodes[0]?.sections?.includes('singleMail') === true;
     if (!canRunAlone) await this.voters.assertPossible(tx);
-    return network.prefixLength;
+    return prefixLength;
   }
 
   private async certify(tx: EntityManager, hostName: string): Promise<MailServiceSpec['certificate']> {

@@ -1,5 +1,6 @@
 /** The tables that have the trigger `announce_change`. Another table needs a migration that adds the trigger. */
 export const WATCHED_TABLES = [
+  'address_provider',
   'alarm',
   'alarm_notification',
   'automatic_certificate',

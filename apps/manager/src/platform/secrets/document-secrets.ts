@@ -1,4 +1,5 @@
 import type {
+  AddressProvider,
   ArbiterSection,
   DatabaseServer,
   ManagerWatchdogSection,
@@ -45,6 +46,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
     inBackupDestination(sections.backupDestination, (secret) => (keys.push(secret), secret));
   for (const site of sections?.sites?.served ?? []) inUploadAccounts(site, (secret) => (keys.push(secret), secret));
   for (const server of sections?.databaseServers ?? []) inDatabases(server, (secret) => (keys.push(secret), secret));
+  for (const { secret } of sections?.addressProviders ?? []) keys.push(secret);
   const inGateway: string[] = [];
   if (sections?.sms !== undefined) inSms(sections.sms, (secret) => (inGateway.push(secret), secret));
   return new Set(
@@ -82,6 +84,7 @@ const inSections = (
   ...(sections.backupDestination && {
     backupDestination: inBackupDestination(sections.backupDestination, change.password),
   }),
+  ...(sections.addressProviders && { addressProviders: inProviders(sections.addressProviders, change) }),
   ...(sections.sms === undefined ? {} : { sms: inSms(sections.sms, change.password) }),
   ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
   ...(sections.dns === undefined ? {} : { dns: inDns(sections.dns, change.password) }),
@@ -92,6 +95,9 @@ const inSections = (
   ...(sections.partnership === undefined ? {} : { partnership: inPartnership(sections.partnership, change) }),
   ...(sections.lookout === undefined ? {} : { lookout: inLookout(sections.lookout, change.password) }),
 });
+
+const inProviders = (providers: readonly AddressProvider[], { password }: Change): AddressProvider[] =>
+  providers.map((one) => (one.secret === '' ? one : { ...one, secret: password(one.secret) }));
 
 const inMailRelay = ({ mailRelay }: Sites, { password }: Change): Pick<Sites, 'mailRelay'> =>
   mailRelay === undefined ? {} : { mailRelay: inRelay(mailRelay, password) };

@@ -18,6 +18,7 @@ export const ALARM_CODES = [
   'node-state',
   'bond-degraded',
   'router-check',
+  'address-provider',
   'queue-silent',
   'restart-needed',
   'role-damped',

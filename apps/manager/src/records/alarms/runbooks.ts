@@ -130,6 +130,16 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'If the virtual MAC is already on, check that the switch or hypervisor allows it on the port of every director.',
     ],
   },
+  'address-provider': {
+    meaning: 'A node cannot use the API of an address provider, or the provider routed an address to the wrong server.',
+    effect:
+      'An address that is routed to the wrong server may not answer. Otherwise, the next failover may move no traffic.',
+    steps: [
+      'Run "directorate address-providers list", which names the cause.',
+      'Replace a rejected token or password with "directorate address-providers update".',
+      "While the API is down, move the address to its holder in the provider's console.",
+    ],
+  },
   'bond-degraded': {
     meaning: 'A network bond of the node has lost the link of a member, or has only one member.',
     effect: 'The next failure of a cable or a switch may cut the node off.',

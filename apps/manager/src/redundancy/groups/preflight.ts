@@ -3,9 +3,9 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { lackOfCopySpace, lackOfDirectories } from './group-data.js';
 import type { GroupCheckView } from './group.dto.js';
 import { type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
-import { networkOf } from './networks.js';
+import { prefixLengthFor } from './networks.js';
 
-export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses'> {
+export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'routedNetworks'> {
   /** True if its agent is from before identities had health checks. */
   readonly isTooOldForChecks?: boolean;
   /** Null if the node is not reporting. */
@@ -108,7 +108,7 @@ const measured = ({ name, report }: SeenNode): Measured[] =>
 
 const lackOfNetworks = (node: SeenNode, { addresses }: Identity): string[] =>
   addresses
-    .filter(({ address }) => networkOf(address, node.addresses) === undefined)
+    .filter(({ address }) => prefixLengthFor(address, node) === undefined)
     .map(({ address }) => `${node.name} is not in the network of ${address}.`);
 
 const lackOfServices = ({ name, report }: SeenNode, { services }: Identity): string[] =>

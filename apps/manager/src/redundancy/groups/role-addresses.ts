@@ -1,8 +1,9 @@
 import { DomainError } from '#libs/errors';
 import type { NetworkAddress, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
-import { networkOf, withPrefix } from './networks.js';
+import { networkOf, prefixLengthFor, withPrefix } from './networks.js';
 import type { RoleDefinition } from '../sources/role-sources.js';
+import { findRoutedNetwork } from '../../fleet/machine-documents/routed-addresses.js';
 
 export interface AddressOwner {
   readonly name: string;
@@ -23,18 +24,23 @@ export const listAddressOwners = (
 /** Says why a service on these nodes cannot have an address, or returns null. `owners` is null if it has it already. */
 export function describeAddressFault(
   address: string,
-  nodes: readonly Pick<ViewedMachine, 'name' | 'addresses'>[],
+  nodes: readonly Pick<ViewedMachine, 'name' | 'addresses' | 'routedNetworks'>[],
   owners: readonly AddressOwner[] | null,
 ): string | null {
-  const outside = nodes.find(({ addresses }) => networkOf(address, addresses) === undefined);
+  const outside = nodes.find((node) => prefixLengthFor(address, node) === undefined);
   if (outside !== undefined)
     return `is in no network of ${outside.name} (${outside.addresses.map(withPrefix).join(', ')})`;
   const networks = nodes.flatMap(({ addresses }) => addresses);
-  const prefixLength = networkOf(address, networks)?.prefixLength;
+  const prefixLength = prefixLengthFor(address, nodes[0]);
   if (owners === null || prefixLength === undefined) return null;
   const owner = owners.find(({ addresses }) => addresses.some((one) => one.address === address));
   if (owner !== undefined) return `is an address of ${owner.name} already`;
-  return describeReservedAddress({ address, prefixLength }, networks);
+  const routed = findRoutedNetwork(address, nodes[0] ?? {});
+  if (routed === undefined) return describeReservedAddress({ address, prefixLength }, networks);
+  const rival = owners.find(({ addresses }) => addresses.some((one) => networkOf(one.address, [routed]) !== undefined));
+  return rival === undefined
+    ? null
+    : `is in ${withPrefix(routed)}, which the provider moves as a whole for ${rival.name}`;
 }
 
 interface Service extends NetworkAddress, Pick<RoleDefinition, 'id' | 'name' | 'kind'> {

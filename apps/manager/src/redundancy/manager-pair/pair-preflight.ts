@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { pairExamination } from '#libs/contracts';
-import { isInNetwork, isPrivateAddress, reservedPlaceOf } from '#libs/domain';
+import { isPrivateAddress, reservedPlaceOf } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 import type { ClusterRecord } from '../../fleet/cluster/cluster.js';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
@@ -16,6 +16,8 @@ import { Voters } from '../arbiter/voters.js';
 import { RoleSources } from '../sources/role-sources.js';
 import type { ManagerPairSpec } from './manager-pair.dto.js';
 import { type Examined, pairObstacles } from './pair-obstacles.js';
+import { prefixLengthFor } from '../groups/networks.js';
+import { findProvider } from '../../fleet/machine-documents/routed-addresses.js';
 
 const PATIENCE_MS = 20_000;
 
@@ -33,12 +35,12 @@ function memberOf(
   return machine;
 }
 
-function prefixLengthOn({ name, addresses }: ViewedMachine, wanted: string): number {
-  const network = addresses.find(({ address, prefixLength }) => isInNetwork(wanted, address, prefixLength));
-  if (network === undefined) throw unfit('quorumIp', `is in no network of ${name}`);
-  const place = reservedPlaceOf(wanted, network.prefixLength);
+function prefixLengthOn(node: ViewedMachine, wanted: string): number {
+  const prefixLength = prefixLengthFor(wanted, node);
+  if (prefixLength === undefined) throw unfit('quorumIp', `is in no network of ${node.name}`);
+  const place = reservedPlaceOf(wanted, prefixLength);
   if (place !== null) throw unfit('quorumIp', `is the ${place} address`);
-  return network.prefixLength;
+  return prefixLength;
 }
 
 /** Checks all requirements of a new pair before anything is changed. */
@@ -67,7 +69,8 @@ export class PairPreflight {
     }
     if (address !== cluster.quorumIp || address !== cluster.managerPair?.inheritedIp) {
       await this.assertUnused(context, address);
-      await this.segment.checkAddresses(actor, [{ address, machineId: secondary.id, machineName: secondary.name }]);
+      if (findProvider(address, context) === undefined)
+        await this.segment.checkAddresses(actor, [{ address, machineId: secondary.id, machineName: secondary.name }]);
     }
     const [first, second] = await Promise.all([this.examine(actor, primary), this.examine(actor, secondary)]);
     const [size] = await rowsOf<{ bytes: number }>(tx, 'SELECT pg_database_size(current_database())::float8 AS bytes');

@@ -4,6 +4,7 @@ import { messageOf } from '#libs/errors';
 import type { Advert, AdvertListener } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
+import { addressesOf } from './shared-addresses.js';
 
 type Listener = Pick<AdvertListener, 'read' | 'close'>;
 type Beat = NonNullable<ObservedFailover['adverts']>[number];
@@ -17,8 +18,8 @@ const MISSED = 4;
 const SLACK_MS = 1000;
 
 /**
- * Records the VRRP adverts that this director receives from the other directors. They are used only for reports;
- * keepalived decides about failover.
+ * Records the VRRP adverts that this director receives from the other directors. They show who holds a group;
+ * only keepalived decides about failover.
  */
 export class Adverts {
   /** Null if the listener could not be opened. */
@@ -55,6 +56,16 @@ export class Adverts {
       const since = before?.beat.isHeard === isHeard ? before.beat.since : this.clock.now().toISOString();
       this.beats.set(address, { heardMs, beat: { name, address, isHeard, since } });
     }
+  }
+
+  /** Whether another director currently advertises the group of this virtual IP. */
+  isAdvertised(section: FailoverSection, address: string): boolean {
+    this.read(section);
+    const group = section.groups.find((one) => addressesOf([one]).has(canonicalAddress(address)));
+    const last = group && this.recent.get(group.routerId)?.at(-1);
+    // Priority 0 announces that the sender has released the addresses.
+    if (last === undefined || last.priority === 0) return false;
+    return this.clock.now().getTime() - last.atMs < section.advertMilliseconds * MISSED;
   }
 
   /** Returns a group's last advert up to `untilMs` and discards it, because an advert explains only one failover. */

@@ -66,7 +66,9 @@ export function composeFailover(context: FailoverContext): Failover {
     context;
   // The hash keeps two agents on one host apart, since they have different state directories.
   const signs = new LifeSigns(join(SIGNS, createHash('sha256').update(folder.path).digest('hex').slice(0, 16)));
+  const adverts = new Adverts((family) => new AdvertListener(family), clock, log);
   const part = new FailoverPart({
+    adverts,
     folder: new StateDirectory(folder.pathOf('failover')),
     signs,
     program: PROGRAM,
@@ -83,7 +85,6 @@ export function composeFailover(context: FailoverContext): Failover {
   const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });
   const ping = (address: string): Promise<boolean> => answersPing(context.dialer, address);
   const { table, channel } = composeConnections(context, part);
-  const adverts = new Adverts((family) => new AdvertListener(family), clock, log);
   const watch = new FailoverWatch({
     part,
     signs,
@@ -100,7 +101,7 @@ export function composeFailover(context: FailoverContext): Failover {
     onMove: context.onMove,
     catchUp: new CatchUp({ table, channel, clock, log }),
     switches: new SwitchLog({ signs, adverts, table, channel, clock, onChange }),
-    isElsewhere: async (held) => (await host.network.probeNeighbour(held.address, part.portOf(held))) !== null,
+    isElsewhere: (held) => part.isHeldElsewhere(held),
     document: () => documents.current(),
   });
   return { part, watch };

@@ -12,10 +12,11 @@ import { createDaemonHome, Daemon, type DaemonContext, type DaemonDefinition } f
 import { COSTLY_RESTART, type ProbeResult } from '../../daemons/probe.js';
 import type { ProcessPort } from '../../daemons/supervised-program.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
+import type { Adverts } from './adverts.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
 import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
 import { needsRestart } from './needs-restart.js';
-import { addressesOf, hasPreferred, isDisabled, sharedAddresses } from './shared-addresses.js';
+import { addressesOf, hasPreferred, isDisabled, mapUplinkIps, sharedAddresses } from './shared-addresses.js';
 import { type VirtualMacPlaces, VirtualMacs } from './virtual-macs.js';
 
 export interface FailoverProcesses extends ProcessPort {
@@ -31,6 +32,7 @@ export interface FailoverPartOptions extends DaemonContext {
   readonly commands: CommandRunner;
   readonly network: Pick<NetworkPort, 'observe' | 'probeNeighbour' | 'apply'>;
   readonly processes: FailoverProcesses;
+  readonly adverts?: Pick<Adverts, 'isAdvertised'>;
   readonly ownAddresses: () => readonly OwnAddress[];
   /** The network device on the cluster's segment. */
   readonly device: () => string;
@@ -239,7 +241,8 @@ export class FailoverPart implements MachinePart {
     });
     const nothing = { links: [], rules: [], routes: [], decapsulations: [], sysctls: {} };
     const placement = placeOn({ device: this.options.device() }, { ...nothing, addresses }, NOTHING_MANAGED);
-    return (address) => placement(canonicalAddress(address));
+    const uplinkIps = mapUplinkIps(section);
+    return (address) => placement(canonicalAddress(uplinkIps.get(canonicalAddress(address)) ?? address));
   }
 
   private async checkHeartbeat(): Promise<ProbeResult> {
@@ -253,13 +256,19 @@ export class FailoverPart implements MachinePart {
     return isOverdue ? 'silent' : 'excused';
   }
 
+  /** ARP says nothing about a routed address, because a provider's router answers either always or never. */
+  async isHeldElsewhere(held: OwnAddress): Promise<boolean> {
+    const { section, options } = this;
+    if (section !== undefined && mapUplinkIps(section).has(canonicalAddress(held.address)))
+      return options.adverts?.isAdvertised(section, held.address) === true;
+    return (await options.network.probeNeighbour(held.address, this.portOf(held))) !== null;
+  }
+
   /** Returns the addresses that both this director and another hold. */
   private async findTaken(section: FailoverSection): Promise<OwnAddress[]> {
     const carried = this.carried(section);
-    const answers = await Promise.all(
-      carried.map((one) => this.options.network.probeNeighbour(one.address, this.portOf(one))),
-    );
-    return carried.filter((_, index) => answers[index] !== null);
+    const answers = await Promise.all(carried.map((one) => this.isHeldElsewhere(one)));
+    return carried.filter((_, index) => answers[index]);
   }
 
   /** Removes addresses that were left here without a running keepalived and that another director also holds. */

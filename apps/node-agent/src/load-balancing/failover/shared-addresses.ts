@@ -22,3 +22,11 @@ export const hasPreferred = ({ groups }: FailoverSection): boolean => groups.som
  */
 export const isDisabled = ({ disabledUntil }: FailoverGroup, now: Date): boolean =>
   disabledUntil !== undefined && now.getTime() < Date.parse(disabledUntil);
+
+/** Maps each virtual IP that a provider routes, in canonical form, to this director's own address on the uplink. */
+export const mapUplinkIps = ({ groups }: FailoverSection): ReadonlyMap<string, string> =>
+  new Map(
+    groups
+      .flatMap(({ addresses }) => addresses)
+      .flatMap(({ address, uplinkIp }) => (uplinkIp === undefined ? [] : [[canonicalAddress(address), uplinkIp]])),
+  );

@@ -36,7 +36,8 @@ export class ServiceAddress {
     if (plan.keep.length > 0) return null;
     const [missing] = plan.add;
     if (missing === undefined) return `No interface is in the network of ${address}. Check the node's addresses.`;
-    const conflict = await this.probe(missing);
+    // A provider's router may answer for every address that it routes.
+    const conflict = wanted.uplinkIp === undefined ? await this.probe(missing) : null;
     if (conflict !== null) return conflict;
     await network.apply({ kind: 'add-address', address: missing, announce: true, reason: 'this node serves mail' });
     return null;

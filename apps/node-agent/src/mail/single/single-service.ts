@@ -89,7 +89,7 @@ export class SingleService {
     return this.step;
   }
 
-  private async serve({ address, prefixLength, isOnHold }: Order): Promise<string | null> {
+  private async serve({ address, prefixLength, uplinkIp, isOnHold }: Order): Promise<string | null> {
     const { servers } = this;
     this.starting = new AbortController();
     const { signal } = this.starting;
@@ -98,10 +98,10 @@ export class SingleService {
     if ((this.servedAddress ?? this.address.recorded ?? address) !== address) await this.release();
     if (!servers.isReady()) {
       // A node that was removed while it was cut off has lost its store, and its successor has the address.
-      if (await this.address.isContested()) await this.release();
+      if (uplinkIp === undefined && (await this.address.isContested())) await this.release();
       if (this.servedAddress === null) return null;
     }
-    const obstacle = prefixLength === null ? null : await this.address.assign({ address, prefixLength });
+    const obstacle = prefixLength === null ? null : await this.address.assign({ address, prefixLength, uplinkIp });
     if (obstacle !== null) {
       await this.stopServers();
       return obstacle;

@@ -15,7 +15,7 @@ interface Watched {
 }
 
 const measuredAddress = ({ addresses }: WriterRole): string | undefined =>
-  addresses.find(({ address }) => !address.includes(':'))?.address;
+  addresses.find(({ address, uplinkIp }) => !address.includes(':') && uplinkIp === undefined)?.address;
 
 /** Probes each role's first IPv4 address as a client on the segment would, to measure the outage during a failover. */
 export class GapMeter {

@@ -66,7 +66,8 @@ export class SegmentChecks {
   /** Runs before the driver's check, which may itself fail or hang because of the missing link. */
   private recordLink({ id, addresses }: WriterRole): void {
     const base = this.options.baseAddresses();
-    if (addresses.every(({ address }) => nextTo(address, base) !== undefined)) this.unlinkedRoleIds.delete(id);
+    if (addresses.every(({ address, uplinkIp }) => nextTo(uplinkIp ?? address, base) !== undefined))
+      this.unlinkedRoleIds.delete(id);
     else this.unlinkedRoleIds.add(id);
   }
 
@@ -79,7 +80,7 @@ export class SegmentChecks {
   private async deadPort(role: WriterRole): Promise<string | null> {
     const base = this.options.baseAddresses();
     const ports = new Map<string, OwnAddress>();
-    for (const { address } of role.addresses) {
+    for (const address of role.addresses.map((one) => one.uplinkIp ?? one.address)) {
       const own = nextTo(address, base);
       if (own === undefined) {
         this.lagsMs.set(role.id, 0);
@@ -128,7 +129,9 @@ export class SegmentChecks {
     if (role.candidates[0]?.machineId !== machineId()) return null;
     const base = baseAddresses();
     const troubles = await Promise.all(
-      role.addresses.map(async ({ address }) => {
+      role.addresses.map(async ({ address, uplinkIp }) => {
+        // A provider's router may answer for every address that it routes.
+        if (uplinkIp !== undefined) return null;
         const device = nextTo(address, base)?.device;
         const mac = device === undefined ? null : await network.probeNeighbour(address, device);
         return mac === null
