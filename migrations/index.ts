@@ -89,6 +89,7 @@ import { BackupVerification1799100300000 } from './1799100300000-backup-verifica
 import { Recovery1799100400000 } from './1799100400000-recovery.js';
 import { CommandOrder1799100550000 } from './1799100550000-command-order.js';
 import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
+import { NodeAddresses1799200000000 } from './1799200000000-node-addresses.js';
 import { AddressProvider1799300000000 } from './1799300000000-address-provider.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -184,5 +185,6 @@ export const MIGRATIONS = [
   Recovery1799100400000,
   CommandOrder1799100550000,
   MailPlacement1799100700000,
+  NodeAddresses1799200000000,
   AddressProvider1799300000000,
 ];

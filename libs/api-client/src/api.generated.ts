@@ -531,7 +531,7 @@ export interface paths {
         /** Lists the cluster's addresses and the services that use them. */
         get: operations["addresses.list"];
         put?: never;
-        /** Adds a virtual IP and configures it on a director. */
+        /** Adds a virtual IP and configures it on a director, or lets services use a node's own address. */
         post: operations["addresses.create"];
         delete?: never;
         options?: never;
@@ -5955,6 +5955,8 @@ export interface components {
             purpose: components["schemas"]["AddressPurpose"];
             /** @description The director that holds the address while that director is healthy. Null means the first eligible director. */
             preferredDirectorId: string | null;
+            /** @description The node whose own address this is. Null for a virtual IP, which directors hold. */
+            nodeId: string | null;
             description: string;
         };
         /** @enum {string} */
@@ -6028,6 +6030,8 @@ export interface components {
              * @default null
              */
             preferredDirectorId?: string | null;
+            /** @description The node that already has this address as its own. Such a node address never moves to another node. */
+            nodeId?: string | null;
         };
         CreateAddress: {
             /**
@@ -6045,6 +6049,8 @@ export interface components {
              * @default null
              */
             preferredDirectorId?: string | null;
+            /** @description For a node address: the node that has it now, such as the replacement of a removed node. */
+            nodeId?: string | null;
             description?: string;
         };
         PatchAddress: {
@@ -13959,7 +13965,7 @@ export interface components {
             };
         };
         DnsService: {
-            /** @description The virtual IPs at which the nodes with the role dns answer. */
+            /** @description The virtual IPs at which the nodes with the role dns answer. If empty, the node addresses are used. */
             addresses: string[];
             /** @description The host names in the NS records of every zone, including those of secondaries. */
             nameServers: string[];
@@ -13974,7 +13980,7 @@ export interface components {
         };
         DnsServiceSpec: {
             /**
-             * @description The virtual IPs at which the nodes with the role dns answer. Required for a new object.
+             * @description The virtual IPs at which the nodes with the role dns answer. If empty, the node addresses are used. The default is [].
              * @example [
              *       "192.0.2.53"
              *     ]
@@ -15554,7 +15560,7 @@ export interface components {
         MailService: {
             /** @description The name in MX records, in the certificate and in the settings of mail clients. */
             hostName: string;
-            /** @description An unused IPv4 address in the network of the nodes with the role mail. It moves with the service. */
+            /** @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used. */
             address: string;
             /** @description The store that holds the queue. Mailboxes are on the stores of their sites. */
             store: string;
@@ -15566,8 +15572,7 @@ export interface components {
              */
             hostName?: string;
             /**
-             * Format: ipv4
-             * @description An unused IPv4 address in the network of the nodes with the role mail. It moves with the service. Required for a new object.
+             * @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used. The default is "".
              * @example 192.0.2.25
              */
             address?: string;

@@ -4,7 +4,7 @@ import { DNS_HEALTH, DNS_PORT } from '#libs/contracts';
 import { familyOf } from '#libs/domain';
 import type { ChangeTerms } from '../changes/change.js';
 import { MachineDirectory } from '../fleet/machines/machine-directory.js';
-import { readAddresses } from '../load-balancing/addresses/read-addresses.js';
+import { readAddresses, readDirectAddresses } from '../load-balancing/addresses/read-addresses.js';
 import { RealServersService } from '../load-balancing/services/real-servers/real-servers.service.js';
 import { VirtualServiceRepository } from '../load-balancing/services/virtual-service.repository.js';
 import { VirtualServicesService } from '../load-balancing/services/virtual-services.service.js';
@@ -18,7 +18,7 @@ const TAG = 'for:dns';
 const ANY_REVISION = { kind: 'any' } as const;
 export const DNS_PROTOCOLS = ['udp', 'tcp'] as const;
 
-/** A change of one real server. */
+/** A change of one real server, or the removal of a service. */
 type Adjustment = (actor: Actor, terms: ChangeTerms) => Promise<unknown>;
 
 /** Keeps the virtual services through which resolvers reach the name servers. */
@@ -33,7 +33,8 @@ export class DnsBalancing {
 
   /** Creates the virtual services that the DNS service lacks, and deletes those of its former addresses. */
   async provide(tx: EntityManager, actor: Actor, terms: ChangeTerms): Promise<void> {
-    const addresses = (await readDnsService(tx))?.spec.addresses ?? [];
+    const direct = await readDirectAddresses(tx, 'dns');
+    const addresses = ((await readDnsService(tx))?.spec.addresses ?? []).filter((address) => !direct.has(address));
     for (const { id, address } of await readOwnServices(tx)) {
       if (!addresses.includes(address)) await this.services.removal(actor, id, ANY_REVISION, terms).work(tx);
     }
@@ -55,7 +56,13 @@ export class DnsBalancing {
   /** Lists what it takes to make the real servers the nodes with the role `dns`. Servers that are no nodes stay. */
   async planServers(tx: EntityManager): Promise<Adjustment[]> {
     const adjustments: Adjustment[] = [];
+    const direct = await readDirectAddresses(tx, 'dns');
     for (const { id, address } of await readOwnServices(tx)) {
+      // The node has been given the role since, and now answers at its address itself.
+      if (direct.has(address)) {
+        adjustments.push((actor, terms) => this.services.removal(actor, id, ANY_REVISION, terms).work(tx));
+        continue;
+      }
       const wanted = await this.listNodeIds(tx, address);
       const present = await this.repository.serversOf([id], tx);
       const [model] = present;

@@ -13,7 +13,7 @@ import type { KindApi } from '../changes/kinds/kind-api.js';
 import { kindBodies, type NewObject, type ObjectPatch } from '../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../changes/kinds/kind-objects.js';
 import { KindServices } from '../changes/kinds/kind-services.js';
-import { readAddresses } from '../load-balancing/addresses/read-addresses.js';
+import { readServiceAddresses, readNodeAddresses } from '../load-balancing/addresses/read-addresses.js';
 import type { Actor } from '../platform/actor/actor.js';
 import type { Precondition } from '../platform/http/headers/etag.js';
 import { invalidInput } from '../platform/http/problems/validation.pipe.js';
@@ -29,7 +29,7 @@ const NAME_SERVERS_MAX = 13;
 const kind = kindOf('dns-service');
 const secondary = line(60).refine((text) => parseSecondary(text) !== null, 'must be ADDRESS or ADDRESS@PORT');
 const rules = {
-  addresses: z.array(line(45)).min(1).max(ADDRESSES_MAX),
+  addresses: z.array(line(45)).max(ADDRESSES_MAX),
   nameServers: z.array(line(254)).min(1).max(NAME_SERVERS_MAX),
   contact: line(200).regex(/^\w[\w.-]{0,62}@[^@]+$/, 'must be a mail address'),
   secondaries: z.array(secondary).max(DNS_SECONDARIES_MAX),
@@ -86,8 +86,9 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
     const spec = await super.completeSpec(tx, written, present, row);
     if (spec.secondaries.length > 0 && spec.keySecret === '')
       throw invalidInput([{ pointer: '/spec/keySecret', message: 'is needed, because there are secondaries' }]);
-    const addresses = [...new Set(spec.addresses.map(canonicalAddress))];
-    const virtualIps = (await readAddresses(tx, 'virtual-ip')).map(({ address }) => canonicalAddress(address));
+    const addresses =
+      spec.addresses.length === 0 ? await readDefaultAddresses(tx) : [...new Set(spec.addresses.map(canonicalAddress))];
+    const virtualIps = await readServiceAddresses(tx);
     const unknown = addresses.find((address) => !virtualIps.includes(address));
     if (unknown !== undefined)
       throw invalidInput([
@@ -118,6 +119,12 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
     };
     return { ...change, work };
   }
+}
+
+async function readDefaultAddresses(tx: EntityManager): Promise<string[]> {
+  const addresses = (await readNodeAddresses(tx)).map(({ address }) => address);
+  if (addresses.length > 0) return addresses.slice(0, ADDRESSES_MAX);
+  throw invalidInput([{ pointer: '/spec/addresses', message: 'is required, because the cluster has no node address' }]);
 }
 
 function readHostName(text: string): string {

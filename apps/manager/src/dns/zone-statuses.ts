@@ -9,6 +9,7 @@ import { readDnsService } from './dns-service.entity.js';
 import type { DnsZoneStatusView } from './dns-zone.dto.js';
 import { type DnsZone, findObstacle, readZonesOfSites, toZoneContext } from './dns-zone.js';
 import { judgeZone, NameServers } from './name-servers.js';
+import { readDirectAddresses } from '../load-balancing/addresses/read-addresses.js';
 
 /** Reads whether resolvers get answers for a zone, and what its owner must enter at the registrar. */
 @Injectable()
@@ -49,7 +50,8 @@ export class ZoneStatuses {
   }
 
   private async findUnreachableAddress(addresses: readonly string[]): Promise<string | null> {
-    for (const address of addresses) {
+    const direct = await readDirectAddresses(this.transactor.reader, 'dns');
+    for (const address of addresses.filter((one) => !direct.has(one))) {
       const present = (await servicesAt(this.transactor.reader, [address])).filter(({ isEnabled }) => isEnabled);
       for (const protocol of DNS_PROTOCOLS) {
         const service = present.find((one) => balances(one, DNS_PORT, protocol));

@@ -7,7 +7,7 @@ import { MachineRepository } from '../fleet/machines/machine.repository.js';
 import { isFresh } from '../fleet/observations/freshness.js';
 import { ObservationStore } from '../fleet/observations/observation-store.js';
 import { ObservationsService } from '../fleet/observations/observations.js';
-import { readAddresses } from '../load-balancing/addresses/read-addresses.js';
+import { readAddresses, readServiceAddresses } from '../load-balancing/addresses/read-addresses.js';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { DnsChallenges } from '../dns/dns-challenges.js';
@@ -45,7 +45,7 @@ export class NameChecks {
     const { names, address, purpose, thumbprint, signal } = wanted;
     const resolver = new Resolver(DNS);
     if (authority.nameServers !== '') resolver.setServers(splitList(authority.nameServers));
-    const virtualIps = (await readAddresses(this.transactor.reader, 'virtual-ip')).map((one) => one.address);
+    const virtualIps = await readServiceAddresses(this.transactor.reader);
     // The panel and a single gateway can also be reached at their nodes' own addresses.
     const nodes = purpose === 'site' ? [] : await this.listNodes(purpose);
     const ofNodes = nodes.flatMap(({ addresses }) => addresses.map((one) => one.address));

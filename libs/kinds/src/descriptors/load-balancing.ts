@@ -6,7 +6,7 @@ export const address = defineKind({
   plural: 'virtual IPs',
   path: '/api/v1/addresses',
   scope: 'addresses',
-  nodeFields: ['preferredDirectorId'],
+  nodeFields: ['preferredDirectorId', 'nodeId'],
 });
 
 export const policy = defineKind({

@@ -14,8 +14,14 @@ export const address: ApplyKind = {
   },
   changeOf: (body) => ({ ...body, spec: without(part(body, 'spec'), 'address') }),
   documentOf: (_identity, { spec: seen }, present) => {
-    const { family: _family, purpose: _purpose, preferredDirectorId, ...spec } = seen;
-    return { spec: stated({ ...spec, preferredDirectorId: namedNode(preferredDirectorId, present) }) };
+    const { family: _family, purpose: _purpose, preferredDirectorId, nodeId, ...spec } = seen;
+    return {
+      spec: stated({
+        ...spec,
+        preferredDirectorId: namedNode(preferredDirectorId, present),
+        nodeId: namedNode(nodeId, present),
+      }),
+    };
   },
   read: listed('address', (session) => (query) => {
     const params = { query: { ...query, purpose: 'virtual-ip' as const } };

@@ -10,13 +10,14 @@ import type { Session } from '../../session.js';
 
 const COLUMNS: readonly Column<Schemas['AddressView']>[] = [
   { heading: 'ADDRESS', cell: ({ spec }) => `${spec.address}/${spec.prefixLength}` },
-  { heading: 'PURPOSE', cell: ({ spec }) => spec.purpose },
+  { heading: 'PURPOSE', cell: ({ spec }) => (typeof spec.nodeId === 'string' ? 'node-address' : spec.purpose) },
   { heading: 'STATE', cell: ({ status }) => status.state },
   { heading: 'SERVICES', cell: ({ status }) => status.virtualServices.map(({ name }) => name) },
   { heading: 'DESCRIPTION', cell: ({ spec }) => spec.description },
 ];
 
 interface AddOptions extends ControlledOptions {
+  readonly node?: string;
   readonly prefixLength?: number;
   readonly description?: string;
 }
@@ -42,6 +43,7 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
 
   asControlledChange(noun.command('add <address>'))
     .description('add a virtual IP to the directors')
+    .option('--node <node>', 'use an address that this node already has; it cannot fail over')
     .option('--prefix-length <bits>', 'network prefix length', wholeNumber)
     .option('--description <text>', 'a free-text description')
     .action(async (address: string, options: AddOptions, command: Command) => {
@@ -49,6 +51,7 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
       const { prefixLength, description } = options;
       const spec = {
         address,
+        ...(options.node === undefined ? {} : { nodeId: await idOf('node', options.node, nodesOf(session)) }),
         ...(prefixLength === undefined ? {} : { prefixLength }),
         ...(description === undefined ? {} : { description }),
       };
@@ -74,6 +77,7 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
     });
 }
 
+const nodesOf = (session: Session) => (query: ListQuery) => session.api.GET('/api/v1/nodes', { params: { query } });
 const pageOf = (session: Session) => (query: ListQuery) => session.api.GET('/api/v1/addresses', { params: { query } });
 
 async function addressOf(session: Session, address: string): Promise<{ body: Schemas['AddressView']; etag: string }> {

@@ -78,6 +78,7 @@ export class ClusterViewReader {
       addressProviders,
       quorumIp: await this.section('quorumIp', tx),
       virtualIps: await this.section('virtualIps', tx),
+      nodeAddresses: (await this.section('nodeAddresses', tx)) ?? [],
     };
   }
 

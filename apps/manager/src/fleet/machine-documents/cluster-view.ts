@@ -43,6 +43,11 @@ export interface VirtualIp extends NetworkAddress {
   readonly carrierId?: string;
 }
 
+/** A node's own address at which services are offered. It never moves, and no agent adds or removes it. */
+export interface NodeAddress extends NetworkAddress {
+  readonly nodeId: string;
+}
+
 /** Services and addresses that existed before the cluster and were imported into it. */
 export interface Adoptions {
   /** The kernel's keys for the services, such as `tcp 192.0.2.80:80`. */
@@ -66,6 +71,7 @@ export interface ViewedProvider extends Omit<AddressProvider, 'networks' | 'node
 export interface ContributedSections {
   readonly quorumIp: NetworkAddress | null;
   readonly virtualIps: readonly VirtualIp[];
+  readonly nodeAddresses?: readonly NodeAddress[];
   readonly virtualServices: readonly ViewedVirtualService[];
   readonly adoptions: Adoptions;
   readonly settings: SettingsLayers;
@@ -77,7 +83,10 @@ export interface ContributedSections {
 export type MachineSections = Readonly<Record<string, unknown>>;
 
 /** The shared data that section readers may use in addition to their own. */
-export interface SectionContext extends Pick<ContributedSections, 'quorumIp' | 'virtualIps' | 'addressProviders'> {
+export interface SectionContext extends Pick<
+  ContributedSections,
+  'quorumIp' | 'virtualIps' | 'nodeAddresses' | 'addressProviders'
+> {
   /** An address that identifies the private network. Undefined unless the topology is `two-nic`. */
   readonly privateIp?: string | undefined;
   readonly machines: readonly ViewedMachine[];

@@ -25,7 +25,8 @@ function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[
     .filter(({ address }) => view.floatingAddresses?.has(canonicalAddress(address)) !== true)
     .filter(({ address }) => activeDirectorOfAddress(address, view)?.id === machine.id);
   const isCarrier = view.quorumCarrierIds?.includes(machine.id) ?? machine.roles.includes('manager');
-  const quorumIp = view.quorumIp !== null && isCarrier ? [view.quorumIp] : [];
+  const isNodeAddress = view.nodeAddresses?.some(({ address }) => address === view.quorumIp?.address) === true;
+  const quorumIp = view.quorumIp !== null && isCarrier && !isNodeAddress ? [view.quorumIp] : [];
   const unasked = new Set(
     virtualIps
       .filter(({ address, isUnasked }) => isUnasked === true && findProvider(address, view) === undefined)

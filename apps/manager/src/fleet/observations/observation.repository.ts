@@ -61,7 +61,7 @@ export class ObservationRepository {
    */
   around(serviceIds: readonly string[]): Promise<WatchedCluster> {
     const places = `SELECT unnest(coalesce(addresses, ARRAY[address])) FROM virtual_service WHERE id = ANY ($1) UNION (
-      SELECT DISTINCT ON (family) address FROM address WHERE purpose = 'virtual-ip' ORDER BY family, id)`;
+      SELECT DISTINCT ON (family) address FROM address WHERE purpose = 'virtual-ip' AND node_id IS NULL ORDER BY family, id)`;
     const addresses = `address IN (${places})`;
     const services = `SELECT id FROM virtual_service WHERE id = ANY ($1)
       UNION SELECT id FROM virtual_service WHERE ${addresses}
@@ -80,12 +80,14 @@ export class ObservationRepository {
           ORDER BY joined_at NULLS LAST, id) d) AS directors,
         (SELECT json_agg(s) FROM (
           SELECT id, name, is_enabled AS "isEnabled", kind, family, protocol, address, port,
-            firewall_mark::text AS "firewallMark", addresses, ports, director_ids AS "directorIds",
+            firewall_mark::text AS "firewallMark", addresses, ports,
+            coalesce((SELECT array_agg(node_id::text) FROM address
+              WHERE address.address = virtual_service.address AND node_id IS NOT NULL), director_ids::text[]) AS "directorIds",
             ${IS_BALANCING_STOPPED} AS "isStopped"
           FROM virtual_service WHERE id IN (${services}) ORDER BY id) s) AS services,
         (SELECT json_agg(a) FROM (
           SELECT address, prefix_length AS "prefixLength", preferred_director_id AS "preferredDirectorId"
-          FROM address WHERE purpose = 'virtual-ip' AND ${addresses} ORDER BY id) a) AS "virtualIps",
+          FROM address WHERE purpose = 'virtual-ip' AND node_id IS NULL AND ${addresses} ORDER BY id) a) AS "virtualIps",
         (SELECT json_agg(n) FROM (
           SELECT id, name FROM machine WHERE state IN ('member', 'quarantined')) n) AS nodes,
         (SELECT json_agg(c) FROM (

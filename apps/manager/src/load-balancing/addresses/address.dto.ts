@@ -32,6 +32,12 @@ export class AddressSpec {
   @Nullable()
   @Matches(/^[0-9A-HJKMNP-TV-Z]{26}$/, { message: 'must be the id of a director' })
   preferredDirectorId?: string | null;
+
+  /** The node that already has this address as its own. Such a node address never moves to another node. */
+  @ApiPropertyOptional({ type: 'string', nullable: true })
+  @Nullable()
+  @Matches(/^[0-9A-HJKMNP-TV-Z]{26}$/, { message: 'must be the id of a node' })
+  nodeId?: string | null;
 }
 
 export class CreateAddress {
@@ -62,6 +68,12 @@ export class AddressSpecPatch {
   @Nullable()
   @Matches(/^[0-9A-HJKMNP-TV-Z]{26}$/, { message: 'must be the id of a director' })
   preferredDirectorId?: string | null;
+
+  /** For a node address: the node that has it now, such as the replacement of a removed node. */
+  @ApiPropertyOptional({ type: 'string', nullable: true })
+  @Nullable()
+  @Matches(/^[0-9A-HJKMNP-TV-Z]{26}$/, { message: 'must be the id of a node' })
+  nodeId?: string | null;
 }
 
 export class PatchAddress {
@@ -94,6 +106,10 @@ export class AddressSpecView {
   /** The director that holds the address while that director is healthy. Null means the first eligible director. */
   @ApiProperty({ type: 'string', nullable: true })
   preferredDirectorId!: string | null;
+
+  /** The node whose own address this is. Null for a virtual IP, which directors hold. */
+  @ApiProperty({ type: 'string', nullable: true })
+  nodeId!: string | null;
 }
 
 export class AddressUse {

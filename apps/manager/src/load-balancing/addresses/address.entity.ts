@@ -23,4 +23,8 @@ export class AddressEntity extends TaggedEntity {
   /** The director that should hold the address. Null means the first eligible director. */
   @Column('char', { length: 26, nullable: true })
   preferredDirectorId!: string | null;
+
+  /** The node whose own address this is. Null for a virtual IP. The node may have been removed. */
+  @Column('char', { length: 26, nullable: true })
+  nodeId!: string | null;
 }

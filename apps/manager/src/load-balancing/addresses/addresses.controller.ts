@@ -15,7 +15,7 @@ const Routes = objectRoutes({
   summaries: {
     list: "Lists the cluster's addresses and the services that use them.",
     get: 'Shows an address.',
-    create: 'Adds a virtual IP and configures it on a director.',
+    create: "Adds a virtual IP and configures it on a director, or lets services use a node's own address.",
     patch: 'Changes the description, tags, prefix length or preferred director of an address.',
     remove: 'Removes a virtual IP that no service uses.',
   },
@@ -43,7 +43,7 @@ export class AddressesController extends Routes<AddressEntity> {
 function toAddressView(row: AddressEntity, services: readonly ServiceAt[], seen?: SeenAddress): AddressView {
   const { id, address, tags, revision, createdAt, updatedAt, family, prefixLength, purpose, description } = row;
   const users = services.filter((service) => service.address === address).map(({ id, name }) => ({ id, name }));
-  const state = purpose === 'quorum-ip' ? 'quorum' : users.length === 0 ? 'free' : 'in-use';
+  const state = purpose === 'quorum-ip' ? 'quorum' : users.length === 0 && row.nodeId === null ? 'free' : 'in-use';
   return {
     id,
     name: address,
@@ -51,7 +51,15 @@ function toAddressView(row: AddressEntity, services: readonly ServiceAt[], seen?
     revision,
     createdAt,
     updatedAt,
-    spec: { address, family, prefixLength, purpose, description, preferredDirectorId: row.preferredDirectorId },
+    spec: {
+      address,
+      family,
+      prefixLength,
+      purpose,
+      description,
+      preferredDirectorId: row.preferredDirectorId,
+      nodeId: row.nodeId,
+    },
     status: { state, virtualServices: users, carriers: seen?.carriers ?? [], conflict: seen?.conflict ?? null },
   };
 }

@@ -6,7 +6,7 @@ import { addressKind } from './address.kind.js';
 import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../../fleet/machine-documents/machine-states.module.js';
-import { readAddresses, readVirtualIps } from './read-addresses.js';
+import { readNodeAddresses, readQuorumIp, readVirtualIps } from './read-addresses.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
@@ -32,7 +32,8 @@ import { CarriedAddresses } from './carried-addresses.js';
 export class AddressesModule {
   constructor(view: ClusterViewReader, kinds: ConfigurationKinds, addresses: AddressesService) {
     view.contribute({
-      quorumIp: async (tx) => (await readAddresses(tx, 'quorum-ip'))[0] ?? null,
+      quorumIp: readQuorumIp,
+      nodeAddresses: readNodeAddresses,
       virtualIps: readVirtualIps,
     });
     kinds.register(addressKind(addresses));

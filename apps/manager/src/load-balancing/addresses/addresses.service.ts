@@ -8,21 +8,21 @@ import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readEntities } from '../../platform/database/prepared.js';
-import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { assertMatches, type Precondition } from '../../platform/http/headers/etag.js';
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
-import type { AddressesQuery, AddressSpec, CreateAddress, PatchAddress } from './address.dto.js';
+import type { AddressesQuery, AddressSpec, AddressSpecPatch, CreateAddress, PatchAddress } from './address.dto.js';
 import { AddressEntity } from './address.entity.js';
 import { assertHostAddress } from './network-places.js';
-import { servicesAt } from './services-at.js';
+import { findAddressUser } from './address-users.js';
+import { checkNodeAddress } from './node-addresses.js';
 import { addressInUse, takenBy } from './taken.js';
 
 /** Computes the state in SQL for the list filter. It must match `toAddressView`. */
-const STATE = `CASE WHEN purpose = 'quorum-ip' THEN 'quorum' WHEN EXISTS (
+const STATE = `CASE WHEN purpose = 'quorum-ip' THEN 'quorum' WHEN node_id IS NOT NULL OR EXISTS (
     SELECT FROM virtual_service, unnest(coalesce(addresses, ARRAY[virtual_service.address])) at (taken)
     WHERE taken = "address".address
   ) THEN 'in-use' ELSE 'free' END`;
@@ -44,6 +44,7 @@ const audited = ({
   description,
   tags,
   preferredDirectorId,
+  nodeId,
 }: AddressEntity): object => ({
   address,
   prefixLength,
@@ -51,9 +52,10 @@ const audited = ({
   description,
   tags,
   preferredDirectorId,
+  nodeId,
 });
 
-/** Manages the cluster's virtual IPs and the reserved quorum IP. */
+/** Manages the cluster's virtual IPs, its node addresses and the reserved quorum IP. */
 @Injectable()
 export class AddressesService {
   constructor(
@@ -81,7 +83,7 @@ export class AddressesService {
       actor,
       ...terms,
       action: 'address.create',
-      title: `Add the virtual IP ${input.spec.address}`,
+      title: `Add the ${typeof input.spec.nodeId === 'string' ? 'node address' : 'virtual IP'} ${input.spec.address}`,
       work: async (tx) => {
         const object = await this.add(tx, input.spec, input.tags ?? [], '/spec', id);
         return { subject: subjectOf(object), before: null, after: audited(object), object };
@@ -94,18 +96,19 @@ export class AddressesService {
     const named = splitPrefix(spec.address);
     const address = canonicalAddress(named.address);
     const family = familyOf(address);
-    const prefixLength = spec.prefixLength ?? named.prefixLength ?? hostPrefixLength(family);
+    const { nodeId = null } = spec;
+    const ownLength = nodeId === null ? null : await checkNodeAddress(tx, address, nodeId, at);
+    const prefixLength = spec.prefixLength ?? named.prefixLength ?? ownLength ?? hostPrefixLength(family);
     assertPrefixFits(prefixLength, family, at);
     if (prefixLength !== (named.prefixLength ?? prefixLength)) {
       throw invalidInput([
         { pointer: `${at}/prefixLength`, message: `does not match the prefix length in ${spec.address}` },
       ]);
     }
-    await assertHostAddress(tx, { address, prefixLength }, `${at}/address`);
+    if (nodeId === null) await assertHostAddress(tx, { address, prefixLength }, `${at}/address`);
     await this.assertDirector(tx, spec.preferredDirectorId ?? null, at);
-    const own = this.managerAddresses.list().map((candidate) => candidate.address);
-    const reason = await takenBy(tx, address, await this.machines.list(tx), own);
-    if (reason !== null) throw addressInUse(address, `${at}/address`, reason);
+    assertNoPreference(spec, at);
+    await this.assertFree(tx, address, nodeId, `${at}/address`);
     return tx.save(
       tx.create(AddressEntity, {
         id: id ?? newId(this.clock.now()),
@@ -116,6 +119,7 @@ export class AddressesService {
         description: spec.description ?? '',
         tags,
         preferredDirectorId: spec.preferredDirectorId ?? null,
+        nodeId,
       }),
     );
   }
@@ -142,8 +146,11 @@ export class AddressesService {
         const preferred = input.spec?.preferredDirectorId;
         await this.assertDirector(tx, preferred ?? null, '/spec');
         if (preferred !== undefined) address.preferredDirectorId = preferred;
+        if (input.spec?.nodeId !== undefined) await changeNode(tx, address, input.spec.nodeId);
+        assertNoPreference(address, '/spec');
         assertPrefixFits(address.prefixLength, address.family, '/spec');
-        if (input.spec?.prefixLength !== undefined) await assertHostAddress(tx, address, '/spec/prefixLength');
+        if (input.spec?.prefixLength !== undefined && address.nodeId === null)
+          await assertHostAddress(tx, address, '/spec/prefixLength');
         const object = await tx.save(address);
         return { subject: subjectOf(object), before, after: audited(object), object };
       },
@@ -163,17 +170,29 @@ export class AddressesService {
             hint: 'Choose another quorum IP with PUT /api/v1/cluster. That frees this address.',
           });
         }
-        const [service] = await servicesAt(tx, [object.address]);
-        if (service !== undefined) {
-          throw new DomainError('address-in-use', `The virtual service ${service.name} uses ${object.address}.`, {
-            hint: 'Delete the virtual services at this address first.',
-          });
-        }
-        await assertNoSite(tx, object.address);
+        const user = await findAddressUser(tx, object.address);
+        if (user !== null)
+          throw new DomainError('address-in-use', `The ${user.title} uses ${object.address}.`, { hint: user.hint });
         await tx.delete(AddressEntity, { id });
         return { subject: subjectOf(object), before: audited(object), after: null, object };
       },
     };
+  }
+
+  private async assertFree(tx: EntityManager, address: string, nodeId: string | null, pointer: string): Promise<void> {
+    if (nodeId !== null) {
+      if (!(await tx.existsBy(AddressEntity, { address, purpose: 'virtual-ip' }))) return;
+      throw addressInUse(address, pointer, 'has been added already');
+    }
+    const machines = await this.machines.list(tx);
+    const own = this.managerAddresses.list().map((candidate) => candidate.address);
+    const reason = await takenBy(tx, address, machines, own);
+    if (reason === null) return;
+    const node = machines.find(({ addresses }) => addresses.includes(address));
+    const hint =
+      node &&
+      `Choose a free address, or use it as a node address, which cannot fail over: directorate addresses add ${address} --node ${node.name}`;
+    throw addressInUse(address, pointer, reason, hint);
   }
 
   private async assertDirector(tx: EntityManager, id: string | null, at: string): Promise<void> {
@@ -197,11 +216,20 @@ function assertPrefixFits(prefixLength: number, family: AddressFamily, at: strin
   throw invalidInput([{ pointer: `${at}/prefixLength`, message: `must not be greater than ${longest} for ${family}` }]);
 }
 
-async function assertNoSite(tx: EntityManager, address: string): Promise<void> {
-  const sql = `SELECT name FROM site WHERE virtual_ip = $1 AND state <> 'archived' ORDER BY name LIMIT 1`;
-  const [site] = await rowsOf<{ name: string }>(tx, sql, [address]);
-  if (site === undefined) return;
-  throw new DomainError('address-in-use', `The site ${site.name} uses ${address}.`, {
-    hint: 'Move the sites at this address to another virtual IP first.',
-  });
+function assertNoPreference({ nodeId, preferredDirectorId }: AddressSpecPatch, at: string): void {
+  if (typeof nodeId !== 'string' || typeof preferredDirectorId !== 'string') return;
+  throw invalidInput([
+    { pointer: `${at}/preferredDirectorId`, message: 'does not apply, because a node address never moves' },
+  ]);
+}
+
+/** An agent removes a virtual IP that it no longer holds, so one sort of address must never turn into the other. */
+async function changeNode(tx: EntityManager, row: AddressEntity, nodeId: string | null): Promise<void> {
+  if (nodeId === row.nodeId) return;
+  if (nodeId === null || row.nodeId === null) {
+    const message = 'cannot turn a virtual IP into a node address, or the reverse';
+    throw invalidInput([{ pointer: '/spec/nodeId', message, hint: 'Remove the address and add it again.' }]);
+  }
+  row.prefixLength = await checkNodeAddress(tx, row.address, nodeId, '/spec');
+  row.nodeId = nodeId;
 }

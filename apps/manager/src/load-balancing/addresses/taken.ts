@@ -11,6 +11,7 @@ export async function takenBy(
   managerAddresses: readonly string[],
 ): Promise<string | null> {
   const known = await tx.findOneBy(AddressEntity, { address });
+  if (typeof known?.nodeId === 'string') return 'is already a node address';
   if (known !== null)
     return known.purpose === 'quorum-ip' ? 'is the quorum IP of the cluster' : 'is already a virtual IP';
   const machine = machines.find(({ addresses }) => addresses.includes(address));
@@ -18,8 +19,13 @@ export async function takenBy(
   return managerAddresses.includes(address) ? 'is an address of the manager' : null;
 }
 
-export const addressInUse = (address: string, pointer: string, reason: string): DomainError =>
+export const addressInUse = (
+  address: string,
+  pointer: string,
+  reason: string,
+  hint = 'Choose an address that nothing else uses.',
+): DomainError =>
   new DomainError('address-in-use', `${address} ${reason}.`, {
     faults: [{ pointer, message: reason }],
-    hint: 'Choose an address that nothing else uses.',
+    hint,
   });

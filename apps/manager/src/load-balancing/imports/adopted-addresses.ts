@@ -20,7 +20,7 @@ export class AdoptedAddresses {
     private readonly clock: Clock,
   ) {}
 
-  /** Does nothing for firewall mark services, which have no address. */
+  /** Does nothing for firewall mark services, which have no address, and for a node address. */
   async adoptAddress(
     tx: EntityManager,
     { key }: ImportedService,
@@ -31,6 +31,7 @@ export class AdoptedAddresses {
     const { address } = key;
     const known = await tx.findOneBy(AddressEntity, { address });
     if (known?.purpose === 'quorum-ip') throw addressInUse(address, POINTER, 'is the quorum IP of the cluster');
+    if (typeof known?.nodeId === 'string') return;
     const unusable = unusableBecause(address);
     if (unusable !== null) throw addressInUse(address, POINTER, unusable);
     await assertHostAddress(tx, { address, prefixLength: found ?? hostPrefixLength(familyOf(address)) }, POINTER);

@@ -4,11 +4,14 @@ import type { ViewedVirtualService } from '../../fleet/machine-documents/cluster
 import { RealServerEntity } from './real-server.entity.js';
 import { namedService } from '../../fleet/machine-documents/virtual-service-key.js';
 import { VirtualServiceEntity } from './virtual-service.entity.js';
+import { readNodeAddresses } from '../addresses/read-addresses.js';
 
 /** Reads every virtual service with its real servers, oldest first. */
 export async function readServices(tx: EntityManager): Promise<ViewedVirtualService[]> {
   const services = await tx.find(VirtualServiceEntity, { order: { id: 'ASC' } });
   const servers = await tx.find(RealServerEntity, { order: { id: 'ASC' } });
+  // Only the node that has a node address directs the services there.
+  const owners = new Map((await readNodeAddresses(tx)).map(({ address, nodeId }) => [address, [nodeId]]));
   return services.map((service) => ({
     id: service.id,
     name: service.name,
@@ -22,7 +25,7 @@ export async function readServices(tx: EntityManager): Promise<ViewedVirtualServ
     },
     health: service.health,
     pool: service.pool,
-    directorIds: service.directorIds,
+    directorIds: owners.get(service.address ?? '') ?? service.directorIds,
     realServers: servers.filter((server) => server.virtualServiceId === service.id).map(toDirectorServer),
   }));
 }

@@ -8,7 +8,8 @@ export interface MailServiceSpec {
   readonly address: string;
   /** The id of the store that has the queue. The manager adds the fields below. */
   readonly store: string;
-  readonly prefixLength: number;
+  /** Null if the address is a node's own. The service then runs on that node only. */
+  readonly prefixLength: number | null;
   readonly queueUid: number;
   /** Self-signed, for use until a CA has issued one. The key is encrypted. */
   readonly certificate: { readonly certificatePem: string; readonly keyPem: string };

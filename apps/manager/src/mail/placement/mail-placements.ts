@@ -64,7 +64,13 @@ export class MailPlacements {
     const { service, placement } = await this.decide(tx, context);
     if (service === undefined) return [];
     const { id, name, spec } = service;
-    const role = defineServiceRole({ ...spec, id, name, kind: 'mail', nodeIds: placement.candidateIds }, context);
+    const { prefixLength } = spec;
+    // The gate of a writer role would cut the node off from its own address.
+    if (prefixLength === null) return [];
+    const role = defineServiceRole(
+      { ...spec, prefixLength, id, name, kind: 'mail', nodeIds: placement.candidateIds },
+      context,
+    );
     return [placement.needsArbiter ? role : { ...role, isReservation: true }];
   }
 
@@ -75,7 +81,9 @@ export class MailPlacements {
     if (service === undefined && isDeepStrictEqual(present, NO_PLACEMENT))
       return { service, placement: present, isChanged: false, changesDocuments: false, awaitsReports: false };
     const wantedIds = service === undefined ? [] : this.selectNodes(nodes, service).map(({ id }) => id);
-    const placement = planPlacement(present, await this.readFacts(tx, context, wantedIds));
+    const facts = await this.readFacts(tx, context, wantedIds);
+    const isAtNodeAddress = service?.spec.prefixLength === null;
+    const placement = planPlacement(present, isAtNodeAddress ? { ...facts, canHaveVoters: false } : facts);
     return {
       service,
       placement,
@@ -88,6 +96,8 @@ export class MailPlacements {
   /** A rehearsal has no writer roles, and serves mail at the node's own address. */
   private selectNodes(nodes: readonly ViewedMachine[], { spec }: MailServiceEntity): ViewedMachine[] {
     if (this.rehearsal.isOn) return nodes.slice(0, 1);
+    if (spec.prefixLength === null)
+      return nodes.filter(({ addresses }) => addresses.some(({ address }) => address === spec.address));
     return nodes.filter((node) => prefixLengthFor(spec.address, node) !== undefined);
   }
 

@@ -1,3 +1,4 @@
+import { isIPv4 } from 'node:net';
 import { ApiProperty } from '@nestjs/swagger';
 import { z } from 'zod';
 import { mailDomainName, mailQueueId, mailSearch } from '#libs/contracts';
@@ -107,7 +108,10 @@ export class MailTraceView {
 }
 
 const kind = kindOf('mail-service');
-const rules = { hostName: inAsciiForm(mailDomainName), address: z.ipv4('must be an IPv4 address') };
+const rules = {
+  hostName: inAsciiForm(mailDomainName),
+  address: z.string().refine((text) => text === '' || isIPv4(text), 'must be an IPv4 address'),
+};
 
 export const mailServiceApi: KindApi = {
   kind,

@@ -23,6 +23,7 @@ import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import { listMailNodes } from '../model/mail-nodes.js';
 import { mailServiceApi, type MailServiceStatusView } from './mail-service.dto.js';
+import { assertServesMail, chooseNodeAddress } from './node-address.js';
 
 const CERTIFICATE_DAYS = 3650;
 
@@ -61,12 +62,14 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
   ): Promise<MailServiceSpec> {
     await this.assertIsOnlyOne(tx, present);
     const fields = await super.completeSpec(tx, written, present, row);
-    const { hostName, address, store } = fields;
+    const { hostName, store } = fields;
+    const address = fields.address || chooseNodeAddress(await this.cluster.context(tx));
     const former = present?.spec;
     if (present === null) await assertRelayKeepsSenders(tx);
     else if (store !== former?.store) await this.assertQueueIsEmpty(present);
     return {
       ...fields,
+      address,
       prefixLength: address === former?.address ? former.prefixLength : await this.checkAddress(tx, address),
       certificate: hostName === former?.hostName ? former.certificate : await this.certify(tx, hostName),
       queueUid: former?.queueUid ?? (await reserveQueueUid(tx, row.id, store)),
@@ -99,9 +102,14 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     };
   }
 
-  /** Returns the prefix length of the address's network. */
-  private async checkAddress(tx: EntityManager, address: string): Promise<number> {
+  /** Returns the prefix length of the address's network, or null for a node address. */
+  private async checkAddress(tx: EntityManager, address: string): Promise<number | null> {
     const context = await this.cluster.context(tx);
+    const own = context.nodeAddresses?.find((one) => one.address === address);
+    if (own !== undefined) {
+      assertServesMail(own, context);
+      return null;
+    }
     const nodes = listMailNodes(context.machines);
     const owners = listAddressOwners(await this.roles.read(tx, context), context, this.manager.list());
     const fault = describeAddressFault(address, nodes, owners);

@@ -1,7 +1,7 @@
 import { Body, Controller, Get, Inject, Put, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
-import { readAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readServiceAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
@@ -70,7 +70,7 @@ export class ClusterController {
 
   private async view(cluster: ClusterEntity): Promise<ClusterView> {
     const { id, name, revision, createdAt, updatedAt, topology, quorumIp, epoch, setUpAt } = cluster;
-    const virtualIps = await readAddresses(this.transactor.reader, 'virtual-ip');
+    const virtualIps = await readServiceAddresses(this.transactor.reader);
     return {
       id,
       name,

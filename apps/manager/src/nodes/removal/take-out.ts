@@ -7,6 +7,7 @@ import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { releaseNodeAddresses } from '../../load-balancing/addresses/node-addresses.js';
 
 interface TakenOut {
   readonly actor: Actor;
@@ -62,6 +63,7 @@ export class TakeOut {
           'DELETE FROM real_server WHERE node_id = $1 RETURNING address, port',
           [machineId],
         );
+        await releaseNodeAddresses(tx, machineId);
         await this.machines.change(tx, machineId, { state: 'leaving' });
         return {
           subject,

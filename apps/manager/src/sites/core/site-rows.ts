@@ -3,7 +3,7 @@ import { canonicalAddress, SITE_UIDS } from '#libs/domain';
 import { DomainError, type FieldFault } from '#libs/errors';
 import { isReservedUser, readDomain, servedNames, shownDomain, userNameFor } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
-import { readAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readAddresses, readServiceAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { insertEntities } from '../../platform/database/prepared.js';
@@ -282,7 +282,7 @@ async function virtualIpsOf(
   inputs: readonly CreateSite[],
   at: (index: number) => string,
 ): Promise<string[]> {
-  const known = (await readAddresses(tx, 'virtual-ip')).map(({ address }) => address);
+  const known = await readServiceAddresses(tx);
   const quorum = (await readAddresses(tx, 'quorum-ip')).map(({ address }) => address);
   return inputs.map(({ spec }, index) =>
     chosenVirtualIp(spec.virtualIp, { known, quorum }, `${at(index)}/spec/virtualIp`),

@@ -5,7 +5,7 @@ import type { EntityManager } from 'typeorm';
 import type { ChangeTerms } from '../../changes/change.js';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { keyOf, packetsOf } from '../../fleet/machine-documents/virtual-service-key.js';
-import { readAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readAddresses, readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { expandTemplate } from '../../load-balancing/services/templates/expand-template.js';
 import type { TemplateName } from '../../load-balancing/services/templates/service-templates.js';
 import { VirtualServiceEntity } from '../../load-balancing/services/virtual-service.entity.js';
@@ -28,7 +28,7 @@ export interface FurtherServices {
   readPorts(tx: EntityManager): Promise<number[]>;
 }
 
-/** Makes sure that the virtual IP of each site has a virtual service. */
+/** Makes sure that the virtual IP of each site has a virtual service, unless it is an app server's own address. */
 @Injectable()
 export class SiteServices {
   private readonly further: FurtherServices[] = [];
@@ -53,8 +53,9 @@ export class SiteServices {
   async provide(tx: EntityManager, actor: Actor, terms: ChangeTerms, places: readonly SitePlace[]): Promise<string[]> {
     const addresses = [...new Set(places.map(({ virtualIp }) => virtualIp))];
     const present = await servicesAt(tx, addresses);
+    const direct = await readDirectAddresses(tx, 'app-server');
     const advice: string[] = [];
-    for (const virtualIp of addresses) {
+    for (const virtualIp of addresses.filter((address) => !direct.has(address))) {
       const needsTls = places.some((place) => place.virtualIp === virtualIp && place.needsTls);
       const here = present.filter((service) => (service.addresses ?? [service.address]).includes(virtualIp));
       const [http, https] = [80, 443].map((port) => here.find((service) => balances(service, port)));

@@ -13,6 +13,7 @@ import type { UploadAccount } from './upload-account.js';
 import { judgeUploadServers } from './upload-condition.js';
 import { UploadIdentity } from './upload-identity.js';
 import { serves, UPLOAD_PORTS } from './upload-services.js';
+import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 
 export type StatusLookup = (account: UploadAccount, site: OwningSite) => UploadAccountStatusView;
 
@@ -42,6 +43,7 @@ export class UploadStatuses {
     const addresses = new Map(sites.map(({ id, address }) => [id, address]));
     const services = (await servicesAt(reader, [...addresses.values()])).filter(({ isEnabled }) => isEnabled);
     const nodes = await this.reports.readAll();
+    const direct = await readDirectAddresses(reader, 'app-server');
     const identity = await this.identity.read(reader);
     const hostKeys = (identity?.hostKeys ?? []).map(({ publicKey }) => ({
       publicKey,
@@ -52,6 +54,8 @@ export class UploadStatuses {
     const judge = (site: OwningSite, address: string, protocols: readonly UploadProtocol[]): ServerCondition => {
       if (site.state !== 'active') return { state: 'down', reason: `The site ${site.name} is ${site.state}.` };
       const lacking = protocols.find((protocol) => !services.some((one) => serves(one, { address, protocol })));
+      const owner = nodes.find(({ id }) => id === direct.get(address));
+      if (lacking !== undefined && owner !== undefined) return judgeUploadServers([owner], protocols);
       return lacking === undefined
         ? judgeUploadServers(nodes, protocols)
         : { state: 'down', reason: `No enabled virtual service balances port ${UPLOAD_PORTS[lacking]} of ${address}.` };
