@@ -18,7 +18,8 @@ const BUILD_TIMEOUT_MS = 60 * 60_000;
 /** Builds the source package `$1` with the options in `options`, and installs the result into `kernel`. */
 const BUILD = `dpkg-deb --extract "$1" package && mkdir source && cd source
 tar --extract --file ../package/usr/src/linux-source-*.tar.xz --strip-components 1 \\
-  --exclude '*/drivers/gpu/*.[ch]' --exclude '*/drivers/net/*/*.[ch]' --exclude '*/sound/*.c' --exclude '*.dts*'
+  --exclude '*/drivers/gpu/*.[ch]' --exclude '*/drivers/net/ethernet/*.[ch]' \\
+  --exclude '*/drivers/net/wireless/*.[ch]' --exclude '*/sound/*.c' --exclude '*.dts*'
 make --silent ARCH=um KCONFIG_ALLCONFIG=../options allnoconfig
 make --silent ARCH=um --jobs "$(nproc)"
 make --silent ARCH=um INSTALL_MOD_PATH=../kernel modules_install
