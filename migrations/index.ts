@@ -91,6 +91,7 @@ import { CommandOrder1799100550000 } from './1799100550000-command-order.js';
 import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
 import { NodeAddresses1799200000000 } from './1799200000000-node-addresses.js';
 import { AddressProvider1799300000000 } from './1799300000000-address-provider.js';
+import { Overlay1799400000000 } from './1799400000000-overlay.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -187,4 +188,5 @@ export const MIGRATIONS = [
   MailPlacement1799100700000,
   NodeAddresses1799200000000,
   AddressProvider1799300000000,
+  Overlay1799400000000,
 ];

@@ -9,6 +9,7 @@ import { addChangeSets } from './commands/changes/change-sets.js';
 import { addHighAvailability } from './commands/high-availability/ha.js';
 import { addManagerPair } from './commands/redundancy/manager-pair.js';
 import { addCluster } from './commands/nodes/cluster.js';
+import { addOverlay } from './commands/nodes/overlay.js';
 import { addCommands } from './commands/monitoring/commands.js';
 import { addDirectorSettings } from './commands/load-balancing/director-settings.js';
 import { addRedundancy } from './commands/redundancy/redundancy.js';
@@ -94,6 +95,7 @@ export function buildCli(world: CliWorld): Command {
 
   program.commandsGroup('Cluster and nodes:');
   addCluster(program, sessionOf);
+  addOverlay(program, sessionOf);
   addManager(program, sessionOf);
   addNodes(program, sessionOf);
   addMaintenance(program, sessionOf);

@@ -116,6 +116,7 @@ afterEach(async () => {
 it('reconciles forwarding before addresses, data before roles, and writers before sites', () => {
   expect(agent['parts'].reconciler['options'].parts.map(({ name }) => name)).toEqual([
     'packet filter of the rehearsal',
+    'overlay network',
     'shutdown of failover between directors',
     'IPVS settings',
     'service watches',
@@ -140,6 +141,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'SMS gateway',
     'name server',
     'host monitors',
+    'removal of the overlay network',
   ]);
 });
 

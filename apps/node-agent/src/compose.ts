@@ -27,6 +27,7 @@ import { Reconciler } from './machine-state/reconciler.js';
 import { mailFeature } from './mail/mail.feature.js';
 import { managerWatchdogFeature } from './monitoring/manager-watchdog/manager-watchdog.feature.js';
 import { networkFeature } from './network/network.feature.js';
+import { overlayFeature } from './network/overlay/overlay.feature.js';
 import { composeJoin } from './nodes/join/compose-join.js';
 import { composeQueue } from './queue/compose-queue.js';
 import type { QueueConnection } from './queue/queue-connection.js';
@@ -81,6 +82,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   /** Every feature of the agent, in the order in which their parts are reconciled. */
   const features = [
     network,
+    overlayFeature(context, { onRemoved: () => queue.reconnect('the overlay network was removed') }),
     loadBalancing,
     storage,
     databases,

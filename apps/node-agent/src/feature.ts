@@ -57,6 +57,8 @@ export interface Feature {
   /** These are reconciled before the `parts` of all features, and so before the node gets its addresses. */
   readonly earlyParts?: readonly MachinePart[];
   readonly parts?: readonly MachinePart[];
+  /** These are reconciled after the `parts` of all features. */
+  readonly lateParts?: readonly MachinePart[];
   readonly roleDrivers?: Partial<Record<WriterRoleKind, RoleDriver>>;
   readonly commands?: Partial<CommandHandlers>;
   /** The running programs that need a restart after an update of their package. */
@@ -115,7 +117,9 @@ export async function collectReport<F extends Feature>(
 }
 
 export function listParts(features: readonly Feature[]): MachinePart[] {
-  return [...features.flatMap(({ earlyParts = [] }) => earlyParts), ...features.flatMap(({ parts = [] }) => parts)];
+  return (['earlyParts', 'parts', 'lateParts'] as const).flatMap((phase) =>
+    features.flatMap((one) => one[phase] ?? []),
+  );
 }
 
 export async function listPrograms(features: readonly Feature[]): Promise<RunningProgram[]> {

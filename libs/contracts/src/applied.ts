@@ -3,6 +3,8 @@ import type { MachineReport } from './reports.js';
 /** The parts of a node's configuration. Each is reconciled with the machine document independently. */
 export const MACHINE_PARTS = [
   'rehearsal',
+  'overlay',
+  'overlay-removal',
   'service-watches',
   'ipvs-settings',
   'network',

@@ -19,6 +19,8 @@ import { wordpressInstallation } from './wordpress.js';
 /** Where the manager can be reached, preferred address first. Both TCP ports use TLS under the cluster's CA. */
 export const managerEndpoints = z.strictObject({
   addresses: z.array(ip).min(1).max(16),
+  /** For a joining host, the manager's own addresses, if `addresses` are in the overlay. Needs message version 4. */
+  directAddresses: z.array(ip).max(16).optional(),
   redisPort: port.min(1),
   apiPort: port.min(1),
   /** Increases with each change. An agent rejects a lower number than it has seen. */

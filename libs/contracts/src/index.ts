@@ -50,6 +50,7 @@ export * from './check-trial.js';
 export * from './nfs-export.js';
 export * from './site-import.js';
 export * from './site-logs.js';
+export * from './overlay.js';
 export * from './package-sets.js';
 export * from './commands.js';
 export * from './statistics.js';

@@ -9,6 +9,7 @@ export const ROLE_PACKAGE_SETS_VERSION = 4;
 export const PACKAGE_SETS = [
   ...HOSTING_PACKAGE_SETS,
   ...ROLE_PACKAGE_SETS,
+  'overlay',
   'voter',
   'director-pair',
   'store-replica',

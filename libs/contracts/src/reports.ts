@@ -35,6 +35,7 @@ import {
 import { observedNetworkSettings } from './network-settings.js';
 import { observedRecovery } from './recovery.js';
 import { observedRouting } from './address-providers.js';
+import { observedOverlay } from './overlay.js';
 
 /** Seconds after which an observation is stale and shown as unknown. */
 export const OBSERVATION_TTL_SECONDS = 10;
@@ -244,6 +245,8 @@ export const machineReport = z.object({
   missingPackages: z.array(line(60)).max(200).optional(),
   /** The addresses and bonds that were configured through the cluster. Agents before 0.3 omit it. */
   networkSettings: observedNetworkSettings.optional(),
+  /** Sent only while the node is in the overlay network. */
+  overlay: observedOverlay.optional(),
   /** Whether drbd-utils is installed. */
   hasDrbd: z.boolean().optional(),
   /** Each `NodeAbility` that the agent has on this host. Agents of releases 0.1 and 0.2 omit it. */

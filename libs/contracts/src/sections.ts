@@ -27,6 +27,7 @@ import {
 } from './storage.js';
 import { uploadsSection } from './uploads.js';
 import { recoveryOrder } from './recovery.js';
+import { overlaySection } from './overlay.js';
 
 /**
  * The parts of the machine document that were added after message version 2. An agent reports the names that it knows
@@ -35,6 +36,8 @@ import { recoveryOrder } from './recovery.js';
 export const documentSections = z.object({
   /** Set in a rehearsal of a recovery. The node then keeps its sites and servers from reaching other hosts. */
   rehearsal: z.literal(true).optional(),
+  /** The cluster's own encrypted network. */
+  overlay: overlaySection.optional(),
   /** The stores that this node hosts for others. */
   stores: z.array(keptStore).max(64).optional(),
   /** The store that this node replicates with another node. */
@@ -103,6 +106,7 @@ export type DocumentSections = z.infer<typeof documentSections>;
 /** The name of each section in messages for the admin. */
 export const SECTION_TITLES: Readonly<Record<string, string>> = {
   rehearsal: 'rehearsal of a recovery',
+  overlay: 'overlay network',
   stores: 'hosted stores',
   storeReplica: 'replicated store',
   mounts: 'shared storage',

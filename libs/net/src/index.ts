@@ -36,3 +36,30 @@ export {
 export { changeSettings, NO_NETWORK_SETTINGS } from './layout/change-settings.js';
 export { parseLayout, type Layout } from './layout/layout.js';
 export { planLayout, type LayoutPlan } from './layout/plan-layout.js';
+export {
+  isInOverlay,
+  OVERLAY_DEVICE,
+  OVERLAY_MTU,
+  overlayAddressOf,
+  overlayMacOf,
+  overlayPrefixOf,
+  type OverlayNetworks,
+} from './overlay/addressing.js';
+export { parseExits, type Exit } from './overlay/exits.js';
+export { OVERLAY_TABLES, REMOVE_OVERLAY_TABLES, renderOverlayRules } from './overlay/return-rules.js';
+export {
+  parseForwardingEntries,
+  parseReturnRouting,
+  planReturnRouting,
+  planSegment,
+  type DesiredSegment,
+  type ReturnRouting,
+} from './overlay/segment.js';
+export {
+  parseTunnel,
+  planTunnel,
+  renderEndpoint,
+  TUNNEL_DEVICE,
+  tunnelAddressOf,
+  type DesiredTunnel,
+} from './overlay/tunnel.js';

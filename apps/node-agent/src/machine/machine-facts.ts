@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { hostname, release, uptime } from 'node:os';
 import { isInNetwork } from '#libs/domain';
 import { deviceIndexOf, type OwnAddress, ownAddresses } from '#libs/host';
+import { OVERLAY_DEVICE } from '#libs/net';
 import { oneLine } from '../shared/one-line.js';
 
 export { ownAddresses, type OwnAddress } from '#libs/host';
@@ -55,7 +56,10 @@ export function trackSegmentDevice(configured: string | null, addresses: readonl
 
 function findSegmentAddress(own: readonly OwnAddress[], addresses: readonly string[]): OwnAddress | undefined {
   const named = own.find(({ address }) => addresses.includes(address));
-  return named ?? own.find(({ device, address }) => device !== 'lo' && !/^(169\.254\.|fe80:)/i.test(address));
+  return (
+    named ??
+    own.find(({ device, address }) => !['lo', OVERLAY_DEVICE].includes(device) && !/^(169\.254\.|fe80:)/i.test(address))
+  );
 }
 
 /** Returns a function that finds the device on the private network. It keeps a device while its link is down. */

@@ -24,6 +24,7 @@ export function composeQueue(context: CoreContext, onJob: QueueConnectionOptions
     open: openSession(copyCheck),
     serverName: managerServerName,
     isManagerReady,
+    managerAddresses: () => context.documents.current()?.sections?.overlay?.managerAddresses,
     clock,
     log,
     random,

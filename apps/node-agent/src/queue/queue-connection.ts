@@ -3,8 +3,8 @@ import type { Membership } from '../identity/identity.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { ReportOutbox, ReportSink } from '../reports/report-outbox.js';
 import { Backoff } from '../shared/backoff.js';
-import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
+import { DirectAccess, type DirectAccessOptions } from './direct-access.js';
 import type { JobHandler, RedisAccess } from './redis-session.js';
 
 export interface QueueSession extends ReportSink {
@@ -14,14 +14,12 @@ export interface QueueSession extends ReportSink {
   close(): Promise<void>;
 }
 
-export interface QueueConnectionOptions {
+export interface QueueConnectionOptions extends DirectAccessOptions {
   readonly identity: IdentityStore;
   readonly outbox: Pick<ReportOutbox, 'attach' | 'detach'>;
   readonly onJob: JobHandler;
   readonly open: (access: RedisAccess, onJob: JobHandler, onFault: (message: string) => void) => Promise<QueueSession>;
   readonly serverName: (clusterId: string) => string;
-  readonly isManagerReady: (member: Membership, address: string) => Promise<boolean>;
-  readonly clock: Clock;
   readonly log: Log;
   readonly random: () => number;
   readonly onConnected: () => void;
@@ -61,11 +59,13 @@ export class QueueConnection {
   private session: QueueSession | null = null;
   private running: Promise<void> | null = null;
   private readonly backoff: Backoff;
+  private readonly direct: DirectAccess;
   private current: QueueStatus;
   /** Since when the password has been refused although the manager is ready. Null if that is not the case. */
   private refusedSinceMs: number | null = null;
 
   constructor(private readonly options: QueueConnectionOptions) {
+    this.direct = new DirectAccess(options);
     this.backoff = new Backoff({ firstMs: 250, maxMs: 4000, random: options.random });
     this.current = { isConnected: false, address: null, since: this.stamp(), lastFault: null, isExpelled: false };
   }
@@ -115,10 +115,10 @@ export class QueueConnection {
 
   /** Tries each address once. Returns true if a session was established and lasted. */
   private async tryAddresses(member: Membership): Promise<boolean> {
-    for (const address of member.endpoints.addresses) {
+    for await (const address of this.listAddresses(member)) {
       if (this.changed.signal.aborted) return true;
       const startedMs = this.options.clock.monotonicMs();
-      if (await this.live(accessOf(member, address, this.options.serverName(member.clusterId)))) {
+      if (await this.live(member, address)) {
         // Reset the backoff only after a session that lasted, so that sessions that break at once do not cause a
         // reconnect storm.
         const didLast = this.options.clock.monotonicMs() - startedMs > 5000;
@@ -129,9 +129,16 @@ export class QueueConnection {
     return false;
   }
 
+  private async *listAddresses(member: Membership): AsyncIterable<string> {
+    yield* member.endpoints.addresses;
+    const direct = await this.direct.find(member);
+    if (direct !== null) yield direct;
+  }
+
   /** Runs one session until it ends. Returns false if it could not be opened. */
-  private async live(access: RedisAccess): Promise<boolean> {
-    const { open, onJob, outbox, log } = this.options;
+  private async live(member: Membership, address: string): Promise<boolean> {
+    const { open, onJob, outbox, log, serverName } = this.options;
+    const access = accessOf(member, address, serverName(member.clusterId));
     let session: QueueSession;
     try {
       session = await open(access, onJob, (fault) => this.note(fault));
@@ -155,7 +162,11 @@ export class QueueConnection {
     log.info('connected to the queue', { address: access.address, port: access.port });
     outbox.attach(session);
     this.options.onConnected();
+    const ended = new AbortController();
+    if (!member.endpoints.addresses.includes(address))
+      void this.direct.watch(member, address, ended.signal, (why) => session.abandon(why));
     const reason = await session.ended;
+    ended.abort();
     outbox.detach(session);
     this.session = null;
     this.current = { isConnected: false, address: null, since: this.stamp(), lastFault: reason, isExpelled: false };

@@ -17,7 +17,7 @@ import { type Libc, loadLibc } from '../sockets/libc.js';
 import { Announcer } from './announcer.js';
 import { ChosenSender, type FrameSender } from './frame-sender.js';
 import { readSetting, readSettings, writeSetting } from './kernel-settings.js';
-import { NetworkNews } from './network-news.js';
+import { trackNetworkChanges } from './network-news.js';
 import type { NetworkPort, RouteAnswer } from './network-port.js';
 import { isHeld, macOf } from './own-devices.js';
 import { SegmentQuestions } from './segment-question.js';
@@ -36,17 +36,6 @@ function libcOrNull(): Libc | null {
   }
 }
 
-/** Returns null if change notifications are unavailable. Everything is then read every time. */
-function newsOrNull(): NetworkNews | null {
-  const libc = libcOrNull();
-  if (libc === null) return null;
-  try {
-    return NetworkNews.open(libc);
-  } catch {
-    return null;
-  }
-}
-
 /** The longest that a cached read is used, in case the kernel does not report some change. */
 const READING_MS = 30_000;
 
@@ -55,7 +44,7 @@ type Reading = Pick<MachineNetwork, 'links' | 'addresses' | 'rules' | 'routes'>;
 /** The real network, accessed through `ip -j`, `/proc/sys`, a packet socket, `arping` and `ping`. */
 export class LinuxNetwork implements NetworkPort {
   private readonly announcer: Announcer;
-  private news: NetworkNews | null | undefined;
+  private readonly hasChanged = trackNetworkChanges();
   private questions: SegmentQuestions | null | undefined;
   private reading: { readonly atMs: number; readonly found: Promise<Reading> } | null = null;
 
@@ -79,8 +68,7 @@ export class LinuxNetwork implements NetworkPort {
    * seconds would make up half of an idle agent's work.
    */
   private read(): Promise<Reading> {
-    if (this.news === undefined) this.news = newsOrNull();
-    const hasChanged = this.news?.hasChanged() ?? true;
+    const hasChanged = this.hasChanged();
     const nowMs = performance.now();
     if (this.reading === null || hasChanged || nowMs - this.reading.atMs > READING_MS) {
       const reading = { atMs: nowMs, found: this.readFromKernel() };

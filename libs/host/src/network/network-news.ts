@@ -1,5 +1,5 @@
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
-import type { Libc } from '../sockets/libc.js';
+import { type Libc, loadLibc } from '../sockets/libc.js';
 import { type AddressMessage, decodeAddressMessages, IFA } from './address-messages.js';
 
 /**
@@ -54,4 +54,21 @@ export class NetworkNews {
     this.knownAddresses.add(key);
     return isNew;
   }
+}
+
+function openOrNull(): NetworkNews | null {
+  try {
+    return NetworkNews.open(loadLibc());
+  } catch {
+    return null;
+  }
+}
+
+/** Returns a function that says whether the network has changed since its last call. Without notifications, it always has. */
+export function trackNetworkChanges(): () => boolean {
+  let news: NetworkNews | null | undefined;
+  return () => {
+    if (news === undefined) news = openOrNull();
+    return news?.hasChanged() ?? true;
+  };
 }

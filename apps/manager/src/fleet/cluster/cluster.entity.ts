@@ -1,4 +1,5 @@
 import { Column, Entity } from 'typeorm';
+import type { OverlayNetworks } from '#libs/net';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 import type { Topology } from './cluster.js';
 import type { ManagerPair } from './manager-pair.js';
@@ -21,6 +22,10 @@ export class ClusterEntity extends VersionedEntity {
 
   @Column('jsonb', { nullable: true })
   managerPair!: ManagerPair | null;
+
+  /** Null while the overlay network is off. */
+  @Column('jsonb', { nullable: true })
+  overlay!: OverlayNetworks | null;
 
   @Column('double precision')
   epoch!: number;

@@ -1,3 +1,4 @@
+import type { OverlayNetworks } from '#libs/net';
 import type { ManagerPair } from './manager-pair.js';
 
 /** With `one-nic`, all traffic uses one public network. `two-nic` adds a private network for cluster traffic. */
@@ -12,6 +13,8 @@ export interface ClusterRecord {
   readonly topology: Topology | null;
   readonly quorumIp: string | null;
   readonly managerPair: ManagerPair | null;
+  /** Null while the overlay network is off. */
+  readonly overlay: OverlayNetworks | null;
   /** The epoch of the active manager. See `ManagerTerm`. */
   readonly epoch: number;
   /** Increases whenever the manager's addresses change. */

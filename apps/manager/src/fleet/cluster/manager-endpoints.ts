@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { ManagerEndpoints } from '#libs/contracts';
+import { isInOverlay } from '#libs/net';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { ClusterRecord } from './cluster.js';
 import { ManagerAddresses } from './manager-addresses.js';
@@ -30,5 +31,24 @@ export class ManagerEndpointsService {
       apiPort: this.config.apiPort === 0 ? DEFAULT_API_PORT : this.config.apiPort,
       sequence: cluster.endpointsSequence,
     };
+  }
+
+  /** Lists the addresses for a host that is not a member yet, and so is not in the overlay network. */
+  listOutsideEndpoints(cluster: ClusterRecord): ManagerEndpoints {
+    const endpoints = this.listEndpoints(cluster);
+    const isOutside = (address: string): boolean => !isInOverlay(address, cluster.overlay);
+    const present = this.addresses.list();
+    // An address on the loopback device is a virtual IP, which may lead to the other server.
+    const served = new Set(present.filter(({ device }) => device === 'lo').map(({ address }) => address));
+    const own = present.map(({ address }) => address).filter((address) => !served.has(address));
+    const addresses = endpoints.addresses.some(isOutside) ? endpoints.addresses : own;
+    return { ...endpoints, addresses: [...new Set(addresses.filter(isOutside))].slice(0, ADDRESSES_MAX) };
+  }
+
+  /** A new member gets the document that sets its overlay up through the manager's own addresses. */
+  listEnrolmentEndpoints(cluster: ClusterRecord): ManagerEndpoints {
+    const endpoints = this.listEndpoints(cluster);
+    if (!endpoints.addresses.every((address) => isInOverlay(address, cluster.overlay))) return endpoints;
+    return { ...endpoints, directAddresses: this.listOutsideEndpoints(cluster).addresses };
   }
 }

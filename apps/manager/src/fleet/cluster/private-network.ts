@@ -8,9 +8,9 @@ interface Addressed {
 /** The first message version whose agents prepare their private interface for balanced requests and connection sync. */
 export const PRIVATE_BALANCING_SINCE = 3;
 
-/** Returns the address that identifies the private network, which is the quorum IP. Undefined with one network. */
-export const privateIpOf = ({ topology, quorumIp }: ClusterRecord): string | undefined =>
-  topology === 'two-nic' ? (quorumIp ?? undefined) : undefined;
+/** Returns an address of the private network: that of the overlay, or else the quorum IP. Undefined with one network. */
+export const privateIpOf = ({ topology, quorumIp, overlay }: ClusterRecord): string | undefined =>
+  overlay?.ipv4 ?? (topology === 'two-nic' ? (quorumIp ?? undefined) : undefined);
 
 /** Finds a node's address in the private network. The quorum IP can move, so it counts only if the node has no other. */
 export function findPrivateAddress({ addresses }: Addressed, privateIp: string | undefined): string | undefined {

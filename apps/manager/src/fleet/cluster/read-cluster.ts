@@ -11,8 +11,8 @@ export async function readCluster(tx: EntityManager): Promise<ClusterRecord> {
       hint: 'Run the manager with `init` first.',
     });
   }
-  const { id, name, topology, quorumIp, managerPair, epoch, endpointsSequence } = row;
-  return { id, name, topology, quorumIp, managerPair, epoch, endpointsSequence };
+  const { id, name, topology, quorumIp, managerPair, overlay, epoch, endpointsSequence } = row;
+  return { id, name, topology, quorumIp, managerPair, overlay, epoch, endpointsSequence };
 }
 
 /**

@@ -75,6 +75,7 @@ export class ClusterViewReader {
         .map(viewOf)
         .map((node) => withRoutedNetworks(node, addressProviders)),
       privateIp: privateIpOf(cluster),
+      overlay: cluster.overlay ?? undefined,
       addressProviders,
       quorumIp: await this.section('quorumIp', tx),
       virtualIps: await this.section('virtualIps', tx),

@@ -1,5 +1,6 @@
 import type { AddressProvider, DirectorVirtualService } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import type { OverlayNetworks } from '#libs/net';
 import type { NetworkPath } from '../machines/network-paths.js';
 import type { SettingsLayers } from './settings-layers.js';
 
@@ -87,13 +88,14 @@ export interface SectionContext extends Pick<
   ContributedSections,
   'quorumIp' | 'virtualIps' | 'nodeAddresses' | 'addressProviders'
 > {
-  /** An address that identifies the private network. Undefined unless the topology is `two-nic`. */
+  /** An address that identifies the private network. Undefined without the overlay and the topology `two-nic`. */
   readonly privateIp?: string | undefined;
+  readonly overlay?: OverlayNetworks | undefined;
   readonly machines: readonly ViewedMachine[];
 }
 
 /** The complete desired state, from which the configuration documents of all nodes are built. */
-export interface ClusterView extends ContributedSections, Pick<SectionContext, 'privateIp'> {
+export interface ClusterView extends ContributedSections, Pick<SectionContext, 'privateIp' | 'overlay'> {
   readonly clusterId: string;
   readonly epoch: number;
   readonly isRehearsal?: boolean;

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { messagesVersionOf } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
+import { isInOverlay } from '#libs/net';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import {
   findPrivateAddress,
@@ -32,7 +33,8 @@ export class MachineDirectoryService extends MachineDirectory {
        FROM observation WHERE report->'schedulers' <> '[]'`,
     );
     const reported = new Map(seen.map((row) => [row.machine_id, row]));
-    const privateIp = privateIpOf(await readCluster(tx));
+    const cluster = await readCluster(tx);
+    const privateIp = privateIpOf(cluster);
     const canBalancePrivately = machines
       .filter(({ roles }) => roles.includes('director'))
       .every((director) => isOnPrivateNetwork(director, privateIp));
@@ -46,6 +48,7 @@ export class MachineDirectoryService extends MachineDirectory {
         canBalancePrivately && messagesVersionOf(facts?.agentVersion) >= PRIVATE_BALANCING_SINCE
           ? findPrivateAddress({ addresses }, privateIp)
           : undefined,
+      overlayAddresses: addresses.map(({ address }) => address).filter((one) => isInOverlay(one, cluster.overlay)),
       schedulers: reported.get(id)?.schedulers ?? null,
       tunnelModules: modulesOf.get(id) ?? null,
       ipvs: reported.get(id)?.ipvs ?? null,

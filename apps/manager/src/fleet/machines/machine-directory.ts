@@ -8,6 +8,8 @@ export interface KnownMachine {
   readonly addresses: readonly string[];
   /** The node's address in the private network, if every director can send balanced requests to it. */
   readonly privateAddress?: string | undefined;
+  /** The node's addresses in the overlay network. */
+  readonly overlayAddresses?: readonly string[];
   /** The protocol version that the node's agent understands. */
   readonly messages: number;
   /** The IPVS schedulers that the node's kernel supports. Null until reported. */

@@ -10,6 +10,7 @@ const drop = (): undefined => undefined;
 /** Keep a section only if nothing in it makes the node contact another host or take an address. */
 const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   rehearsal: keep,
+  overlay: drop,
   stores: (stores) => stores.filter(({ floatingAddress }) => floatingAddress === undefined),
   storeReplica: drop,
   mounts: (mounts) => mounts.filter(({ source }) => source.kind === 'own'),

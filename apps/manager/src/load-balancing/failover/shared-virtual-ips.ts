@@ -1,17 +1,30 @@
 import type { FailoverSection } from '#libs/contracts';
-import { canonicalAddress } from '#libs/domain';
-import { isOnPrivateNetwork, PRIVATE_BALANCING_SINCE } from '../../fleet/cluster/private-network.js';
+import { canonicalAddress, familyOf, isInNetwork } from '#libs/domain';
+import {
+  findPrivateAddress,
+  isOnPrivateNetwork,
+  PRIVATE_BALANCING_SINCE,
+} from '../../fleet/cluster/private-network.js';
 import {
   type ActiveDirectorInput,
   directorIpFor,
   directorsForAddress,
 } from '../../fleet/machine-documents/active-director.js';
 import type { ClusterView, ViewedMachine, VirtualIp } from '../../fleet/machine-documents/cluster-view.js';
+import { findRoutedNetwork } from '../../fleet/machine-documents/routed-addresses.js';
 import { failoverOf } from './failover-settings.js';
 
 type SharingInput = Pick<
   ClusterView,
-  'clusterId' | 'machines' | 'virtualIps' | 'virtualServices' | 'settings' | 'adoptions' | 'pins' | 'privateIp'
+  | 'clusterId'
+  | 'machines'
+  | 'virtualIps'
+  | 'virtualServices'
+  | 'settings'
+  | 'adoptions'
+  | 'pins'
+  | 'privateIp'
+  | 'overlay'
 >;
 
 /** A group of virtual IPs that fail over together between the same directors. */
@@ -68,8 +81,19 @@ const isIpv4 = ({ address }: VirtualIp): boolean => !address.includes(':');
 const directorsFor = ({ address }: VirtualIp, view: ActiveDirectorInput<ViewedMachine>): ViewedMachine[] =>
   directorsForAddress(address, view);
 
-const ownAddressFor = ({ address }: VirtualIp, director: ViewedMachine, view: SharingInput): string | null =>
-  directorIpFor(address, director, view.virtualIps);
+/** VRRP uses the network of the virtual IP. Where that address is routed, it uses the overlay. */
+function ownAddressFor(virtualIp: VirtualIp, director: ViewedMachine, view: SharingInput): string | null {
+  const { address } = virtualIp;
+  const overlayIp = view.overlay?.[familyOf(address)];
+  if (overlayIp === undefined) return directorIpFor(address, director, view.virtualIps);
+  const isOnSegment = directorsFor(virtualIp, view).every(
+    (one) =>
+      findRoutedNetwork(address, one) === undefined &&
+      one.addresses.some((own) => isInNetwork(address, own.address, own.prefixLength)),
+  );
+  if (isOnSegment) return directorIpFor(address, director, view.virtualIps);
+  return findPrivateAddress(director, overlayIp) ?? null;
+}
 
 /** The addresses of these groups, in canonical form. */
 export const addressesIn = (groups: readonly SharedVirtualIps[]): ReadonlySet<string> =>

@@ -119,7 +119,7 @@ export class NotificationService {
   /** Returns the URL of the panel's alarms page, or undefined if the manager has no address. */
   async linkToAlarms({ panelUrl }: NotificationEntity): Promise<string | undefined> {
     if (panelUrl !== null) return `${panelUrl}/panel/alarms`;
-    const { addresses, apiPort } = this.endpoints.listEndpoints(await readCluster(this.transactor.reader));
+    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(this.transactor.reader));
     const [address] = addresses;
     if (address === undefined) return undefined;
     return `https://${isIPv6(address) ? `[${address}]` : address}:${apiPort}/panel/alarms`;

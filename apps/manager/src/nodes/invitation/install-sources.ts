@@ -18,7 +18,7 @@ export class InstallSources {
   ) {}
 
   async forToken(token: string): Promise<InstallSource> {
-    const { addresses, apiPort } = this.endpoints.listEndpoints(await readCluster(this.transactor.reader));
+    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(this.transactor.reader));
     const certificate = await this.certificates.read('manager.pem');
     const key = new X509Certificate(certificate).publicKey.export({ type: 'spki', format: 'der' });
     return {

@@ -52,7 +52,7 @@ export class Enrolments {
       epoch: cluster.epoch,
       caPem: await this.certificates.read('ca.pem'),
       certificatePem,
-      endpoints: this.endpoints.listEndpoints(cluster),
+      endpoints: this.endpoints.listEnrolmentEndpoints(cluster),
       redis: { username: machineUser(machine.id), password },
     };
   }

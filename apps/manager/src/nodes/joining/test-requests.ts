@@ -34,7 +34,7 @@ export class TestRequests {
       clusterId: cluster.id,
       roles: rolesForAgent(roles),
       managerNow: this.clock.now().toISOString(),
-      endpoints: this.endpoints.listEndpoints(cluster),
+      endpoints: this.endpoints.listOutsideEndpoints(cluster),
       caFingerprint: fingerprintOf(await this.certificates.read('ca.pem')),
       directors: machines
         .filter(

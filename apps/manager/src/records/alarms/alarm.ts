@@ -17,6 +17,7 @@ export const ALARM_CODES = [
   'manager-backup',
   'node-state',
   'bond-degraded',
+  'overlay-link',
   'router-check',
   'address-provider',
   'queue-silent',

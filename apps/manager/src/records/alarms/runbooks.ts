@@ -148,6 +148,15 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Check the cable and the switch port. If a member is missing, "dmesg" shows what happened to its network card.',
     ],
   },
+  'overlay-link': {
+    meaning: 'The node cannot set the overlay network up, or does not reach a running node through it.',
+    effect: 'Balancing, NFS, replication and database connections between these nodes fail.',
+    steps: [
+      'Run "directorate overlay show" to see which nodes are affected.',
+      "Allow UDP port 7485 between all nodes, in their own firewalls and in the provider's.",
+      'Run "ip netns exec directorate-overlay wg" on the node to see the address and the last handshake of each peer.',
+    ],
+  },
   'manager-backup': {
     meaning:
       "The manager's backup at the cluster's destination has failed or has not started, or its repository is damaged.",

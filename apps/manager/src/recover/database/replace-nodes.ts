@@ -22,13 +22,14 @@ export async function replaceNodes(tx: EntityManager, node: NewNode): Promise<vo
     DELETE FROM machine;
     DELETE FROM observed_status;
     DELETE FROM arbiter;
+    DELETE FROM overlay_host;
     DELETE FROM writer_role_order;
     DELETE FROM sms_pair;
     DELETE FROM mail_placement;
     DELETE FROM adopted_address;
     DELETE FROM adopted_service;
     DELETE FROM address WHERE purpose = 'quorum-ip';
-    UPDATE cluster SET manager_pair = NULL, quorum_ip = NULL;
+    UPDATE cluster SET manager_pair = NULL, overlay = NULL, quorum_ip = NULL;
     UPDATE address SET preferred_director_id = NULL;
     UPDATE virtual_service SET director_ids = NULL, revision = revision + 1;
     UPDATE director_settings SET settings = settings #- '{failover,isEnabled}';

@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
+import { Clock } from '../../../platform/config/clock.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
 import { MachineRepository } from '../../machines/machine.repository.js';
+import { isFresh } from '../freshness.js';
 import { ObservationStore } from '../observation-store.js';
 import { ReportNews } from '../report-news.js';
 import { REPORTED_PROBLEMS } from './reported-problems.js';
@@ -20,6 +22,7 @@ export class ReportedAlarmsWatch extends BackgroundLoop {
     private readonly store: ObservationStore,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
+    private readonly clock: Clock,
     news: ReportNews,
   ) {
     super(EVERY_MS, EVERY_MS);
@@ -35,9 +38,10 @@ export class ReportedAlarmsWatch extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     const machines = await this.machines.list();
+    const isRunning = (id: string): boolean => isFresh(this.store.getLatest(id), this.clock.now());
     for (const { code, describe } of REPORTED_PROBLEMS) {
       const wanted = machines.flatMap(({ id, name }): NewAlarm[] => {
-        const problem = describe(this.store.getLatest(id)?.report ?? {}, name);
+        const problem = describe(this.store.getLatest(id)?.report ?? {}, name, isRunning);
         return problem === null ? [] : [{ code, severity: 'warning', subject: { type: 'node', id, name }, ...problem }];
       });
       await this.updateAlarms(code, wanted);

@@ -1,8 +1,10 @@
 import type { MachineReport } from '#libs/contracts';
+import { describeOverlayProblem } from './overlay-problem.js';
 
 type Describe = (
-  report: Pick<MachineReport, 'restartsNeeded' | 'resources' | 'failover'>,
+  report: Pick<MachineReport, 'restartsNeeded' | 'resources' | 'failover' | 'overlay'>,
   node: string,
+  isRunning?: (nodeId: string) => boolean,
 ) => { message: string; hint: string } | null;
 
 const describeRestarts: Describe = ({ restartsNeeded: needed = [] }, node) =>
@@ -47,4 +49,5 @@ export const REPORTED_PROBLEMS = [
   { code: 'restart-needed', describe: describeRestarts },
   { code: 'bond-degraded', describe: describeBonds },
   { code: 'router-check', describe: describeUndelivered },
+  { code: 'overlay-link', describe: describeOverlayProblem },
 ] as const;

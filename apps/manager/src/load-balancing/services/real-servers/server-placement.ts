@@ -45,6 +45,7 @@ export function placeServer(
     // A masqueraded server replies through the virtual IP, which follows a failover only in the virtual IP's network.
     const isMasqueraded = (spec.forwardingMethod ?? usualMethod) === 'masquerading';
     const defaults = [
+      ...usable.filter((address) => node.overlayAddresses?.includes(address)),
       ...usable.filter((address) => address === node.privateAddress && !isMasqueraded),
       ...usable.slice(0, 1),
     ];
