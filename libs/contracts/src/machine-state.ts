@@ -123,6 +123,11 @@ export const machineState = z.object({
     })
     .nullable(),
   realServer: z.array(realServerPreparation).max(8192),
+  /**
+   * The canonical addresses at which this director and the others are real servers by direct routing or a tunnel. Present
+   * only if all directors read message version 4, and therefore identify the packets that they forward to each other.
+   */
+  servingDirectors: z.object({ own: z.array(ip).max(4096), others: z.array(ip).max(4096) }).optional(),
   /** An address in the private network, if the node also has a public one. Needs message version 3. */
   privateIp: ip.optional(),
   /** Which services from the node's own catalogue must run. */

@@ -16,7 +16,7 @@ export { isVirtualMacDevice, virtualMacDevice, virtualMacOf, virtualMacSettings 
 export { deviceOfLabel } from './labels.js';
 export { holderIn, isReplyFrom, questionFrame, requestFrame } from './question.js';
 export { parseAddresses, parseDecapsulations, parseRoutes, parseRules } from './parse.js';
-export { modulesFor, TUNNEL_MODULES, isTunnelDevice } from './settings.js';
+export { modulesFor, TUNNEL_MODULES, isTunnelDevice, tunnelOf } from './settings.js';
 export { concernedBy } from './concerned-by.js';
 export { needsDecapsulations, planMachineNetwork, recordStep, settingsOf } from './plan.js';
 export { planRoleAddresses, type RoleAddressPlan } from './role-addresses.js';
@@ -24,7 +24,7 @@ export { renderNetworkStep } from './render.js';
 export { followRenamedDevices, releaseAddresses, placeOn, adoptAddresses } from './network-target.js';
 export {
   describeMarkingStep,
-  MARKING_CHAINS,
+  listMarkingChains,
   MARKING_TABLE,
   parseMarkingTable,
   planPacketMarks,
@@ -33,6 +33,7 @@ export {
   type MarkingTable,
   type PacketMark,
 } from './packet-marks.js';
+export { buildGuardChains, type AddressPorts, type GuardChain, type LoopGuard } from './loop-guard.js';
 export { changeSettings, NO_NETWORK_SETTINGS } from './layout/change-settings.js';
 export { parseLayout, type Layout } from './layout/layout.js';
 export { planLayout, type LayoutPlan } from './layout/plan-layout.js';

@@ -1,5 +1,7 @@
+import { createHash } from 'node:crypto';
 import { canonicalAddress, type PortRange, familyOf } from '#libs/domain';
 import { z } from 'zod';
+import type { GuardChain } from './loop-guard.js';
 
 /** Packets to this port range and address get this firewall mark, unless they already have a mark. */
 export interface PacketMark extends PortRange {
@@ -15,7 +17,12 @@ export interface MarkingTable {
 }
 
 export type MarkingStep =
-  | { readonly kind: 'write-marks'; readonly marks: readonly PacketMark[]; readonly reason: string }
+  | {
+      readonly kind: 'write-marks';
+      readonly marks: readonly PacketMark[];
+      readonly guard?: readonly GuardChain[];
+      readonly reason: string;
+    }
   | { readonly kind: 'remove-marks'; readonly reason: string };
 
 export const MARKING_TABLE = 'directorate';
@@ -37,8 +44,7 @@ const MAPS = FAMILIES.flatMap(({ family, field }) =>
 const commentOf = (mapName: string): string => `marks ${mapName} packets of virtual services`;
 const chainText = (hook: string, type: string, priority: number, policy: string, rules: readonly string[]): string =>
   `${hook} ${type} ${priority} ${policy}: ${rules.join(', ')}`;
-/** The chains of an unmodified table. */
-export const MARKING_CHAINS = HOOKS.map((hook) =>
+const MARKING_CHAINS = HOOKS.map((hook) =>
   chainText(
     hook,
     'filter',
@@ -48,6 +54,26 @@ export const MARKING_CHAINS = HOOKS.map((hook) =>
   ),
 );
 
+/** Rules are compared by their comments, so the comment of a guard's rule changes with its contents. */
+const guardComment = (rule: string): string =>
+  `loop guard ${createHash('sha256').update(rule).digest('hex').slice(0, 16)}`;
+
+/** The chains of an unmodified table. */
+export const listMarkingChains = (guard: readonly GuardChain[] = []): string[] => [
+  ...MARKING_CHAINS,
+  ...guard.map(({ name, base, rules }) =>
+    base === undefined
+      ? chainText(name, '', 0, '', rules.map(guardComment))
+      : chainText(base.hook, 'filter', base.priority, 'accept', rules.map(guardComment)),
+  ),
+];
+
+function renderGuardChain({ name, base, rules }: GuardChain): string {
+  const head =
+    base === undefined ? '' : `    type filter hook ${base.hook} priority ${base.priority}; policy accept;\n`;
+  return `  chain ${name} {\n${head}${rules.map((rule) => `    ${rule} comment "${guardComment(rule)}"\n`).join('')}  }\n`;
+}
+
 const renderElement = ({ address, from, to, mark }: PacketMark): string =>
   `${canonicalAddress(address)} . ${from === to ? from : `${from}-${to}`} : ${mark}`;
 const textOf = (mark: PacketMark): string => `${mark.protocol} ${renderElement(mark)}`;
@@ -55,13 +81,18 @@ const textOf = (mark: PacketMark): string => `${mark.protocol} ${renderElement(m
 /**
  * Plans either nothing or a rewrite of the whole table. The kernel applies it atomically, so no packet sees half of it.
  */
-export function planPacketMarks(desired: readonly PacketMark[], observed: MarkingTable | null): MarkingStep[] {
-  if (desired.length === 0) {
+export function planPacketMarks(
+  desired: readonly PacketMark[],
+  observed: MarkingTable | null,
+  guard: readonly GuardChain[] = [],
+): MarkingStep[] {
+  if (desired.length === 0 && guard.length === 0) {
     return observed === null ? [] : [{ kind: 'remove-marks', reason: 'no service needs marked packets' }];
   }
-  const write = (reason: string): MarkingStep[] => [{ kind: 'write-marks', marks: desired, reason }];
-  if (observed === null) return write('the packets of services with several ports are not marked');
-  if (!isSameSet(MARKING_CHAINS, observed.chains)) return write('the packet marking rules were modified');
+  const write = (reason: string): MarkingStep[] => [{ kind: 'write-marks', marks: desired, guard, reason }];
+  if (observed === null) return write('the packet marking rules are missing');
+  if (!isSameSet(listMarkingChains(guard), observed.chains))
+    return write('the packet marking rules differ from the configuration');
   if (isSameSet(desired.map(textOf), observed.marks.map(textOf))) return [];
   return write('the set of packets to mark has changed');
 }
@@ -75,7 +106,8 @@ function isSameSet(wanted: readonly string[], present: readonly string[]): boole
 export function describeMarkingStep(step: MarkingStep): string {
   const table = `nftables table inet ${MARKING_TABLE}`;
   if (step.kind === 'remove-marks') return `remove the ${table}: ${step.reason}`;
-  return `write the ${table} with ${step.marks.length} port ranges: ${step.reason}`;
+  const guard = (step.guard ?? []).length === 0 ? '' : ' and the loop guard';
+  return `write the ${table} with ${step.marks.length} port ranges${guard}: ${step.reason}`;
 }
 
 /** Renders a step as input for `nft -f`, which the kernel applies atomically. */
@@ -97,6 +129,7 @@ export function renderMarkingStep(step: MarkingStep): string {
   const chains = HOOKS.map(
     (hook) => `  chain ${hook} {\n    type filter hook ${hook} priority ${MANGLE}; policy accept;\n${rules}  }\n`,
   );
+  chains.push(...(step.guard ?? []).map(renderGuardChain));
   return `${away}table inet ${MARKING_TABLE} {\n${maps.join('')}${chains.join('')}}\n`;
 }
 

@@ -2,6 +2,7 @@ import { selectByName } from '../../units/runner.js';
 import { backupDamage } from '../sites/backups/backup-damage.js';
 import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
+import { directorLoop } from '../load-balancing/failover/director-loop.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
 import { hosting } from '../suites/hosting-suite.js';
 import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
@@ -24,6 +25,7 @@ import type { Suite } from '../support/scenario.js';
 export const SUITES: readonly Suite<unknown>[] = [
   balancing,
   directorPair,
+  directorLoop,
   twoNetworks,
   demonstrations,
   redundancyGroups,

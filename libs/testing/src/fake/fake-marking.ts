@@ -1,5 +1,5 @@
 import type { MarkingPort } from '#libs/host';
-import { MARKING_CHAINS, type MarkingStep, type MarkingTable } from '#libs/net';
+import { listMarkingChains, type MarkingStep, type MarkingTable } from '#libs/net';
 
 /** The table in memory. */
 export class FakeMarking implements MarkingPort {
@@ -10,7 +10,7 @@ export class FakeMarking implements MarkingPort {
   }
 
   apply(step: MarkingStep): Promise<void> {
-    this.table = step.kind === 'remove-marks' ? null : { chains: MARKING_CHAINS, marks: step.marks };
+    this.table = step.kind === 'remove-marks' ? null : { chains: listMarkingChains(step.guard), marks: step.marks };
     return Promise.resolve();
   }
 }

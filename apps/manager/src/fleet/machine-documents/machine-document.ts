@@ -17,6 +17,7 @@ import { activeDirectorOfAddress } from './active-director.js';
 import type { ClusterView, NetworkAddress, ViewedMachine } from './cluster-view.js';
 import { readableSections } from './readable-document.js';
 import { Preparations } from './real-server-preparations.js';
+import { servingDirectorsFor } from './serving-directors.js';
 import { isolateDocument } from '../rehearsal/isolate-document.js';
 import { findProvider, markRoutedAddresses } from './routed-addresses.js';
 
@@ -146,6 +147,7 @@ export function buildMachineState(
         }
       : null,
     realServer,
+    ...servingDirectorsFor(machine, view),
     ...privateNetworkOf(machine, view),
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),

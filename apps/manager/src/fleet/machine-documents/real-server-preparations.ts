@@ -74,6 +74,14 @@ export class Preparations {
     return machine === undefined ? null : { machine, address, port, method, tunnel: null };
   }
 
+  /** Lists the real servers and sorry servers of a service that are cluster nodes. */
+  listTargets({ realServers, pool }: ViewedVirtualService): Target[] {
+    return [
+      ...realServers.flatMap((server) => this.ofServer(server) ?? []),
+      ...pool.sorryServers.flatMap((server) => this.ofSorryServer(server) ?? []),
+    ];
+  }
+
   /**
    * Returns the network setup that a node needs as a real server of one service. The active director needs no such
    * setup, because IPVS delivers packets for a local address directly, whatever the forwarding method (see ipvsadm(8)).
@@ -103,13 +111,7 @@ export class Preparations {
   byMachine(services: readonly ViewedVirtualService[]): Map<string, PreparationSet> {
     const all = new Map(this.view.machines.map(({ id }) => [id, new PreparationSet()]));
     for (const service of services) {
-      const targets = [
-        ...service.realServers.map((server) => this.ofServer(server)),
-        ...service.pool.sorryServers.map((server) => this.ofSorryServer(server)),
-      ];
-      for (const target of targets) {
-        if (target !== null) all.get(target.machine.id)?.add(...this.for(service, target));
-      }
+      for (const target of this.listTargets(service)) all.get(target.machine.id)?.add(...this.for(service, target));
     }
     return all;
   }

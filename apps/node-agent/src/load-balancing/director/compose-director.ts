@@ -155,6 +155,7 @@ export function composeDirector(context: DirectorContext): Director {
     document: () => documents.current(),
     ownAddresses: context.ownAddresses,
     marks,
+    clock,
   });
   const table: IpvsTablePart = new IpvsTablePart({
     localDelivery,

@@ -372,8 +372,7 @@ export class FailoverPart implements MachinePart {
       name: NAME,
       command: () => ({ argv }),
       stopTimeoutSeconds: STOP_SECONDS,
-      // Whatever holds keepalived up, it keeps the addresses after another director has taken them over. Two directors
-      // that also serve would then pass packets back and forth.
+      // Whatever holds keepalived up, it keeps the addresses after another director has taken them over.
       probe: { ...COSTLY_RESTART, silentSeconds: WAKE_UP_SECONDS, excusedBy: 'none', ask: () => this.checkHeartbeat() },
       restartAfterUpdate: () => Promise.resolve(this.requestRestart()),
     };

@@ -2,27 +2,29 @@ import type { DirectorVirtualService, MachineState } from '#libs/contracts';
 import { canonicalAddress, virtualAddressesOf } from '#libs/domain';
 import { isTunnelDevice, type PacketMark } from '#libs/net';
 import type { OwnAddress } from '../../../machine/machine-facts.js';
+import type { Clock } from '../../../shared/clock.js';
 import type { PathMarks } from '../health/path-marks.js';
 import { checkableServers, pathName, type ProbedServer } from '../health/path-probes.js';
+import { rangeOfKey, uncoveredParts } from './port-ranges.js';
 
-const LAST_PORT = 65_535;
+/** After an upgrade, the other directors get this long to apply their loop guards. */
+const OVERLAP_MS = 60_000;
 
 export interface LocalDeliveryOptions {
   readonly document: () => MachineState | null;
   readonly ownAddresses: () => readonly OwnAddress[];
   readonly marks: Pick<PathMarks, 'markOf'>;
+  readonly clock: Clock;
 }
 
 /**
- * Stops packets from looping between two directors that are also real servers. A director that does not hold a virtual
- * IP gets its packets only as a real server, and IPVS would balance them again, possibly back to the sender. So those
- * packets get the firewall mark of an internal service whose only server is this node. IPVS looks up a mark before an
- * address (ip_vs_service_find).
- *
- * The sysctl `backup_only` is no alternative. It turns IPVS off for all virtual IPs and for known connections whenever
- * a backup sync daemon runs, which it does on every director.
+ * Stands in for the loop guard while the manager or a director is older than 0.4. A director that does not hold a
+ * virtual IP gives its packets the firewall mark of an internal service whose only server is this node. That does not
+ * help while two directors hold the address, or if a synced connection entry names another server.
  */
 export class LocalDelivery {
+  private neededAtMs = -Infinity;
+
   constructor(private readonly options: LocalDeliveryOptions) {}
 
   /**
@@ -34,6 +36,8 @@ export class LocalDelivery {
     const servers = new Map<string, ProbedServer>();
     const services = document?.director?.virtualServices ?? [];
     if (document === null || services.length === 0) return servers;
+    const [isGuarded, nowMs] = [document.servingDirectors !== undefined, this.options.clock.monotonicMs()];
+    if (isGuarded && nowMs - this.neededAtMs > OVERLAP_MS) return servers;
     const served = new Set(
       document.realServer.flatMap((one) => ('virtualIp' in one ? canonicalAddress(one.virtualIp) : [])),
     );
@@ -47,6 +51,7 @@ export class LocalDelivery {
       );
       if (own !== undefined) servers.set(service.id, own);
     }
+    if (!isGuarded && servers.size > 0) this.neededAtMs = nowMs;
     return servers;
   }
 
@@ -74,9 +79,7 @@ export class LocalDelivery {
           one.mark === key.mark && own.has(canonicalAddress(one.address)) ? { ...one, mark } : one,
         );
       } else if (!held.has(canonicalAddress(key.address))) {
-        const { protocol, address, port } = key;
-        const range = { address, protocol, mark, from: port === 0 ? 1 : port, to: port === 0 ? LAST_PORT : port };
-        marks = [...marks, ...unmarkedParts(range, marks)];
+        marks = [...marks, ...uncoveredParts({ ...rangeOfKey(key), mark }, marks)];
       }
     }
     return marks;
@@ -84,18 +87,3 @@ export class LocalDelivery {
 }
 
 const rankOf = ({ key }: DirectorVirtualService): number => (key.kind === 'address' && key.port === 0 ? 1 : 0);
-
-/** Returns the parts of a range that have no mark yet, because nftables refuses overlapping ranges. */
-function unmarkedParts(range: PacketMark, marks: readonly PacketMark[]): PacketMark[] {
-  const taken = marks
-    .filter(({ protocol, from, to }) => protocol === range.protocol && from <= range.to && to >= range.from)
-    .filter(({ address }) => canonicalAddress(address) === canonicalAddress(range.address))
-    .sort((one, other) => one.from - other.from);
-  const parts: PacketMark[] = [];
-  let from = range.from;
-  for (const one of taken) {
-    if (one.from > from) parts.push({ ...range, from, to: one.from - 1 });
-    from = one.to + 1;
-  }
-  return from <= range.to ? [...parts, { ...range, from }] : parts;
-}

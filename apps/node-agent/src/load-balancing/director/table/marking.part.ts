@@ -1,8 +1,17 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { MachineState } from '#libs/contracts';
 import type { MarkingPort } from '#libs/host';
-import { describeMarkingStep, planPacketMarks, type MarkingTable, type PacketMark } from '#libs/net';
+import {
+  buildGuardChains,
+  describeMarkingStep,
+  type GuardChain,
+  planPacketMarks,
+  type MarkingTable,
+  type PacketMark,
+} from '#libs/net';
 import type { MachinePart, PartResult } from '../../../machine-state/part.js';
 import type { Clock } from '../../../shared/clock.js';
+import { desiredLoopGuard } from './desired-loop-guard.js';
 import type { DirectorDocument } from './ipvs-table.part.js';
 
 const NOTHING: PartResult = { aim: '', steps: [], failures: [] };
@@ -23,15 +32,16 @@ export interface MarkingPartOptions {
 
 /**
  * Maintains the nftables rules that mark the packets of multi-port and multi-address services, so that IPVS treats each
- * as one service.
+ * as one service, and the rules that keep directors from balancing each other's packets again.
  */
 export class MarkingPart implements MachinePart {
   readonly id = 'packet-marks';
   readonly name = 'packet marks';
-  private director: DirectorDocument | null = null;
+  private document: MachineState | null = null;
+  private guard: readonly GuardChain[] = [];
   private usual: readonly PacketMark[] = [];
   private desired: readonly PacketMark[] = [];
-  /** Incremented whenever the desired marks change. */
+  /** Incremented whenever the desired rules change. */
   private generation = 0;
   private nextCheckMs = 0;
   /** The table is checked once even if no marks are desired, to remove rules that an earlier agent process left. */
@@ -40,31 +50,44 @@ export class MarkingPart implements MachinePart {
   constructor(private readonly options: MarkingPartOptions) {}
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
-    const director = document?.director ?? null;
-    if (director !== this.director) this.usual = marksOf(director);
-    this.director = director;
+    if (document !== this.document) this.setDocument(document);
     this.setDesired(this.options.adjust?.(this.usual) ?? this.usual);
     const aim = String(this.generation);
-    if (this.desired.length === 0 && this.hasChecked) return NOTHING;
+    if (!this.needsTable() && this.hasChecked) return NOTHING;
     const { marking, clock } = this.options;
     const begunMs = clock.monotonicMs();
     if (begunMs < this.nextCheckMs) return { aim, steps: [], failures: [] };
     const observed = await this.observe();
     const endedMs = clock.monotonicMs();
     this.nextCheckMs = endedMs + Math.min(MAX_CHECK_INTERVAL_MS, (endedMs - begunMs) * CHECK_TIME_SHARE);
-    const steps = planPacketMarks(this.desired, observed);
+    const steps = planPacketMarks(this.desired, observed, this.guard);
     for (const step of steps) await marking.apply(step);
     this.hasChecked = true;
     return { aim, steps: steps.map(describeMarkingStep), failures: [] };
   }
 
+  private setDocument(document: MachineState | null): void {
+    this.document = document;
+    this.usual = marksOf(document?.director ?? null);
+    const guard = document === null ? null : desiredLoopGuard(document);
+    const chains = guard === null ? [] : buildGuardChains(guard);
+    if (!isDeepStrictEqual(chains, this.guard)) this.noteChange();
+    this.guard = chains;
+  }
+
   private setDesired(desired: readonly PacketMark[]): void {
-    if (desired !== this.desired && JSON.stringify(desired) !== JSON.stringify(this.desired)) {
-      this.generation += 1;
-      this.nextCheckMs = 0;
-      this.hasChecked = false;
-    }
+    if (!isDeepStrictEqual(desired, this.desired)) this.noteChange();
     this.desired = desired;
+  }
+
+  private noteChange(): void {
+    this.generation += 1;
+    this.nextCheckMs = 0;
+    this.hasChecked = false;
+  }
+
+  private needsTable(): boolean {
+    return this.desired.length > 0 || this.guard.length > 0;
   }
 
   /**
@@ -75,7 +98,7 @@ export class MarkingPart implements MachinePart {
     try {
       return await this.options.marking.observe();
     } catch (error) {
-      if (this.desired.length === 0) return null;
+      if (!this.needsTable()) return null;
       throw error;
     }
   }
