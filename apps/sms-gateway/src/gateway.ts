@@ -1,6 +1,6 @@
 import { Logger, type LoggerService } from '@nestjs/common';
 import { dirname, join } from 'node:path';
-import { type ObservedSmsGateway, SMS_PORTS } from '#libs/contracts';
+import { type ObservedSmsGateway, SMS_PORTS, SHUTDOWN_NOTICES } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { Complaints } from '#libs/nest-kit';
 import { Allowances } from './accounts/allowances.js';
@@ -231,7 +231,7 @@ export class Gateway {
 
   /** Why the gateway refuses messages now, or null if it accepts them. */
   private get refusal(): string | null {
-    if (this.isDraining) return 'This gateway is being taken out of service.';
+    if (this.isDraining) return SHUTDOWN_NOTICES.smsGateway;
     const { fault, isDown } = this.journal;
     if (!isDown) return fault === null ? null : `Messages cannot be stored: ${fault}.`;
     const { refusal } = this.spool;

@@ -21,7 +21,7 @@ const watch = new HealthWatch({
       onChange,
     }),
   markOf: () => null,
-  onReachChange: () => undefined,
+  onFailureChange: () => undefined,
   ownAddress: () => null,
   onChange: ({ service, from, health }) => {
     const group = groupOf.get(service.id) ?? 0;

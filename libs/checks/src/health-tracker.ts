@@ -10,6 +10,8 @@ export interface ProbeResult {
   readonly raw: string | null;
   /** The probe failed because the server refused its TCP connection, or did not answer the attempt to open one. */
   readonly isUnreachable?: boolean;
+  /** The probe failed because the server said that it is shutting down. */
+  readonly isShuttingDown?: boolean;
 }
 
 export interface RiseFall {
@@ -34,6 +36,8 @@ export interface HealthStatus {
   readonly lastLatencyMs: number | null;
   /** The state is `down`, and the server refused the newest probe's TCP connection or did not answer it. */
   readonly isUnreachable: boolean;
+  /** The server's last answer said that it is shutting down. It may have become unreachable since. */
+  readonly isShuttingDown: boolean;
 }
 
 const NOT_PROBED: Readonly<Record<InitialState, string>> = {
@@ -54,6 +58,7 @@ export class HealthTracker {
   private consecutive = 0;
   private lastLatencyMs: number | null = null;
   private isUnreachable = false;
+  private isShuttingDown = false;
   private lastOk: boolean | null = null;
 
   constructor(
@@ -70,7 +75,17 @@ export class HealthTracker {
     const { state, reason: lastingReason, answer, since, consecutive, lastLatencyMs, isUnreachable } = this;
     const reason =
       state === 'down' && this.lastOk === false ? `${lastingReason} (${consecutive} in a row)` : lastingReason;
-    return { state, reason, lastingReason, answer, since, consecutive, lastLatencyMs, isUnreachable };
+    return {
+      state,
+      reason,
+      lastingReason,
+      answer,
+      since,
+      consecutive,
+      lastLatencyMs,
+      isUnreachable,
+      isShuttingDown: this.isShuttingDown,
+    };
   }
 
   get isUp(): boolean {
@@ -83,8 +98,8 @@ export class HealthTracker {
   }
 
   /**
-   * Records one result, and returns true if the state or `isUnreachable` changed. During warm-up, a failure is shown
-   * but not counted.
+   * Records one result, and returns true if the state, `isUnreachable` or `isShuttingDown` changed. During warm-up, a
+   * failure is shown but not counted.
    */
   record(result: ProbeResult, at: Date, isWarmingUp = false): boolean {
     this.answer = result.answer;
@@ -98,10 +113,13 @@ export class HealthTracker {
     this.lastOk = result.ok;
     const state = this.decide(result.ok, this.consecutive);
     const isUnreachable = state === 'down' && result.isUnreachable === true;
-    const isChanged = state !== this.state || isUnreachable !== this.isUnreachable;
+    const isShuttingDown = result.isShuttingDown === true || (this.isShuttingDown && result.isUnreachable === true);
+    const isChanged =
+      state !== this.state || isUnreachable !== this.isUnreachable || isShuttingDown !== this.isShuttingDown;
     if (state !== this.state) this.since = at;
     this.state = state;
     this.isUnreachable = isUnreachable;
+    this.isShuttingDown = isShuttingDown;
     if (result.ok) this.lastLatencyMs = result.latencyMs;
     const reason = this.explain(state, result, this.consecutive);
     // Keep the old string if the text is equal, so that the garbage collector can free the thousands of new copies per

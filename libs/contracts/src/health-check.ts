@@ -317,3 +317,12 @@ export type HealthCheckOf<K extends HealthCheckKind> = Extract<HealthCheckSpec, 
 export type ServiceHealth = z.infer<typeof serviceHealth>;
 /** Fields that hold secrets. They are encrypted at rest and never shown. */
 export const SECRET_CHECK_FIELDS = ['password', 'secret', 'key'] as const;
+
+/**
+ * What the health pages of app servers and SMS gateways say with the status 503 before they stop. Directors of other
+ * releases look for these texts, so they must not change.
+ */
+export const SHUTDOWN_NOTICES = {
+  appServer: 'this node is shutting down',
+  smsGateway: 'This gateway is being taken out of service.',
+} as const;

@@ -100,12 +100,15 @@ describe(decidePool.name, () => {
     expect(weights(decidePool({ ...input, service, health: new Map() }, null))['10.0.0.1']).toBe(weight);
   });
 
-  describe('in panic, with servers that are unreachable', () => {
-    type Reach = 'up' | 'down' | 'unreachable';
+  describe('in panic, with servers that are unreachable or shutting down', () => {
+    type Reach = 'up' | 'down' | 'unreachable' | 'stopping' | 'stopped';
     function decideWith(reaches: readonly Reach[], pool = policy({})): PoolDecision {
       const input = inputOf({ servers: reaches.map((_, n) => realServer(n)), pool });
-      const healthOf = (reach: Reach): ServerHealth =>
-        reach === 'unreachable' ? { ...healthIn('down'), isUnreachable: true } : healthIn(reach);
+      const healthOf = (reach: Reach): ServerHealth => ({
+        ...healthIn(reach === 'up' ? 'up' : 'down'),
+        isUnreachable: reach === 'unreachable' || reach === 'stopped',
+        isShuttingDown: reach === 'stopping' || reach === 'stopped',
+      });
       return decidePool({ ...input, health: new Map(reaches.map((reach, n) => [idOf(n), healthOf(reach)])) }, null);
     }
 
@@ -114,6 +117,31 @@ describe(decidePool.name, () => {
       expect(weights(decision)).toEqual({ '10.0.0.1': 0, '10.0.0.2': 1, '10.0.0.3': 1 });
       expect(decision.pool.state).toBe('panic');
       expect(decision.pool.reason).toContain('Every enabled server that can be reached keeps its weight');
+    });
+
+    it.each<[Reach[], number[]]>([
+      [
+        ['stopping', 'down'],
+        [0, 1],
+      ],
+      [
+        ['stopping', 'stopped', 'down', 'up'],
+        [0, 0, 1, 1],
+      ],
+      [
+        ['stopped', 'unreachable'],
+        [0, 1],
+      ],
+      [
+        ['stopping', 'unreachable'],
+        [1, 0],
+      ],
+      [
+        ['stopping', 'stopping'],
+        [1, 1],
+      ],
+    ])('uses a server that shuts down only as the last resort: %j', (reaches, expected) => {
+      expect(Object.values(weights(decideWith(reaches, policy({ panicPercent: 50 }))))).toEqual(expected);
     });
 
     it('uses all servers if the checks reach none, because a firewall may block only the checks', () => {

@@ -75,6 +75,7 @@ interface Decided {
 function countOf(members: readonly Member[], sorry: readonly SorryMember[]): PoolCount {
   const eligible = members.filter(({ isEligible }) => isEligible);
   const healthy = eligible.filter(({ isHealthy }) => isHealthy);
+  const shuttingDown = eligible.filter(({ health }) => health.isShuttingDown === true);
   const weigh = (list: readonly Member[]): number => list.reduce((sum, { server }) => sum + server.config.weight, 0);
   return {
     total: eligible.length,
@@ -82,6 +83,10 @@ function countOf(members: readonly Member[], sorry: readonly SorryMember[]): Poo
     healthy: healthy.length,
     healthyWeight: weigh(healthy),
     unreachable: eligible.filter(({ health }) => health.isUnreachable === true).length,
+    shuttingDown: {
+      total: shuttingDown.length,
+      reachable: shuttingDown.filter(({ health }) => health.isUnreachable !== true).length,
+    },
     sorry: sorry.filter(({ canAnswer }) => canAnswer).length,
   };
 }

@@ -10,6 +10,8 @@ export interface PoolCount {
   readonly healthyWeight: number;
   /** The number of servers that the checks cannot reach. */
   readonly unreachable: number;
+  /** The number of servers that have announced a shutdown, and how many of them the checks still reach. */
+  readonly shuttingDown?: { readonly total: number; readonly reachable: number };
   /** The number of usable sorry servers. */
   readonly sorry: number;
 }
@@ -21,6 +23,8 @@ export interface PoolStateDecision {
   readonly isAboveWatermark: boolean;
   /** Whether panic leaves out the servers that the checks cannot reach. */
   readonly skipsUnreachable: boolean;
+  /** Whether panic leaves out the servers that are shutting down. It does unless no other server would be left. */
+  readonly skipsShuttingDown: boolean;
 }
 
 type Before = Pick<PoolMemory, 'hasQuorum' | 'isAboveWatermark'> | null;
@@ -53,12 +57,15 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
   // Beside healthy servers, an unreachable one may only be overloaded. If none is reachable, a firewall may be
   // blocking only the checks.
   const skipsUnreachable = count.healthy === 0 && count.unreachable > 0 && count.unreachable < count.total;
+  const shuttingDown = count.shuttingDown?.[skipsUnreachable ? 'reachable' : 'total'] ?? 0;
+  const skipsShuttingDown = shuttingDown > 0 && shuttingDown < count.total - (skipsUnreachable ? count.unreachable : 0);
   const decided = (state: ObservedPool['state'], reason: string): PoolStateDecision => ({
     state,
     reason,
     hasQuorum,
     isAboveWatermark,
     skipsUnreachable,
+    skipsShuttingDown,
   });
   const counts = countText(policy, count);
   const isEnough = hasQuorum && isAboveWatermark;
@@ -75,7 +82,8 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
   if (count.sorry === 0 && shareOf(count) < policy.panicPercent) {
     const below = `below the panic threshold of ${policy.panicPercent} %`;
     const who = skipsUnreachable ? 'Every enabled server that can be reached' : 'Every enabled server';
-    return decided('panic', `${who} keeps its weight: ${counts}, ${below}, and no sorry server is available`);
+    const unless = skipsShuttingDown ? ', unless it is shutting down' : '';
+    return decided('panic', `${who} keeps its weight${unless}: ${counts}, ${below}, and no sorry server is available`);
   }
   if (isEnough) return decided('serving', `The pool is serving: ${counts}`);
   if (count.healthy > 0) {

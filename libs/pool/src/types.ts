@@ -17,6 +17,8 @@ export interface ServerHealth {
   readonly checks: readonly ObservedCheck[];
   /** No check passes, and the server refuses the TCP connection of one of them or does not answer it. */
   readonly isUnreachable?: boolean;
+  /** The server is down, and has said that it is shutting down. */
+  readonly isShuttingDown?: boolean;
 }
 
 /** The temporary ejection of a server by passive checks. */

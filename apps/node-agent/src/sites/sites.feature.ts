@@ -37,7 +37,7 @@ export async function sitesFeature(context: FeatureContext, stores: StoreStates)
     exports: {
       cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
       restartPhp: () => part.restartPhp(),
-      drainAfterStoreMove: () => part.drainAfterStoreMove(),
+      drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),
       stopServersOnce,
     },
   } satisfies Feature;

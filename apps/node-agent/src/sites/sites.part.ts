@@ -6,6 +6,7 @@ import {
   type ServedSite,
   type SitesSection,
   SERVED_SITES_PATH,
+  SHUTDOWN_NOTICES,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Accounts, SitePort } from '#libs/host';
@@ -180,14 +181,18 @@ export class SitesPart implements MachinePart {
   async drain(): Promise<void> {
     const { servers, clock } = this.options;
     if (!(await servers.isRunning('nginx'))) return;
-    await this.health.failPermanently('this node is shutting down');
+    await this.health.failPermanently(SHUTDOWN_NOTICES.appServer);
     await waitUntilNoVisitors(() => servers.accessLogBytes(), clock);
   }
 
-  /** While a store moves, every app server can fail its health check. Panic mode then sends visitors back here. */
-  async drainAfterStoreMove(): Promise<void> {
+  /**
+   * While a store moves, every app server can fail its health check. The panic mode of a director before 0.4 then sends
+   * visitors back here.
+   */
+  async drainAfterStoreMove(document: Pick<MachineState, 'messages' | 'hasDirectorBefore4'> | null): Promise<void> {
     const { servers, clock } = this.options;
-    if (!(await servers.isRunning('nginx'))) return;
+    const mayHaveOldDirector = (document?.messages ?? 1) < 4 || document?.hasDirectorBefore4 === true;
+    if (!mayHaveOldDirector || !(await servers.isRunning('nginx'))) return;
     await clock.sleep(PEER_RECOVERY_MS);
     await this.drain();
   }

@@ -19,7 +19,7 @@ export interface CheckEngineOptions {
   readonly now: () => Date;
   /** 0 ≤ number < 1. */
   readonly random: () => number;
-  /** Called when the state of a task changes, or its server becomes reachable or unreachable. */
+  /** Called when the state of a task changes, or whether its server is unreachable or shutting down. */
   readonly onChange: (change: CheckChange) => void;
 }
 

@@ -12,6 +12,8 @@ export function destroy(socket: Socket): void {
 
 /** A running probe: its deadline, its current step, its transcript and the resources to close afterwards. */
 export class ProbeRun {
+  /** Set if the server has said that it is shutting down. */
+  isShuttingDown = false;
   readonly transcript = new Transcript();
   private readonly begunMs = performance.now();
   private readonly closers: (() => void)[] = [];

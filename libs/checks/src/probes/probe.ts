@@ -23,7 +23,11 @@ export async function probe(check: HealthCheckSpec, target: ProbeTarget, tools: 
   try {
     return result(true, await run.limit(probeByKind(check, run)));
   } catch (error) {
-    return { ...result(false, run.explain(error)), isUnreachable: run.isUnreachable };
+    return {
+      ...result(false, run.explain(error)),
+      isUnreachable: run.isUnreachable,
+      isShuttingDown: run.isShuttingDown,
+    };
   } finally {
     run.close();
   }

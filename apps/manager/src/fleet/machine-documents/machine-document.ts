@@ -116,6 +116,13 @@ function privateNetworkOf(machine: ViewedMachine, { privateIp }: ClusterView): P
   return hasBothNetworks(machine, privateIp) ? { privateIp } : {};
 }
 
+function oldDirectorsFor(machine: ViewedMachine, { machines }: ClusterView): Pick<MachineState, 'hasDirectorBefore4'> {
+  if (machine.messages < 4 || !machine.roles.includes('app-server')) return {};
+  return machines.some(({ roles, messages }) => roles.includes('director') && messages < 4)
+    ? { hasDirectorBefore4: true }
+    : {};
+}
+
 const preparationsFor = ({ id }: ViewedMachine, view: ClusterView): MachineState['realServer'] =>
   new Preparations(view).byMachine(view.virtualServices).get(id)?.list() ?? [];
 
@@ -147,6 +154,7 @@ export function buildMachineState(
         }
       : null,
     realServer,
+    ...oldDirectorsFor(machine, view),
     ...servingDirectorsFor(machine, view),
     ...privateNetworkOf(machine, view),
     services: [],

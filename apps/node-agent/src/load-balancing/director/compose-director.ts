@@ -99,7 +99,7 @@ export function composeDirector(context: DirectorContext): Director {
       changes.push(change);
       void decisions.touch(change.service.id);
     },
-    onReachChange: (service) => void decisions.touch(service.id),
+    onFailureChange: (service) => void decisions.touch(service.id),
   });
   const pools = new PoolController({
     folder,

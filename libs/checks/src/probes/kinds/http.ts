@@ -1,6 +1,6 @@
 import { request, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import type { HealthCheckOf } from '#libs/contracts';
+import { type HealthCheckOf, SHUTDOWN_NOTICES } from '#libs/contracts';
 import { MAX_ANSWER_BYTES } from '../wire/conversation.js';
 import { mismatch } from '../wire/matching.js';
 import type { ProbeRun } from '../probe-run.js';
@@ -42,9 +42,11 @@ export async function probeHttp(check: HttpCheck, tls: TlsSettings | null, run: 
   run.answer = String(status);
   const answered = `${address} port ${question.port} answered ${status} to ${asked}`;
   if (!check.statuses.some(({ from, to }) => status >= from && status <= to)) {
-    run.fail(
-      `${answered}, wanted ${check.statuses.map(({ from, to }) => (from === to ? from : `${from}–${to}`)).join(', ')}`,
-    );
+    const wanted = check.statuses.map(({ from, to }) => (from === to ? from : `${from}–${to}`)).join(', ');
+    const unwanted = `${answered}, wanted ${wanted}`;
+    run.atTimeout(() => unwanted);
+    run.isShuttingDown = await announcesShutdown(response);
+    run.fail(run.isShuttingDown ? `${answered}, because it is shutting down` : unwanted);
   }
   if (check.expect === null) return answered;
   run.step(`the first ${MAX_ANSWER_BYTES} bytes of ${asked}`);
@@ -54,6 +56,16 @@ export async function probeHttp(check: HttpCheck, tls: TlsSettings | null, run: 
   const problem = mismatch(check, text);
   if (problem !== null) run.fail(`${answered} with "${excerpt(text, 80)}", ${problem}`);
   return `${answered}, with the expected text`;
+}
+
+/** A longer body is an error page, and is not worth the wait. */
+const NOTICE_BYTES_MAX = 1024;
+
+async function announcesShutdown(response: IncomingMessage): Promise<boolean> {
+  const bytes = Number(response.headers['content-length'] ?? Infinity);
+  if (response.statusCode !== 503 || bytes > NOTICE_BYTES_MAX) return false;
+  const text = await body(response).catch(() => '');
+  return Object.values(SHUTDOWN_NOTICES).some((notice) => text.includes(notice));
 }
 
 const ANY_TLS: TlsSettings = { verify: false, ca: null, serverName: null, certificate: null, key: null };

@@ -25,8 +25,8 @@ export interface HealthWatchOptions {
   /** Returns a non-virtual address of this node on the segment, or null if it has none in the target's family. */
   readonly ownAddress: (target: string) => string | null;
   readonly onChange: (change: HealthChange) => void;
-  /** Called when a server has become reachable or unreachable, and its state has stayed the same. */
-  readonly onReachChange: (service: DirectorVirtualService) => void;
+  /** Called when a server stays down, but fails in another way, which panic mode may treat differently. */
+  readonly onFailureChange: (service: DirectorVirtualService) => void;
 }
 
 interface Watched {
@@ -34,7 +34,6 @@ interface Watched {
   readonly server: ProbedServer;
   readonly tasks: readonly WatchedCheck[];
   state: ServerHealth['state'];
-  isUnreachable: boolean;
 }
 
 interface WatchedCheck {
@@ -51,6 +50,7 @@ const NOT_PROBED: HealthStatus = {
   consecutive: 0,
   lastLatencyMs: null,
   isUnreachable: false,
+  isShuttingDown: false,
 };
 
 /** Turns the checks in the document into tasks for the check engine, and their results into server health. */
@@ -75,8 +75,8 @@ export class HealthWatch {
         if (own.length === 0) continue;
         const id = pathName(service.id, server.id);
         const checks = own.map(({ key, check }) => ({ key, check, name: check.name }));
-        const { state = 'unknown', isUnreachable = false } = former.get(id) ?? {};
-        const watched: Watched = { service, server, tasks: checks, state, isUnreachable };
+        const state = former.get(id)?.state ?? 'unknown';
+        const watched: Watched = { service, server, tasks: checks, state };
         this.watched.set(id, watched);
         for (const task of own) this.byTask.set(task.key, watched);
         tasks.push(...own);
@@ -143,7 +143,7 @@ export class HealthWatch {
     }
     const down = { ...health, lastingReason: this.combineChecksOf(watched, 'lastingReason').reason };
     const isUnreachable = statuses.every(({ state }) => state === 'down') && statuses.some((one) => one.isUnreachable);
-    return isUnreachable ? { ...down, isUnreachable } : down;
+    return { ...down, isUnreachable, isShuttingDown: statuses.some((one) => one.isShuttingDown) };
   }
 
   private combineChecksOf({ tasks, server }: Watched, wording: 'reason' | 'lastingReason'): ServerHealth {
@@ -166,10 +166,9 @@ export class HealthWatch {
     const watched = this.byTask.get(key);
     if (watched === undefined) return;
     const health = this.healthOf(watched);
-    const { service, server, state: from, isUnreachable: wasUnreachable } = watched;
+    const { service, server, state: from } = watched;
     watched.state = health.state;
-    watched.isUnreachable = health.isUnreachable === true;
     if (from !== watched.state) this.options.onChange({ service, server, from, health });
-    else if (wasUnreachable !== watched.isUnreachable) this.options.onReachChange(service);
+    else if (from === 'down') this.options.onFailureChange(service);
   }
 }
