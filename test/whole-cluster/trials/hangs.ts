@@ -16,8 +16,6 @@ const PID_COMMANDS = {
 };
 /** Long enough for the other director to take the virtual IP, and too short for a writer role to move. */
 const SNAPSHOT_MS = 6 * VRRP_ADVERT_MS;
-/** Requests can fail until the director with the frozen keepalived has given the virtual IP up. */
-const TWO_DIRECTORS_MS = 20_000;
 
 type Target = readonly [program: keyof typeof PID_COMMANDS, machine: Machine];
 
@@ -46,12 +44,8 @@ export const hangs: Trial = {
     const { cluster } = experiment;
     const director = await findActiveDirector(cluster);
     await experiment.observe(`${director.name} is paused for a snapshot`, () => director.pauseFor(SNAPSHOT_MS));
-    const untilMs = Date.now() + TWO_DIRECTORS_MS;
     const { page } = await freeze(experiment, ['keepalived', await findActiveDirector(cluster)]);
-    expect(
-      page.failures.every(({ fromMs }) => fromMs < untilMs),
-      'Pages kept failing after keepalived was frozen.',
-    );
+    expect(page.failures.length === 0, 'Pages failed while both directors held the virtual IP.');
     await freeze(experiment, ['MariaDB', await cluster.findHolder('database-main')]);
     const standby = cluster.otherServer(await cluster.findHolder('database-main'));
     await freeze(experiment, ['MariaDB', standby], ['etcd', standby], ['the SMS gateway', standby]);

@@ -84,6 +84,7 @@ export class Rig {
   alive = new Set(['10.0.0.11', '10.0.0.12']);
   /** The failing servers that do not even accept a connection. */
   readonly unreachable = new Set<string>();
+  readonly shuttingDown = new Set<string>();
   isLeaving = false;
   readonly addresses: OwnAddress[] = [{ device: 'eth0', address: '10.0.0.2', prefixLength: 24, mac: null }];
 
@@ -117,8 +118,16 @@ export class Rig {
       probe: (check, target) => {
         const ok = this.alive.has(target.address) && !this.failing.has(check.name);
         this.probed.push({ check, target });
+        const isShuttingDown = this.shuttingDown.has(target.address);
         const isUnreachable = this.unreachable.has(target.address);
-        return Promise.resolve({ ok, reason: ok ? 'up' : 'no', latencyMs: 1, raw: null, isUnreachable });
+        return Promise.resolve({
+          ok,
+          reason: ok ? 'up' : 'no',
+          latencyMs: 1,
+          raw: null,
+          isUnreachable,
+          isShuttingDown,
+        });
       },
       random: () => 0.5,
       device: () => 'eth0',

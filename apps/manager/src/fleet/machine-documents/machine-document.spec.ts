@@ -268,3 +268,31 @@ describe(isSameDesire.name, () => {
     expect(isSameDesire(first, buildMachineState({ ...director, name: 'other' }, view(), 1))).toBe(false);
   });
 });
+
+describe('two directors', () => {
+  const first = machine('A', { roles: ['director', 'app-server'], messages: 4 });
+  const second = machine('B', { roles: ['director'], messages: 4 });
+  const virtualServices = [service([server(first, 'direct-routing'), server(null, 'direct-routing', '10.0.0.7')])];
+
+  it('learn which real servers are directors', () => {
+    const both = view({ machines: [first, second], virtualServices });
+    expect(buildMachineState(first, both, 1).servingDirectors).toEqual({ own: ['10.0.0.65'], others: [] });
+    expect(buildMachineState(second, both, 1).servingDirectors).toEqual({ own: [], others: ['10.0.0.65'] });
+  });
+
+  it('keep the precautions of release 0.3 while one of them has it', () => {
+    const mixed = view({ machines: [first, { ...second, messages: 3 }], virtualServices });
+    const { servingDirectors, hasDirectorBefore4 } = buildMachineState(first, mixed, 1);
+    expect([servingDirectors, hasDirectorBefore4]).toEqual([undefined, true]);
+  });
+
+  it('both accept the packets of an address that a provider routes', () => {
+    const access = { type: 'program', program: 'move', endpoint: '', login: '', secret: '' } as const;
+    const provider = { ...access, id: ID('P'), name: 'p', networks: [{ address: '10.0.0.100', prefixLength: 32 }] };
+    const shared = view({ machines: [first, second], virtualServices, floatingAddresses: new Set(['10.0.0.100']) });
+    expect(buildMachineState(second, shared, 1).realServer).toEqual([]);
+    expect(buildMachineState(second, { ...shared, addressProviders: [provider] }, 1).realServer).toEqual([
+      { method: 'direct-routing', virtualIp: '10.0.0.100' },
+    ]);
+  });
+});

@@ -2,8 +2,9 @@ import { isIPv6 } from 'node:net';
 import type { RealServerPreparation } from '#libs/contracts';
 import { canonicalAddress, type ForwardingMethod, isInNetwork, type Tunnel, virtualAddressesOf } from '#libs/domain';
 import { familyOfKey } from '#libs/ipvs';
-import { activeDirectorOfService, directorIpFor } from './active-director.js';
+import { activeDirectorOfService, directorIpFor, directorsForAddress } from './active-director.js';
 import type { ClusterView, ViewedMachine, ViewedVirtualService } from './cluster-view.js';
+import { findProvider } from './routed-addresses.js';
 
 const RULES_MAX = 16;
 
@@ -112,6 +113,12 @@ export class Preparations {
     const all = new Map(this.view.machines.map(({ id }) => [id, new PreparationSet()]));
     for (const service of services) {
       for (const target of this.listTargets(service)) all.get(target.machine.id)?.add(...this.for(service, target));
+    }
+    // A provider keeps routing to the former holder for a while, which can forward only packets to a local address.
+    for (const virtualIp of this.shared) {
+      if (findProvider(virtualIp, this.view) === undefined) continue;
+      for (const { id } of directorsForAddress(virtualIp, this.view))
+        all.get(id)?.add({ method: 'direct-routing', virtualIp });
     }
     return all;
   }

@@ -127,6 +127,19 @@ describe('the director', () => {
       for (const port of [1, 80, 81, 443, 65_535]) expect(await serversFor(port)).toEqual(['10.0.0.2']);
     });
 
+    it('uses the loop guard instead if all directors have it', async () => {
+      await apply({ ...serving(service), servingDirectors: { own: ['10.0.0.2'], others: ['10.0.0.3'] } });
+      expect(await serversFor(80)).toEqual(['10.0.0.2', '10.0.0.3']);
+      expect(await host.ipvs.table()).toHaveLength(1);
+      expect(host.marking.table?.chains.join()).toContain('loop guard');
+    });
+
+    it('keeps delivering locally while the other directors apply their first loop guards', async () => {
+      await apply(serving(service));
+      await apply({ ...serving(service), servingDirectors: { own: ['10.0.0.2'], others: ['10.0.0.3'] } });
+      expect(await serversFor(80)).toEqual(['10.0.0.2']);
+    });
+
     it('adds nothing for a virtual IP that it holds alone', async () => {
       await apply(directing([service]));
       expect(await host.ipvs.table()).toHaveLength(1);
@@ -184,7 +197,7 @@ describe('the director', () => {
     expect(rig.events.find(({ message }) => message.startsWith('up → down'))?.subject).toBe('web 10.0.0.12 port 80');
   });
 
-  it('takes a server out of a pool in panic while it is unreachable', async () => {
+  it.each(['unreachable', 'shuttingDown'] as const)('takes a server out of a pool in panic: %s', async (failure) => {
     const weights = async () => (await kernel())?.realServers.map(({ config }) => config.weight);
     rig.alive.clear();
     await apply(directing([checked([tcp])]));
@@ -192,9 +205,9 @@ describe('the director', () => {
     expect(await weights()).toEqual([1, 1]);
     const countHealthEvents = () => rig.events.filter(({ event }) => event === 'health-changed').length;
     await expect.poll(countHealthEvents).toBe(2);
-    rig.unreachable.add('10.0.0.12');
+    rig[failure].add('10.0.0.12');
     await expect.poll(weights).toEqual([1, 0]);
-    rig.unreachable.clear();
+    rig[failure].clear();
     await expect.poll(weights).toEqual([1, 1]);
     expect(countHealthEvents()).toBe(2);
   });

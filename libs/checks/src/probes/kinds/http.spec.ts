@@ -21,7 +21,10 @@ describe('an HTTP check', () => {
         seen.push({ method, url, headers, body });
         if (url === '/hang') return;
         if (url === '/slow-body') response.write('part');
-        else if (url === '/large') response.end('x'.repeat(200_000));
+        else if (url.startsWith('/unavailable/')) {
+          response.statusCode = 503;
+          response.end(decodeURIComponent(url));
+        } else if (url === '/large') response.end('x'.repeat(200_000));
         else response.writeHead(Number(url.slice(1)) || 200, { 'set-cookie': 'session=1' }).end('all is well');
       });
     });
@@ -33,6 +36,15 @@ describe('an HTTP check', () => {
     (server as unknown as { closeAllConnections(): void }).closeAllConnections();
     await new Promise((resolve) => server.close(resolve));
     await closeServers();
+  });
+
+  it.each([
+    ['this node is shutting down\n', true],
+    ['{"detail":"This gateway is being taken out of service."}', true],
+    ['the store main hangs', false],
+  ])('recognises a shutdown by the page %j: %s', async (page, isShuttingDown) => {
+    const result = await probePort(port, check({ target: `/unavailable/${encodeURIComponent(page)}` }));
+    expect(result).toMatchObject({ ok: false, isShuttingDown });
   });
 
   it.each([
