@@ -22,6 +22,7 @@ import {
 } from './feature.js';
 import { httpsFeature } from './https/https.feature.js';
 import { loadBalancingFeature } from './load-balancing/load-balancing.feature.js';
+import { providersFeature } from './load-balancing/providers/providers.feature.js';
 import { RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { mailFeature } from './mail/mail.feature.js';
@@ -53,8 +54,10 @@ const SMS_GATEWAY = join(import.meta.dirname, 'sms-gateway.mjs');
 
 /** Creates the features. One that needs a feature that is created after it gets a function, and calls it only later. */
 async function composeFeatures(context: FeatureContext, queue: QueueConnection) {
+  const roleAddresses = (): string[] =>
+    redundancy.exports.gate.opened().concat(mail.exports.single.address.recorded ?? []);
   const network = networkFeature(context, {
-    roleAddresses: (): string[] => redundancy.exports.gate.opened().concat(mail.exports.single.address.recorded ?? []),
+    roleAddresses,
     isClusterAddress: (device, address): boolean => isClusterAddress(features, device, address),
     onAddressLost: () => queue.reconnect('an address of this node was removed'),
   });
@@ -89,6 +92,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     // The role of the mail service needs its configuration, and deliveries to a paused site must have ended.
     mail,
     redundancy,
+    providersFeature(context, { ...loadBalancing.exports, roleAddresses }),
     // Logins must have stopped before the sites report that nothing writes to a paused site.
     uploadsFeature(context),
     httpsFeature(),

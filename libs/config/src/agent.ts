@@ -33,6 +33,8 @@ export interface AgentConfig {
   readonly queueFile: string | null;
   /** Paths of existing hosting accounts on this host. The join test checks them for conflicts. */
   readonly hostedData: readonly string[];
+  /** Directory with the programs that move addresses at a provider, written by the node's admin. */
+  readonly providersDir: string;
   /** Directory in which admins put files to import into sites. */
   readonly importsDir: string;
   /** Directory of the database on a node of a manager pair. */
@@ -79,6 +81,7 @@ const agentEnvironment = z
     DIRECTORATE_AGENT_SERVICES_DIR: absolutePath.nullable().default(null),
     DIRECTORATE_AGENT_QUEUE_FILE: absolutePath.nullable().default(null),
     DIRECTORATE_AGENT_HOSTED_DATA: pathList.default([]),
+    DIRECTORATE_AGENT_PROVIDERS_DIR: absolutePath.default('/etc/directorate/address-providers'),
     DIRECTORATE_AGENT_IMPORTS_DIR: absolutePath.default('/srv/imports'),
     DIRECTORATE_AGENT_PAIR_DIR: absolutePath
       // The path is restricted because it is used in PostgreSQL's settings and as part of a socket path.
@@ -109,6 +112,7 @@ const agentEnvironment = z
     servicesDir: env.DIRECTORATE_AGENT_SERVICES_DIR,
     queueFile: env.DIRECTORATE_AGENT_QUEUE_FILE,
     hostedData: env.DIRECTORATE_AGENT_HOSTED_DATA,
+    providersDir: env.DIRECTORATE_AGENT_PROVIDERS_DIR,
     importsDir: env.DIRECTORATE_AGENT_IMPORTS_DIR,
     pairDir: env.DIRECTORATE_AGENT_PAIR_DIR,
     databasesDir: env.DIRECTORATE_AGENT_DATABASES_DIR,

@@ -96,6 +96,10 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
       };
     },
     managesAddress: (_device, address) => failover.watch.isShared(address),
-    exports: { ipvsTable: () => director.table.view().table },
+    exports: {
+      ipvsTable: () => director.table.view().table,
+      electedAddresses: () => failover.watch.listHeld(),
+      hearsOtherDirector: () => failover.watch.hearsOtherDirector(),
+    },
   } satisfies Feature;
 }

@@ -15,6 +15,8 @@ const STAGES = [
   { name: 'handOverRoles', limitSeconds: 70 },
   // The start of a manager takes much CPU, which would prolong that wait if the same node gets all the roles.
   { name: 'handOverManager', limitSeconds: 45 },
+  // A director keeps forwarding what a provider still routes to it.
+  { name: 'awaitProviders', limitSeconds: 90 },
   // From here on, the reconciler would start again what the steps stop.
   { name: 'stopReconciler', limitSeconds: 30 },
   { name: 'stopServers', limitSeconds: 70 },

@@ -15,6 +15,7 @@ export function agentConfigIn(base: string, port: number): AgentConfig {
     servicesDir: join(base, 'services'),
     queueFile: null,
     backup: { to: null, passwordFile: '/nonexistent/backup-password', sshKeyFile: null, atMinute: 150, keptDays: 30 },
+    providersDir: '/etc/directorate/address-providers',
     importsDir: '/srv/imports',
     pairDir: '/nonexistent/pair',
     databasesDir: '/nonexistent/databases',

@@ -64,7 +64,7 @@ export class AddressProviders extends KindObjects<AddressProviderEntity, Partial
   ): Promise<AddressProviderSpec> {
     const merged = await super.completeSpec(tx, written, present, row);
     const spec = { ...normalizeAccess(merged), addresses: normalizeAddresses(merged) };
-    await this.assertFitsCluster(tx, row.id, spec.addresses);
+    await this.assertFitsCluster(tx, row.id, spec);
     if (present === null) return spec;
     await this.assertRolesKeepAddresses(tx, present.spec.addresses, spec.addresses);
     // Otherwise, whoever may change the provider could have the stored secret sent to a server of their own.
@@ -80,11 +80,21 @@ export class AddressProviders extends KindObjects<AddressProviderEntity, Partial
     return this.assertRolesKeepAddresses(tx, spec.addresses, []);
   }
 
-  private async assertFitsCluster(tx: EntityManager, id: string, addresses: readonly string[]): Promise<void> {
+  private async assertFitsCluster(
+    tx: EntityManager,
+    id: string,
+    { addresses, login }: AddressProviderSpec,
+  ): Promise<void> {
     const { machines, addressProviders = [] } = await this.cluster.context(tx);
     const others = addressProviders.filter((other) => other.id !== id);
     if (others.length >= ADDRESS_PROVIDERS_MAX)
       throw new DomainError('conflict', `A cluster can have at most ${ADDRESS_PROVIDERS_MAX} address providers.`);
+    const twin = others.find((other) => login !== '' && other.login === login);
+    if (twin !== undefined)
+      throw refuse(
+        'login',
+        `belongs to the provider ${twin.name}: add the addresses there, because they share a rate limit`,
+      );
     for (const text of addresses) {
       const network = toNetwork(text);
       const other = others.find(({ networks }) => networks.some((one) => overlaps(one, network)));

@@ -13,7 +13,7 @@ export class RoutingCondition {
   state!: (typeof ROUTING_STATES)[number];
 
   @ApiProperty({ type: String })
-  message!: string;
+  reason!: string;
 }
 
 export class RoutedAddressView extends RoutingCondition {
@@ -30,7 +30,7 @@ export class RoutedAddressView extends RoutingCondition {
   checkedAt!: string | null;
 }
 
-/** The state and the message are those of the address in the worst state. */
+/** The state and the reason are those of the address in the worst state. */
 export class AddressProviderStatus extends RoutingCondition {
   @ApiProperty({ type: [RoutedAddressView] })
   addresses!: RoutedAddressView[];

@@ -25,33 +25,32 @@ export function judgeProvider(
     const holders = all.filter(({ heldSince }) => heldSince !== null);
     const [newest] = all.toSorted((one, other) => (other.checkedAt ?? '').localeCompare(one.checkedAt ?? ''));
     const { routedTo = null, checkedAt = null } = holders[0] ?? newest ?? {};
-    const { state, message } = judgeNetwork(address, all, holders);
-    return { address, state, message, holder: holders[0]?.name ?? null, routedTo, checkedAt };
+    const { state, reason } = judgeNetwork(address, all, holders);
+    return { address, state, reason, holder: holders[0]?.name ?? null, routedTo, checkedAt };
   });
   const [worst] = addresses.toSorted(
     (one, other) => ROUTING_STATES.indexOf(one.state) - ROUTING_STATES.indexOf(other.state),
   );
-  return { state: worst?.state ?? 'unknown', message: worst?.message ?? '', addresses };
+  return { state: worst?.state ?? 'unknown', reason: worst?.reason ?? '', addresses };
 }
 
 function judgeNetwork(address: string, all: readonly NodeRouting[], holders: readonly NodeRouting[]): RoutingCondition {
   const failing = [...holders, ...all].find(({ fault }) => fault !== null);
-  if (failing?.fault) return { state: failing.fault.code, message: `${failing.name}: ${failing.fault.message}` };
-  if (all.length === 0) return { state: 'unknown', message: `No node reports on ${address}.` };
+  if (failing?.fault) return { state: failing.fault.code, reason: `${failing.name}: ${failing.fault.message}` };
+  if (all.length === 0) return { state: 'unknown', reason: `No node reports on ${address}.` };
   // The last report of a node that has just failed still names it as the holder.
   if (holders.length > 1)
-    return { state: 'moving', message: `${namesIn(holders)} each report that they hold ${address}.` };
+    return { state: 'moving', reason: `${namesIn(holders)} each report that they hold ${address}.` };
   const [holder] = holders;
   if (holder?.confirmedAt === null)
-    return { state: 'moving', message: `The provider is moving ${address} to ${holder.name}.` };
+    return { state: 'moving', reason: `The provider is moving ${address} to ${holder.name}.` };
   const unchecked = all.filter(({ checkedAt }) => checkedAt === null);
-  if (unchecked.length > 0)
-    return { state: 'unknown', message: `The first check by ${namesIn(unchecked)} is pending.` };
+  if (unchecked.length > 0) return { state: 'unknown', reason: `The first check by ${namesIn(unchecked)} is pending.` };
   if (holder === undefined)
-    return { state: 'ready', message: `${address} can be routed to ${namesIn(all)}. No node holds it.` };
-  if (holder.correctedFrom === null) return { state: 'routed', message: `${address} is routed to ${holder.name}.` };
+    return { state: 'ready', reason: `${address} can be routed to ${namesIn(all)}. No node holds it.` };
+  if (holder.correctedFrom === null) return { state: 'routed', reason: `${address} is routed to ${holder.name}.` };
   return {
     state: 'corrected',
-    message: `Someone moved ${address} to ${holder.correctedFrom}, and ${holder.name} took it back.`,
+    reason: `Someone moved ${address} to ${holder.correctedFrom}, and ${holder.name} took it back.`,
   };
 }

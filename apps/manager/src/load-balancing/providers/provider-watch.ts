@@ -29,7 +29,7 @@ export class ProviderWatch extends BackgroundLoop {
     const wanted: NewAlarm[] = [];
     const undecidedIds: string[] = [];
     for (const { id, name, networks } of providers) {
-      const { state, message, addresses } = judgeProvider(id, networks.map(formatNetwork), nodes);
+      const { state, reason, addresses } = judgeProvider(id, networks.map(formatNetwork), nodes);
       if (state === 'unknown' || state === 'moving') undecidedIds.push(id);
       else if (state !== 'routed' && state !== 'ready') {
         const isMisrouted = addresses.some(({ holder, routedTo }) => holder !== null && holder !== routedTo);
@@ -37,7 +37,7 @@ export class ProviderWatch extends BackgroundLoop {
           code: CODE,
           severity: isMisrouted || state === 'split' ? 'error' : 'warning',
           subject: { type: 'address-provider', id, name },
-          message: `The address provider ${name} has the status ${state}. ${message}`,
+          message: `The address provider ${name} has the status ${state}. ${reason}`,
           hint: `See "directorate address-providers show ${name}".`,
         });
       }

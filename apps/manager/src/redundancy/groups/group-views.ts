@@ -47,10 +47,17 @@ export class GroupViews {
   }
 
   private seen({ machines }: SectionContext): SeenNode[] {
-    return machines.map(({ id, name, addresses, messages }) => {
+    return machines.map(({ id, name, addresses, routedNetworks = [], messages }) => {
       const seen = this.observations.getLatest(id);
       const isTooOldForChecks = messages < IDENTITY_CHECKS_VERSION;
-      return { id, name, addresses, isTooOldForChecks, report: isFresh(seen, this.clock.now()) ? seen.report : null };
+      return {
+        id,
+        name,
+        addresses,
+        routedNetworks,
+        isTooOldForChecks,
+        report: isFresh(seen, this.clock.now()) ? seen.report : null,
+      };
     });
   }
 }

@@ -139,6 +139,17 @@ export class FailoverWatch {
     };
   }
 
+  /** The shared virtual IPs that this director holds at this moment. */
+  listHeld(): string[] {
+    const section = this.section();
+    return section === undefined ? [] : this.options.part.carried(section).map(({ address }) => address);
+  }
+
+  /** Only a director that holds virtual IPs sends adverts. */
+  hearsOtherDirector(): boolean {
+    return this.options.adverts.report().some(({ isHeard }) => isHeard);
+  }
+
   /** Whether the address is one of the virtual IPs that this director shares with others. */
   isShared(address: string): boolean {
     return sharedAddresses(this.section()).has(canonicalAddress(address));
