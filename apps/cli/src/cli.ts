@@ -1,5 +1,6 @@
 import { Command, Help, Option } from 'commander';
 import type { Environment } from '#libs/config';
+import { addAddressProviders } from './commands/load-balancing/address-providers.js';
 import { addAddresses } from './commands/load-balancing/addresses.js';
 import { addAlarms } from './commands/monitoring/alarms.js';
 import { addApply } from './commands/changes/apply.js';
@@ -106,6 +107,7 @@ export function buildCli(world: CliWorld): Command {
   addVirtualServices(program, sessionOf);
   addRealServers(program, sessionOf);
   addAddresses(program, sessionOf);
+  addAddressProviders(program, sessionOf, world.prompt);
   addDrains(program, sessionOf);
   addPolicies(program, sessionOf);
   addCatalogue(program, sessionOf);

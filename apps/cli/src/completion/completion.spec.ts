@@ -26,7 +26,7 @@ _directorate; printf '%s\\n' "\${COMPREPLY[@]}"`;
 
 describe('directorate completion', () => {
   it.each([
-    [['addr'], ['addresses']],
+    [['addr'], ['addresses', 'address-providers']],
     [
       ['addresses', ''],
       ['list', 'show', 'add', 'remove'],
