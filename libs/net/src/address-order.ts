@@ -6,6 +6,10 @@ export const isSameSubnet = (one: DeviceAddress, other: DeviceAddress): boolean 
   one.prefixLength === other.prefixLength &&
   isInNetwork(one.address, other.address, other.prefixLength);
 
+/** If the gateway is in none of the node's subnets, the source is the first address of the device, even a host address. */
+const competeAsSource = (one: DeviceAddress, other: DeviceAddress): boolean =>
+  isSameSubnet(one, other) || (one.device === other.device && one.prefixLength === 32 && other.prefixLength === 32);
+
 /**
  * Lists the movable IPv4 addresses that come before the node's own address in their subnet. `addresses` is in the
  * kernel's order, where the first address of a subnet is the source of the node's connections. This happens when a
@@ -26,7 +30,7 @@ export function findAheadOfOwn<T extends DeviceAddress>(
     ),
   );
   return candidates.filter((one, position) => {
-    const first = isMovable(one) ? own.find((other) => isSameSubnet(one, other)) : undefined;
+    const first = isMovable(one) ? own.find((other) => competeAsSource(one, other)) : undefined;
     return first !== undefined && position < addresses.indexOf(first);
   });
 }

@@ -328,11 +328,12 @@ export class FailoverPart implements MachinePart {
     const shared = addressesOf(section.groups.filter((group) => !isDisabled(group, clock.now())));
     // `ownAddresses` is sorted by label, so it does not show the kernel's order.
     const { addresses } = await network.observe([]);
+    const own = new Set([...section.groups.map(({ ownAddress }) => ownAddress), ...mapUplinkIps(section).values()]);
     // One is enough, because keepalived removes the rest of its group.
     const [first] = findAheadOfOwn(
       addresses,
       ({ address }) => shared.has(address),
-      ({ address }) => section.groups.some(({ ownAddress }) => ownAddress === address),
+      ({ address }) => own.has(address),
     );
     if (first === undefined) return;
     const reason = "the node's own address must be the first in its subnet";
