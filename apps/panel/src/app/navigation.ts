@@ -37,6 +37,7 @@ const NAVIGATION: readonly Group[] = [
       { to: '/imports', text: texts.imports.title },
       { to: '/policies', text: texts.nav.policies },
       { to: '/addresses', text: texts.nav.addresses },
+      { to: '/address-providers', text: texts.addressProviders.title },
       { to: '/storage', text: texts.storage.title },
       { to: '/rolling', text: texts.rolling.title },
     ],

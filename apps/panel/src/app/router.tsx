@@ -24,6 +24,10 @@ const clustering = [
     lazyPage(() => import('../pages/load-balancing/addresses/addresses.js'), 'AddressesPage'),
   ),
   page(
+    '/address-providers',
+    lazyPage(() => import('../pages/load-balancing/addresses/address-providers.js'), 'AddressProvidersPage'),
+  ),
+  page(
     '/nodes',
     lazyPage(() => import('../pages/nodes/nodes.js'), 'NodesPage'),
   ),

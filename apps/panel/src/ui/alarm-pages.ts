@@ -3,6 +3,7 @@ import type { Schemas } from '#libs/api-client/browser';
 const PAGES = [
   ['certificate-authority', '/certificate-authorities'],
   ['service-https', '/service-domains'],
+  ['address-provider', '/address-providers'],
   ['store-', '/storage'],
   ['site-', '/sites'],
   ['mail-', '/sites'],
