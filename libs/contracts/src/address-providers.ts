@@ -50,7 +50,7 @@ export const observedRouting = routedNetwork.extend({
   providerId: id,
   /** When this node became the holder that the network should follow. Null on a standby. */
   heldSince: instant.nullable(),
-  /** Since when the provider agrees with this holder. Null while it does not, and on a standby. */
+  /** When the provider first agreed with this holder. Null while it does not agree, and on a standby. */
   confirmedAt: instant.nullable(),
   /** The node, or the provider's name for another server, at the last reading. Null if it was none. */
   routedTo: line(100).nullable(),

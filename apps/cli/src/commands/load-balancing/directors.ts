@@ -24,6 +24,9 @@ const COLUMNS: readonly Column<Row>[] = [
   { heading: 'IN SYNC', cell: ({ isInSync }) => isInSync ?? 'unknown' },
 ];
 
+/** The manager answers only when an address provider has moved the addresses, too. */
+const MOVE_TIMEOUT_MS = 15 * 60_000;
+
 const rowsOf = ({ groups }: View): Row[] =>
   groups.flatMap(({ addresses, directors }) => directors.map((director) => ({ ...director, addresses })));
 
@@ -46,7 +49,7 @@ export function addDirectors(program: Command, sessionOf: SessionOf): void {
     .description("test failover by moving each director's virtual IPs to another director and back")
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      const { body } = unwrap(await session.api.POST('/api/v1/redundancy/director-drill'));
+      const { body } = unwrap(await session.withTimeout(MOVE_TIMEOUT_MS).POST('/api/v1/redundancy/director-drill'));
       session.printer.table(body, rowsOf(body), COLUMNS);
     });
 
@@ -56,7 +59,9 @@ export function addDirectors(program: Command, sessionOf: SessionOf): void {
     .action(async (node: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: await nodeIdOf(session, node) } };
-      const { body } = unwrap(await session.api.POST('/api/v1/nodes/{id}/hand-over', { params }));
+      const { body } = unwrap(
+        await session.withTimeout(MOVE_TIMEOUT_MS).POST('/api/v1/nodes/{id}/hand-over', { params }),
+      );
       session.printer.table(body, rowsOf(body), COLUMNS);
     });
 }

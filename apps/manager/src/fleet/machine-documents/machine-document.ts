@@ -160,7 +160,7 @@ export function buildMachineState(
     services: [],
     ...readableSections(view.sections?.get(machine.id) ?? {}, machine.sections ?? []),
   };
-  return view.isRehearsal === true ? isolateDocument(document, machine) : markRoutedAddresses(document, machine);
+  return view.isRehearsal === true ? isolateDocument(document, machine) : markRoutedAddresses(document, machine, view);
 }
 
 /** True if two configuration documents describe the same state, ignoring revision and epoch. */

@@ -1,6 +1,7 @@
 import type { MachineState } from '#libs/contracts';
 import { familyOf, hostPrefixLength, isInNetwork, isPrivateAddress } from '#libs/domain';
-import type { NetworkAddress, ViewedMachine, ViewedProvider } from './cluster-view.js';
+import { isInOverlay } from '#libs/net';
+import type { ClusterView, NetworkAddress, ViewedMachine, ViewedProvider } from './cluster-view.js';
 
 const contains = (network: NetworkAddress, address: string): boolean =>
   isInNetwork(address, network.address, network.prefixLength);
@@ -28,19 +29,23 @@ export const listFixedAddresses = (node: ViewedMachine): NetworkAddress[] =>
   node.addresses.filter(({ address }) => findRoutedNetwork(address, node) === undefined);
 
 /** Chooses the node's address on the interface where a routed address arrives. Undefined if the address is not routed. */
-function chooseUplinkIp(address: string, node: ViewedMachine): string | undefined {
+function chooseUplinkIp(address: string, node: ViewedMachine, overlay: ClusterView['overlay']): string | undefined {
   if (findRoutedNetwork(address, node) === undefined) return undefined;
-  const own = listFixedAddresses(node);
+  const own = listFixedAddresses(node).filter((one) => !isInOverlay(one.address, overlay));
   const ofScope = own.filter((one) => isPrivateAddress(one.address) === isPrivateAddress(address));
   const ofFamily = ofScope.find((one) => familyOf(one.address) === familyOf(address));
   return (own.find((one) => contains(one, address)) ?? ofFamily ?? ofScope[0] ?? own[0])?.address;
 }
 
 /** Turns each routed address in a node's document into a host address on the node's uplink. */
-export function markRoutedAddresses(document: MachineState, node: ViewedMachine): MachineState {
+export function markRoutedAddresses(
+  document: MachineState,
+  node: ViewedMachine,
+  { overlay }: ClusterView,
+): MachineState {
   if (document.sections?.addressProviders === undefined) return document;
   const placeOf = (address: string): { uplinkIp?: string; prefixLength?: number } => {
-    const uplinkIp = chooseUplinkIp(address, node);
+    const uplinkIp = chooseUplinkIp(address, node, overlay);
     return uplinkIp === undefined ? {} : { uplinkIp, prefixLength: hostPrefixLength(familyOf(address)) };
   };
   const mark = <Owner extends { addresses: NetworkAddress[] }>(owner: Owner): Owner => ({

@@ -23,3 +23,33 @@ export function describeRoutingFault(candidate: Report, addresses: Addresses): s
   if (open === undefined) return null;
   return open.fault?.message ?? `The provider of ${open.address} has not been checked yet.`;
 }
+
+/** A node notices within this time that it holds an address. */
+const NOTICE_MS = 5000;
+
+/**
+ * Returns how long after a failover at `at` the provider agreed with the new holder, or `pending`. Returns null if that
+ * is unknown because the node has given the addresses up since, and undefined if none of them is routed.
+ */
+export function measureProviderMs(
+  holder: Report,
+  addresses: Addresses,
+  at: string,
+): number | 'pending' | null | undefined {
+  const routing = findRouting(holder, addresses);
+  if (routing.length === 0) return undefined;
+  const atMs = Date.parse(at);
+  if (routing.some(({ heldSince }) => heldSince === null || Date.parse(heldSince) > atMs + NOTICE_MS)) return null;
+  const times = routing.flatMap(({ confirmedAt }) => (confirmedAt === null ? [] : Date.parse(confirmedAt) - atMs));
+  return times.length < routing.length ? 'pending' : Math.max(0, ...times);
+}
+
+/** Completes a failover report in which clients got no answer until the provider had moved the addresses. */
+export function addProviderTime(
+  gapMs: number | null,
+  providerMs: number | null | undefined,
+): { gapMs: number | null; providerMs?: number } {
+  if (providerMs === undefined) return { gapMs };
+  if (providerMs === null) return { gapMs: null };
+  return { gapMs: gapMs === null ? null : gapMs + providerMs, providerMs };
+}

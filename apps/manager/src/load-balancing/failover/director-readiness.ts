@@ -2,6 +2,7 @@ import { hasApplied, type ObservedFailover } from '#libs/contracts';
 import type { SharedVirtualIps } from './shared-virtual-ips.js';
 import { isFresh, type Observation, staleReason } from '../../fleet/observations/freshness.js';
 import type { FailoverDirectorView, SharedVirtualIpsView } from './failover.dto.js';
+import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
 
 /** The current knowledge about a director. */
 export interface KnownDirector {
@@ -18,7 +19,9 @@ export function describeGroup(
   known: (directorId: string) => KnownDirector,
   now: Date,
 ): SharedVirtualIpsView {
-  const views = directors.map((director) => describeDirector(director, routerId, known(director.id), now));
+  const views = directors.map((director) =>
+    describeDirector(director, { routerId, virtualIps }, known(director.id), now),
+  );
   const carriers = views.filter(({ isCarrier }) => isCarrier);
   const successors = views.filter(({ nodeId }) => carriers.length !== 1 || carriers[0]?.nodeId !== nodeId);
   const isProtected = carriers.length > 0 && successors.some(({ isReady }) => isReady);
@@ -48,18 +51,20 @@ function reasonOf(carriers: readonly FailoverDirectorView[], successors: readonl
 
 function describeDirector(
   { id, name, isInMaintenance }: Director,
-  routerId: number,
+  { routerId, virtualIps }: Pick<SharedVirtualIps, 'routerId' | 'virtualIps'>,
   { observation, revision }: KnownDirector,
   now: Date,
 ): FailoverDirectorView {
   const report = isFresh(observation, now) ? observation.report : null;
   const own = report?.failover?.groups.find((group) => group.routerId === routerId);
+  const routing = (own?.isCarried === true ? describeRoutingWait : describeRoutingFault)(report, virtualIps);
   const reason =
     report === null
       ? staleReason(name, observation, now)
       : isInMaintenance
         ? `${name} is in maintenance.`
         : (troubleOf(name, report.failover, own) ??
+          (routing === null ? null : `${name}: ${routing}`) ??
           (hasApplied(report, revision, { part: 'ipvs-table' })
             ? null
             : `${name} has not applied its newest configuration: its table differs.`));

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { canonicalAddress } from '#libs/domain';
@@ -14,13 +15,18 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { describeGroup, handoverObstacle } from './director-readiness.js';
-import type { FailoverView } from './failover.dto.js';
+import type { FailoverView, SharedVirtualIpsView } from './failover.dto.js';
+import { findRouting } from '../../fleet/node-reports/routing.js';
+import { isFresh } from '../../fleet/observations/freshness.js';
 
 /**
  * How long to wait for a handover. This is longer than a director may need to release the addresses and to see that
  * another director holds them.
  */
 const PATIENCE_MS = 20_000;
+/** A move at Hetzner Robot takes about a minute, and may have to wait for an earlier move. */
+const PROVIDER_PATIENCE_MS = 180_000;
+const POLL_MS = 250;
 /** Kinds of operations. */
 export const HAND_OVER = 'director.hand-over';
 export const DRILL = 'director.drill';
@@ -103,6 +109,31 @@ export class Failover {
     } catch (error) {
       throw new DomainError('command-failed', messageOf(error));
     }
+    for (const group of carried) await this.awaitProvider(group, id);
     return this.view();
+  }
+
+  /** Waits until the provider routes the group's addresses to their new holder. Throws if it cannot. */
+  private async awaitProvider(group: SharedVirtualIpsView, formerId: string): Promise<void> {
+    const addresses = group.addresses.map((address) => ({ address }));
+    if (findRouting(this.store.getLatest(formerId)?.report, addresses).length === 0) return;
+    // In a drill, a preferred director takes its addresses back at once.
+    const heirs = group.directors.filter(({ nodeId }) => nodeId !== formerId || nodeId === group.preferredDirectorId);
+    for (let waitedMs = 0; ; waitedMs += POLL_MS) {
+      await sleep(POLL_MS);
+      const held = heirs
+        .map(({ nodeId }) => this.store.getLatest(nodeId))
+        .flatMap((seen) => (isFresh(seen, this.clock.now()) ? findRouting(seen.report, addresses) : []))
+        .filter(({ heldSince }) => heldSince !== null);
+      const open = held.filter(({ confirmedAt }) => confirmedAt === null);
+      if (held.length > 0 && open.length === 0) return;
+      const [fault] = open.flatMap((routing) => routing.fault ?? []);
+      const mayPass = fault === undefined || fault.code === 'slow' || fault.code === 'locked';
+      if (mayPass && waitedMs < PROVIDER_PATIENCE_MS) continue;
+      const message = `Another director holds the virtual IPs, but the provider has not moved them. ${fault?.message ?? ''}`;
+      throw new DomainError('command-failed', message.trim(), {
+        hint: 'That director keeps trying. Leave the former one running.',
+      });
+    }
   }
 }

@@ -13,6 +13,7 @@ import { canTakeOver } from './can-take-over.js';
 import { applyForecast, decideReadiness, type OwnDirection, type SeenOnNode } from './decide-readiness.js';
 import type { Readiness } from './maintenance.js';
 import type { ReadinessView } from './maintenance.dto.js';
+import { findRouting } from '../../fleet/node-reports/routing.js';
 
 interface Observed {
   readonly servers: readonly SeenOnNode[];
@@ -60,7 +61,23 @@ export class MaintenanceReadiness {
     // The forecast also knows of a holder that has stopped reporting; the node itself also knows of a role it is stopping.
     const heldRoles = [...new Set([...forecast.heldRoles, ...(await this.heldRoles(nodeId))])];
     const direction = machine.roles.includes('director') ? await this.direction(machine) : null;
-    return { servers, direction, heldRoles, forecast };
+    const delays = [...forecast.delays, ...(await this.listRoutedHere(machine))];
+    return { servers, direction, heldRoles, forecast: { ...forecast, delays } };
+  }
+
+  /** Visitors still arrive at the node until the provider agrees with the new holder of its addresses. */
+  private async listRoutedHere({ id, name }: Machine): Promise<string[]> {
+    const report = this.store.getLatest(id)?.report;
+    if (report?.routing === undefined) return [];
+    const networks = ((await this.states.newest()).get(id)?.sections?.addressProviders ?? []).flatMap(
+      (one) => one.networks,
+    );
+    return findRouting(
+      report,
+      networks.filter(({ usedAddresses }) => usedAddresses.length > 0),
+    )
+      .filter(({ heldSince, routedTo }) => heldSince === null && routedTo === name)
+      .map(({ address }) => `The provider still routes ${address} to this node.`);
   }
 
   private async heldRoles(nodeId: string): Promise<string[]> {

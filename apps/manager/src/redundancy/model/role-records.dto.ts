@@ -94,6 +94,9 @@ export class RoleSwitchView {
   @ApiProperty({ type: 'integer', nullable: true })
   gapMs!: number | null;
 
+  /** How long an address provider took to agree. Absent if no address is routed, or if the time is unknown. */
+  providerMs?: number;
+
   /** The number of established connections that the new director knew; null if unknown. */
   @ApiProperty({ type: 'integer', nullable: true })
   connectionsKept!: number | null;

@@ -85,7 +85,8 @@ export class Route {
     this.phase = phase;
     this.version += 1;
     this.phaseBeganMs = this.clock.monotonicMs();
-    this.confirmedAt = phase === 'routed' ? this.clock.now().toISOString() : null;
+    if (phase === 'routed') this.confirmedAt ??= this.clock.now().toISOString();
+    if (phase === 'standby') this.confirmedAt = null;
   }
 
   recordFailedMove(error: unknown, pace: Pace): void {
@@ -136,7 +137,7 @@ export class Route {
       address: network.address,
       prefixLength: network.prefixLength,
       heldSince,
-      confirmedAt,
+      confirmedAt: this.phase === 'routed' ? confirmedAt : null,
       checkedAt,
       routedTo: this.destination?.name ?? null,
       correctedFrom: this.listRecentCorrections().at(-1)?.from ?? null,

@@ -8,6 +8,7 @@ import { continuesWithout, lacksWitness } from './partnership-views.js';
 import { decisiveReport, minuteText, nodeIn, reportIn, type RolesSnapshot, roleReportIn } from './roles-snapshot.js';
 import { voterViews } from './voter-views.js';
 import { hasOnlyBypassedFault } from '../../../fleet/observations/reported-facts.js';
+import { describeRoutingFault, describeRoutingWait, findRouting } from '../../../fleet/node-reports/routing.js';
 
 type BaseRoleView = Omit<WriterRoleView, 'isProtected' | 'unprotectedReasons'>;
 type Fates = ReturnType<typeof whatIf>;
@@ -138,6 +139,12 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
   if (own.state === 'stopping') return { state: 'moving', reason: `${name} is giving ${role.name} up.` };
   if (own.state !== 'active' || own.epoch < roleReport.epoch)
     return { state: 'moving', reason: `${name} is starting ${role.name}. ${own.delay ?? ''}`.trim() };
+  const report = reportIn(snapshot, roleReport.holderId);
+  const wait = describeRoutingWait(report, role.addresses);
+  if (own.trouble === null && wait !== null) {
+    const hasFault = findRouting(report, role.addresses).some(({ fault }) => fault !== null);
+    return { state: hasFault ? 'failing' : 'moving', reason: `${name} holds ${role.name}. ${wait}` };
+  }
   if (own.trouble === null) return { state: 'active', reason: own.delay ?? own.reason };
   if (isOnPartnerDisk(snapshot, roleReport.holderId, role.id))
     return {
@@ -174,6 +181,7 @@ function whyUnready(snapshot: RolesSnapshot, role: WriterRole, { machineId, name
     const isAble = snapshot.machines.get(machineId)?.sections?.includes('writerRoles') === true;
     return isAble ? `${name} is not yet standing by for ${role.name}.` : `The agent on ${name} is too old for roles.`;
   }
-  if (roleReport.trouble !== null) return troubleText(name, role, roleReport.trouble);
+  const trouble = roleReport.trouble ?? describeRoutingFault(report, role.addresses);
+  if (trouble !== null) return troubleText(name, role, trouble);
   return report.arbiter?.hasQuorum === true ? null : `${name} cannot reach a majority of the voters.`;
 }

@@ -10,6 +10,10 @@ import { Clock } from '../../../platform/config/clock.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import { insertSwitch, virtualIpsRoleId } from '../../model/switches.js';
+import { addProviderTime, measureProviderMs } from '../../../fleet/node-reports/routing.js';
+import { MachineStateRepository } from '../../../fleet/machine-documents/machine-state.repository.js';
+import { isFresh } from '../../../fleet/observations/freshness.js';
+import { ObservationStore } from '../../../fleet/observations/observation-store.js';
 
 const RETRY_MS = 10_000;
 
@@ -25,6 +29,8 @@ export class VirtualIpSwitches extends BackgroundLoop {
   constructor(
     private readonly news: ReportNews,
     private readonly machines: MachineRepository,
+    private readonly states: MachineStateRepository,
+    private readonly store: ObservationStore,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {
@@ -40,7 +46,7 @@ export class VirtualIpSwitches extends BackgroundLoop {
     const keyOf = ({ routerId, at }: VirtualIpSwitch): string => `${routerId} ${at}`;
     const reported = failover?.switches ?? [];
     const fresh = reported.filter((one) => this.known.get(machineId)?.has(keyOf(one)) !== true);
-    if (fresh.length === 0) return;
+    if (fresh.length === 0 && this.unwritten.size === 0) return;
     this.known.set(machineId, new Set(reported.map(keyOf)));
     for (const one of fresh) this.unwritten.set(one, machineId);
     this.runSoon();
@@ -48,9 +54,24 @@ export class VirtualIpSwitches extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     for (const [reported, machineId] of this.unwritten) {
-      await this.transactor.run((tx) => this.write(tx, machineId, reported));
+      const complete = await this.withProviderTime(machineId, reported);
+      if (complete === null) continue;
+      await this.transactor.run((tx) => this.write(tx, machineId, complete));
       this.unwritten.delete(reported);
     }
+  }
+
+  /** Returns null while a provider has yet to move the addresses. */
+  private async withProviderTime(machineId: string, reported: VirtualIpSwitch): Promise<VirtualIpSwitch | null> {
+    const seen = this.store.getLatest(machineId);
+    if (seen?.report.routing === undefined) return reported;
+    const groups = (await this.states.newest()).get(machineId)?.sections?.failover?.groups;
+    const addresses = groups?.find(({ routerId }) => routerId === reported.routerId)?.addresses ?? [];
+    const providerMs = measureProviderMs(seen.report, addresses, reported.at);
+    if (providerMs === 'pending' && isFresh(seen, this.clock.now())) return null;
+    const complete = { ...reported, ...addProviderTime(reported.gapMs, providerMs === 'pending' ? null : providerMs) };
+    // In a planned move, the former director keeps forwarding until the provider is done.
+    return reported.cause === 'failure' ? complete : { ...complete, gapMs: reported.gapMs };
   }
 
   private async write(

@@ -38,8 +38,9 @@ export class OrderWatch extends BackgroundLoop {
     super.onApplicationBootstrap();
   }
 
-  private onReport(machineId: string, { writerRoles = [] }: MachineReport): void {
-    const text = writerRoles.map(({ state, epoch, trouble }) => `${state} ${epoch} ${trouble === null}`).join();
+  private onReport(machineId: string, { writerRoles = [], routing = [] }: MachineReport): void {
+    const states = writerRoles.map(({ state, epoch, trouble }) => `${state} ${epoch} ${trouble === null}`);
+    const text = [...states, ...routing.map(({ confirmedAt }) => confirmedAt)].join();
     if (text === (this.reported.get(machineId) ?? '')) return;
     this.reported.set(machineId, text);
     this.runSoon();

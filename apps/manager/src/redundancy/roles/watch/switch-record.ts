@@ -11,7 +11,8 @@ import type { RoleSwitchesQuery, RoleSwitchView } from '../../model/role-records
 import { NO_ORDERS } from '../../model/orders.js';
 import { fingerprintOf, insertSwitch, OF_A_ROLE, pageOfSwitches } from '../../model/switches.js';
 import { groundOf } from '../status/partnership-views.js';
-import { nodeIn, type RolesSnapshot } from '../status/roles-snapshot.js';
+import { nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
+import { addProviderTime, measureProviderMs } from '../../../fleet/node-reports/routing.js';
 
 type NewReport = Omit<RoleSwitchView, 'id' | 'confirmedBy'> & Pick<RoleSwitch, 'isAfterStop'>;
 
@@ -60,7 +61,10 @@ export class SwitchRecord {
   }
 }
 
-function switchesOf(snapshot: RolesSnapshot, { id: roleId, name: roleName, candidates }: WriterRole): NewReport[] {
+function switchesOf(
+  snapshot: RolesSnapshot,
+  { id: roleId, name: roleName, candidates, addresses }: WriterRole,
+): NewReport[] {
   const { lock, move } = snapshot.orders.get(roleId) ?? NO_ORDERS;
   return candidates.flatMap(({ machineId }) => {
     const roleReport = snapshot.observations.get(machineId)?.report.writerRoles?.find(({ id }) => id === roleId);
@@ -69,7 +73,9 @@ function switchesOf(snapshot: RolesSnapshot, { id: roleId, name: roleName, candi
     const [ofVoter] = snapshot.voterIds.includes(machineId)
       ? []
       : snapshot.voterIds.flatMap((id) => groundOf(snapshot, id) ?? []);
-    return (roleReport?.switches ?? []).map(({ epoch, at, cause, gapMs, fromMachineId, aloneBy, isAfterStop }) => {
+    return (roleReport?.switches ?? []).flatMap(({ epoch, at, cause, gapMs, fromMachineId, aloneBy, isAfterStop }) => {
+      const providerMs = measureProviderMs(snapshot.observations.get(machineId)?.report, addresses, at);
+      if (providerMs === 'pending' && reportIn(snapshot, machineId) !== null) return [];
       const handover = cause === 'handover' && move?.to.nodeId === machineId && epoch > move.fromEpoch ? move : null;
       const order = cause === 'lock' && lock?.nodeId === machineId ? lock : handover;
       return {
@@ -80,7 +86,7 @@ function switchesOf(snapshot: RolesSnapshot, { id: roleId, name: roleName, candi
         at,
         cause,
         isAfterStop,
-        gapMs,
+        ...addProviderTime(gapMs, providerMs === 'pending' ? null : providerMs),
         from: fromMachineId === null ? null : nodeIn(snapshot, fromMachineId),
         to: nodeIn(snapshot, machineId),
         isDrill: handover?.isDrill ?? false,
