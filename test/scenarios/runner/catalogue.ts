@@ -4,6 +4,7 @@ import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorLoop } from '../load-balancing/failover/director-loop.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
+import { addressProviders } from '../load-balancing/providers/providers-suite.js';
 import { hosting } from '../suites/hosting-suite.js';
 import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
@@ -26,6 +27,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   balancing,
   directorPair,
   directorLoop,
+  addressProviders,
   twoNetworks,
   demonstrations,
   redundancyGroups,
