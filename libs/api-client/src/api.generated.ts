@@ -468,9 +468,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows the cluster: its name, topology, quorum IP, and the free space of the manager's storage. */
         get: operations["cluster.get"];
-        /** Sets up the cluster, or later changes its name, topology or quorum IP. A new quorum IP is sent to every node. */
         put: operations["cluster.setUp"];
         post?: never;
         delete?: never;
@@ -486,7 +484,6 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the manager's addresses from which the quorum IP can be chosen. */
         get: operations["cluster.candidates"];
         put?: never;
         post?: never;
@@ -2698,7 +2695,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Asks the nodes for the backups of the site's files and databases. Changes nothing. */
         post: operations["siteBackups.examine"];
         delete?: never;
         options?: never;
@@ -2715,7 +2711,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Lists one directory in a backup of the site's files. Changes nothing. */
         post: operations["siteBackups.browse"];
         delete?: never;
         options?: never;
@@ -2730,7 +2725,6 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows the last three restores and extra backups of the past week. A user with only a grant sees their own. */
         get: operations["siteBackups.listRuns"];
         put?: never;
         post?: never;
@@ -2749,7 +2743,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Backs up the site's files and databases now. */
         post: operations["siteBackups.create"];
         delete?: never;
         options?: never;
@@ -2766,10 +2759,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /**
-         * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
-         *     of the operation says where the previous pages and databases are kept.
-         */
         post: operations["siteBackups.restore"];
         delete?: never;
         options?: never;
@@ -2818,7 +2807,6 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the configuration revisions, newest first. */
         get: operations["revisions.list"];
         put?: never;
         post?: never;
@@ -2835,7 +2823,6 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Shows a revision with the whole configuration at that time. */
         get: operations["revisions.get"];
         put?: never;
         post?: never;
@@ -2852,7 +2839,6 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Compares this revision with another one, field by field. */
         get: operations["revisions.compare"];
         put?: never;
         post?: never;
@@ -2871,7 +2857,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Restores the whole configuration of a revision. Objects keep their ids. */
         post: operations["revisions.restore"];
         delete?: never;
         options?: never;
@@ -2888,7 +2873,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Undoes one revision. Fails if a newer revision changed the same objects. */
         post: operations["revisions.undo"];
         delete?: never;
         options?: never;
@@ -4639,7 +4623,6 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Reads the repositories back, repairs them, and restores the sites into a scratch place. Live data is not changed. */
         post: operations["backupVerifications.create"];
         delete?: never;
         options?: never;
@@ -6029,48 +6012,6 @@ export interface components {
         SetManagerPair: {
             spec: components["schemas"]["ManagerPairSpec"];
         };
-        /**
-         * @description `virtual-ip`: used for hosted services. `quorum-ip`: reserved for the cluster's own traffic.
-         * @enum {string}
-         */
-        AddressPurpose: "virtual-ip" | "quorum-ip";
-        AddressSpecView: {
-            /** @example 192.0.2.80 */
-            address: string;
-            family: components["schemas"]["AddressFamily"];
-            prefixLength: number;
-            /** @description `virtual-ip`: used for hosted services. `quorum-ip`: reserved for the cluster's own traffic. */
-            purpose: components["schemas"]["AddressPurpose"];
-            /** @description The director that holds the address while that director is healthy. Null means the first eligible director. */
-            preferredDirectorId: string | null;
-            /** @description The node whose own address this is. Null for a virtual IP, which directors hold. */
-            nodeId: string | null;
-            description: string;
-        };
-        /** @enum {string} */
-        AddressState: "free" | "in-use" | "quorum";
-        AddressUse: {
-            /** @example shop */
-            name: string;
-            id: string;
-        };
-        AddressCarrier: {
-            /** @example director-1 */
-            name: string;
-            id: string;
-        };
-        AddressStatus: {
-            state: components["schemas"]["AddressState"];
-            /** @description The virtual services at this address. */
-            virtualServices: components["schemas"]["AddressUse"][];
-            /**
-             * @description The nodes that currently answer for this address. More than one means that it is moving, or that there is a
-             *     conflict.
-             */
-            carriers: components["schemas"]["AddressCarrier"][];
-            /** @description Describes an address conflict, with the MAC address of the other host. Null if no node reports a conflict. */
-            conflict: string | null;
-        };
         AddressView: {
             /**
              * @description ULID
@@ -6090,37 +6031,15 @@ export interface components {
              *     ]
              */
             tags: string[];
-            spec: components["schemas"]["AddressSpecView"];
-            status: components["schemas"]["AddressStatus"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
             updatedAt: string;
         };
-        AddressSpec: {
-            /**
-             * @description An IPv4 or IPv6 address. It may include the prefix length, as in `192.0.2.80/24`.
-             * @example 192.0.2.80
-             */
-            address: string;
-            /**
-             * @description The prefix length with which the director configures the address. Defaults to 32 for IPv4 and 128 for IPv6.
-             * @example 24
-             */
-            prefixLength?: number;
-            /**
-             * @default
-             * @example Shop
-             */
-            description?: string;
-            /**
-             * @description The director that holds the address while that director is healthy. Null means the first eligible director.
-             * @default null
-             */
-            preferredDirectorId?: string | null;
-            /** @description The node that already has this address as its own. Such a node address never moves to another node. */
-            nodeId?: string | null;
-        };
+        /** @enum {string} */
+        AddressPurpose: "virtual-ip" | "quorum-ip";
+        /** @enum {string} */
+        AddressState: "free" | "in-use" | "quorum";
         CreateAddress: {
             /**
              * @example [
@@ -6128,18 +6047,6 @@ export interface components {
              *     ]
              */
             tags?: string[];
-            spec: components["schemas"]["AddressSpec"];
-        };
-        AddressSpecPatch: {
-            prefixLength?: number;
-            /**
-             * @description The director that holds the address while that director is healthy. Null means the first eligible director.
-             * @default null
-             */
-            preferredDirectorId?: string | null;
-            /** @description For a node address: the node that has it now, such as the replacement of a removed node. */
-            nodeId?: string | null;
-            description?: string;
         };
         PatchAddress: {
             /**
@@ -6148,7 +6055,6 @@ export interface components {
              *     ]
              */
             tags?: string[];
-            spec?: components["schemas"]["AddressSpecPatch"];
         };
         RoutedAddressView: {
             /**
@@ -6156,7 +6062,7 @@ export interface components {
              * @enum {string}
              */
             state: "bad-credentials" | "unreachable" | "slow" | "rate-limited" | "locked" | "not-moved" | "contested" | "split" | "unknown-address" | "unknown-server" | "failed" | "unknown" | "moving" | "corrected" | "routed" | "ready";
-            message: string;
+            reason: string;
             /** @example 198.51.100.7 */
             address: string;
             /** @description The name of the node that holds the address. */
@@ -6172,7 +6078,7 @@ export interface components {
              * @enum {string}
              */
             state: "bad-credentials" | "unreachable" | "slow" | "rate-limited" | "locked" | "not-moved" | "contested" | "split" | "unknown-address" | "unknown-server" | "failed" | "unknown" | "moving" | "corrected" | "routed" | "ready";
-            message: string;
+            reason: string;
             addresses: components["schemas"]["RoutedAddressView"][];
         };
         AddressProviderView: {
@@ -7733,264 +7639,6 @@ export interface components {
              */
             maxPauseSeconds?: number;
         };
-        SiteCertificateView: {
-            /** @description Always null, because the key is never returned. */
-            key: string | null;
-            chain: string;
-            redirect: boolean;
-        };
-        /** @enum {string} */
-        HttpsMode: "enabled" | "redirect" | "disabled";
-        /** @enum {string} */
-        SiteState: "active" | "suspended" | "archived";
-        SitePhpSettings: {
-            /**
-             * @description By default, each node uses the newest version that it has.
-             * @example 8.2
-             */
-            version?: string | null;
-            /** @description `memory_limit`: the memory of one request. */
-            memoryLimitMegabytes?: number | null;
-            /** @description `upload_max_filesize` and `post_max_size`. The default is 128. */
-            uploadLimitMegabytes?: number | null;
-            /** @description `max_execution_time`. */
-            timeLimitSeconds?: number | null;
-            /** @description `max_input_vars`. */
-            maxInputVars?: number | null;
-            /** @description `opcache.memory_consumption`. */
-            opcacheMegabytes?: number | null;
-            /** @description `session.gc_maxlifetime`: how long an unused session is kept at least. */
-            sessionLifetimeSeconds?: number | null;
-            /** @description `display_errors`. */
-            displayErrors?: boolean | null;
-            /** @description False removes `open_basedir`, which makes large applications faster. The default is true. */
-            openBasedir?: boolean | null;
-        };
-        SiteLimitsSpec: {
-            /**
-             * @description The memory of PHP and cron jobs together. Above it, the kernel kills the site's largest process.
-             * @default 2048
-             */
-            memoryMegabytes?: number;
-            /**
-             * @description 100 is one core. With 0, the site has no limit, and busy sites get equal shares.
-             * @default 0
-             */
-            cpuPercent?: number;
-            /**
-             * @description Processes and threads.
-             * @default 256
-             */
-            processes?: number;
-            /**
-             * @description How many PHP requests run at once. Further requests wait.
-             * @default 16
-             */
-            phpWorkers?: number;
-            /**
-             * @description How many recipients the site may send mail to. With 0, it cannot send mail.
-             * @default 100
-             */
-            mailsPerHour?: number;
-        };
-        SiteSpecView: {
-            /**
-             * @description The domains in ASCII (Punycode) form.
-             * @example [
-             *       "xn--bcher-kva.example"
-             *     ]
-             */
-            domains: string[];
-            /** @example main */
-            store: string;
-            /** Format: int64 */
-            quotaBytes: number;
-            quotaFiles: number;
-            /** @example 192.0.2.80 */
-            virtualIp: string;
-            certificate: components["schemas"]["SiteCertificateView"] | null;
-            automaticHttps: components["schemas"]["HttpsMode"];
-            state: components["schemas"]["SiteState"];
-            description: string;
-            php: boolean;
-            documentRoot: string;
-            usesApache: boolean;
-            /** @description Only the settings that the site has chosen. */
-            phpSettings: components["schemas"]["SitePhpSettings"];
-            /** @description All limits, including those that have their default. */
-            limits: components["schemas"]["SiteLimitsSpec"];
-            keepsFilesOpen: boolean;
-        };
-        /** @enum {string} */
-        SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
-        SiteNodeView: {
-            /** @example node-1 */
-            name: string;
-            state: components["schemas"]["SiteServingState"];
-            /** Format: date-time */
-            since: string | null;
-            nodeId: string;
-            reason: string;
-        };
-        CertificateStatusView: {
-            /** @description The names for which the certificate is valid. */
-            names: string[];
-            /** @example Let’s Encrypt */
-            issuer: string;
-            /** Format: date-time */
-            notBefore: string;
-            /** Format: date-time */
-            expiresAt: string;
-        };
-        /** @enum {string} */
-        SiteMovePhase: "waiting" | "copying" | "pausing" | "finishing" | "switching" | "resuming" | "moved" | "failed" | "cancelled";
-        SiteMoveView: {
-            /**
-             * @description The target store.
-             * @example fast
-             */
-            store: string;
-            phase: components["schemas"]["SiteMovePhase"];
-            operationId: string;
-        };
-        SiteCopyView: {
-            /**
-             * @description The store that holds the copy.
-             * @example main
-             */
-            store: string;
-            /**
-             * Format: date-time
-             * @description When the site left that store.
-             */
-            since: string;
-            /**
-             * Format: date-time
-             * @description When the copy is deleted automatically.
-             */
-            until: string | null;
-        };
-        /** @enum {string} */
-        SiteLimitName: "memoryMegabytes" | "cpuPercent" | "processes" | "phpWorkers" | "mailsPerHour";
-        LimitHitView: {
-            limit: components["schemas"]["SiteLimitName"];
-            /** @example node-1 */
-            node: string;
-            /**
-             * Format: date-time
-             * @description When the site last reached this limit on this node.
-             */
-            at: string;
-        };
-        UnenforcedLimitsView: {
-            /** @example node-1 */
-            node: string;
-            reason: string;
-        };
-        SitePhpStatusView: {
-            /**
-             * @description The versions of PHP that every reporting app server has, from the oldest to the newest.
-             * @example [
-             *       "8.2"
-             *     ]
-             */
-            versions: string[];
-            /** @description The limits that the site has reached within the last day, newest first. */
-            limitHits: components["schemas"]["LimitHitView"][];
-            /** @description The app servers that do not enforce the limits on memory, CPU and processes. */
-            unenforcedOn: components["schemas"]["UnenforcedLimitsView"][];
-        };
-        /**
-         * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
-         *     `failing`: no CA accepts the order, or the renewal is overdue.
-         * @enum {string}
-         */
-        HttpsState: "off" | "waiting" | "partial" | "secured" | "failing";
-        HttpsNameView: {
-            /**
-             * @description In ASCII (Punycode) form.
-             * @example www.shop.example
-             */
-            name: string;
-            /** @description Whether a valid certificate covers the name. */
-            isSecured: boolean;
-            /** @description Why the name cannot be ordered or renewed. Null if nothing is known against it. */
-            reason: string | null;
-        };
-        HttpsStatusView: {
-            /**
-             * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
-             *     `failing`: no CA accepts the order, or the renewal is overdue.
-             */
-            state: components["schemas"]["HttpsState"];
-            names: components["schemas"]["HttpsNameView"][];
-            /**
-             * @description The name of the CA that issued the certificate.
-             * @example letsencrypt
-             */
-            authority: string | null;
-            /** @description Explains the state. Empty if it is `secured`. */
-            reason: string;
-            /** Format: date-time */
-            renewsAt: string | null;
-            /**
-             * Format: date-time
-             * @description When the manager next checks the names or tries an order. Null if nothing is waiting.
-             */
-            nextCheckAt: string | null;
-        };
-        BackupTimesView: {
-            /**
-             * Format: date-time
-             * @description When the last complete backup was made. Null if there is none, or if the node's agent is older than 0.4.
-             */
-            backedUpAt: string | null;
-            /**
-             * Format: date-time
-             * @description When a backup was last restored as a test, and found to be complete. Null if that has never happened.
-             */
-            verifiedAt: string | null;
-            /** @description Whether the last test restore failed. The alarm `backup-unverified` has the reason. */
-            hasFailedVerification: boolean;
-        };
-        SiteBackupStatusView: {
-            /** @description The oldest times of the site's databases. Empty databases are not backed up. Null if the site has no database. */
-            databases: components["schemas"]["BackupTimesView"] | null;
-            /** @description The site's files and mail. */
-            files: components["schemas"]["BackupTimesView"];
-        };
-        SiteStatusView: {
-            /** @description `degraded` means that only some nodes serve the site, or that its store reports a problem with its directory. */
-            state: components["schemas"]["ObservedState"];
-            /**
-             * Format: int64
-             * @description Disk usage as counted by the quota. Null if the store has not reported it.
-             */
-            usedBytes: number | null;
-            usedFiles: number | null;
-            /**
-             * @description When the site will fill its quota, or its store if that comes first, at its current growth. Null if not within a
-             *     year, or not known yet.
-             */
-            forecast: components["schemas"]["StoreForecastView"] | null;
-            /** @description The site's state on each node that serves sites. */
-            nodes: components["schemas"]["SiteNodeView"][];
-            /** @description The certificate in use, whether uploaded or automatic. */
-            certificate: components["schemas"]["CertificateStatusView"] | null;
-            /** @description The move in progress. Null if there is none. */
-            move: components["schemas"]["SiteMoveView"] | null;
-            /** @description Copies on previous stores, which are kept so that moving back is quick. */
-            copies: components["schemas"]["SiteCopyView"][];
-            reason: string;
-            php: components["schemas"]["SitePhpStatusView"];
-            automaticHttps: components["schemas"]["HttpsStatusView"];
-            backup: components["schemas"]["SiteBackupStatusView"];
-            /**
-             * Format: date-time
-             * @description When the site was deleted. Null unless it is archived.
-             */
-            archivedAt: string | null;
-        };
         SiteView: {
             /**
              * @description ULID
@@ -8010,121 +7658,20 @@ export interface components {
              *     ]
              */
             tags: string[];
-            /**
-             * @description The first domain, in Unicode form.
-             * @example bücher.example
-             */
+            /** @example bücher.example */
             title: string;
-            /** @description The uid of the site's user, which is the same on all nodes. */
             uid: number;
-            spec: components["schemas"]["SiteSpecView"];
-            status: components["schemas"]["SiteStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
             updatedAt: string;
         };
         /** @enum {string} */
+        SiteState: "active" | "suspended" | "archived";
+        /** @enum {string} */
         SiteSelection: "unhealthy" | "moved";
-        SiteCertificateSpec: {
-            /**
-             * @description The certificate chain in PEM format: the site's certificate first, then the intermediate certificates.
-             * @example -----BEGIN CERTIFICATE-----
-             *     …
-             */
-            chain: string;
-            /**
-             * @description The private key in PEM format, without a password. It is never returned. If absent or null, the stored key is kept.
-             * @example null
-             */
-            key?: string | null;
-            /**
-             * @description If true, HTTP requests are redirected to HTTPS.
-             * @default false
-             */
-            redirect?: boolean;
-        };
-        SiteSpec: {
-            /** @default  */
-            description?: string;
-            /**
-             * @description Name of the store that holds the site's files; the default store if absent. To change it later, move the site.
-             * @example main
-             */
-            store?: string;
-            /**
-             * Format: int64
-             * @description The disk quota. 0 means no limit.
-             * @default 0
-             * @example 10737418240
-             */
-            quotaBytes?: number;
-            /**
-             * @description The most files and directories that the site may have. 0 means no limit.
-             * @default 0
-             */
-            quotaFiles?: number;
-            /**
-             * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
-             * @example 192.0.2.80
-             */
-            virtualIp?: string;
-            /**
-             * @description Whether PHP files are run.
-             * @default true
-             */
-            php?: boolean;
-            /**
-             * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
-             * @example public
-             */
-            documentRoot?: string;
-            /**
-             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
-             */
-            usesApache?: boolean;
-            /**
-             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
-             *     replaced by renaming a new file over the old file, as rsync does.
-             * @default false
-             */
-            keepsFilesOpen?: boolean;
-            /**
-             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
-             * @default null
-             */
-            certificate?: components["schemas"]["SiteCertificateSpec"] | null;
-            /**
-             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
-             *     redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
-             * @enum {string}
-             */
-            automaticHttps?: "enabled" | "redirect" | "disabled";
-            /**
-             * @description Visitors of a `suspended` site get a page that says it is suspended.
-             * @default active
-             * @enum {string}
-             */
-            state?: "active" | "suspended";
-            /**
-             * @description The site's domains, in any common form, such as `Bücher.example` or `https://www.shop.example/`. Each is also
-             *     served with `www.`. The first is the site's display name.
-             * @example [
-             *       "shop.example"
-             *     ]
-             */
-            domains: string[];
-            phpSettings?: components["schemas"]["SitePhpSettings"];
-            limits?: components["schemas"]["SiteLimitsSpec"];
-        };
         CreateSite: {
-            /**
-             * @description The name of the site's Linux user and directory. It cannot be changed. Derived from the first domain if absent.
-             * @example shop
-             */
+            /** @example shop */
             name?: string;
             /**
              * @example [
@@ -8132,103 +7679,22 @@ export interface components {
              *     ]
              */
             tags?: string[];
-            spec: components["schemas"]["SiteSpec"];
         };
         MadeSiteView: {
             /** @example shop */
             name: string;
             /** @example shop.example */
             title: string;
-            id: string;
         };
         CreatedSitesView: {
-            /** @description Null in a dry run. */
             operation: components["schemas"]["OperationView"] | null;
-            /** @description The sites, in the order of the request. */
             items: components["schemas"]["MadeSiteView"][];
-            /** @description In a dry run, what each node would do. */
             plan: components["schemas"]["MachinePlanView"][] | null;
             impact: components["schemas"]["ImpactView"] | null;
-            /** @description Advice on what to do next. Null if there is none. */
             hint: string | null;
         };
         CreateSites: {
             sites: components["schemas"]["CreateSite"][];
-        };
-        SiteSpecPatch: {
-            /** @default  */
-            description?: string;
-            /**
-             * @description Name of the store that holds the site's files; the default store if absent. To change it later, move the site.
-             * @example main
-             */
-            store?: string;
-            /**
-             * Format: int64
-             * @description The disk quota. 0 means no limit.
-             * @default 0
-             * @example 10737418240
-             */
-            quotaBytes?: number;
-            /**
-             * @description The most files and directories that the site may have. 0 means no limit.
-             * @default 0
-             */
-            quotaFiles?: number;
-            /**
-             * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
-             * @example 192.0.2.80
-             */
-            virtualIp?: string;
-            /**
-             * @description Whether PHP files are run.
-             * @default true
-             */
-            php?: boolean;
-            /**
-             * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
-             * @example public
-             */
-            documentRoot?: string;
-            /**
-             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
-             */
-            usesApache?: boolean;
-            /**
-             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
-             *     replaced by renaming a new file over the old file, as rsync does.
-             * @default false
-             */
-            keepsFilesOpen?: boolean;
-            /**
-             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
-             * @default null
-             */
-            certificate?: components["schemas"]["SiteCertificateSpec"] | null;
-            /**
-             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
-             *     redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
-             * @enum {string}
-             */
-            automaticHttps?: "enabled" | "redirect" | "disabled";
-            /**
-             * @description Visitors of a `suspended` site get a page that says it is suspended.
-             * @default active
-             * @enum {string}
-             */
-            state?: "active" | "suspended";
-            /**
-             * @description The complete new list of domains.
-             * @example [
-             *       "shop.example"
-             *     ]
-             */
-            domains?: string[];
-            phpSettings?: components["schemas"]["SitePhpSettings"];
-            limits?: components["schemas"]["SiteLimitsSpec"];
         };
         PatchSite: {
             /**
@@ -8237,13 +7703,9 @@ export interface components {
              *     ]
              */
             tags?: string[];
-            spec?: components["schemas"]["SiteSpecPatch"];
         };
         PurgeSite: {
-            /**
-             * @description The name of the site, as confirmation that its files are to be deleted permanently.
-             * @example shop
-             */
+            /** @example shop */
             confirm: string;
         };
         /**
@@ -9687,21 +9149,8 @@ export interface components {
          */
         DatabaseServiceState: "up" | "degraded" | "starting" | "down" | "unknown";
         DatabaseStandbyView: {
-            /** @description The transactions that it has received but not yet applied. */
             pendingTransactions: number;
-            /** @description For how long the oldest pending transaction has waited. Null if none waits, but some may not have been received. */
             lagSeconds: number | null;
-            /** @description The name of its node. */
-            node: string;
-            version: string;
-            /** @description The GTID position up to which it has received the writes. */
-            receivedPosition: string;
-            /** @description The GTID position up to which it has applied them. */
-            appliedPosition: string;
-            /** @description The database whose transaction holds up the others, if that is known. */
-            database: string | null;
-            /** @description The site that owns that database. */
-            site: string | null;
         };
         DatabaseServiceStatusView: {
             /** @description `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB. */
@@ -10000,18 +9449,51 @@ export interface components {
             /** @description By default, the site's first domain. */
             title?: string;
         };
+        /**
+         * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
+         *     `failing`: no CA accepts the order, or the renewal is overdue.
+         * @enum {string}
+         */
+        HttpsState: "off" | "waiting" | "partial" | "secured" | "failing";
+        HttpsNameView: {
+            /**
+             * @description In ASCII (Punycode) form.
+             * @example www.shop.example
+             */
+            name: string;
+            /** @description Whether a valid certificate covers the name. */
+            isSecured: boolean;
+            /** @description Why the name cannot be ordered or renewed. Null if nothing is known against it. */
+            reason: string | null;
+        };
+        HttpsStatusView: {
+            /**
+             * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
+             *     `failing`: no CA accepts the order, or the renewal is overdue.
+             */
+            state: components["schemas"]["HttpsState"];
+            names: components["schemas"]["HttpsNameView"][];
+            /**
+             * @description The name of the CA that issued the certificate.
+             * @example letsencrypt
+             */
+            authority: string | null;
+            /** @description Explains the state. Empty if it is `secured`. */
+            reason: string;
+            /** Format: date-time */
+            renewsAt: string | null;
+            /**
+             * Format: date-time
+             * @description When the manager next checks the names or tries an order. Null if nothing is waiting.
+             */
+            nextCheckAt: string | null;
+        };
         MailServiceStatusView: {
             state: components["schemas"]["ObservedState"];
-            /** @description The names of the nodes with the role mail. */
             nodes: string[];
-            /** @description The name of the node that runs the service. */
             holder: string | null;
-            /** @description The messages in the queue, which are counted once a minute. */
             queuedCount: number | null;
-            /** @description Until a CA has issued a certificate, the service uses a self-signed one. */
             certificate: components["schemas"]["HttpsStatusView"];
-            /** @description Empty while the service is up. */
-            reason: string;
         };
         MailServiceView: {
             /**
@@ -10261,30 +9743,17 @@ export interface components {
             spec?: components["schemas"]["MailForwarderSpec"];
         };
         QueuedMessageView: {
-            /**
-             * Format: date-time
-             * @description When the message arrived.
-             */
+            /** Format: date-time */
             at: string;
             sizeBytes: number;
-            /** @description Up to three of the recipients that have not been reached. */
             recipients: string[];
-            queueId: string;
-            /** @description Empty for a bounce. */
-            sender: string;
-            /** @description Why the last attempt failed. Empty before the first attempt. */
-            reason: string;
         };
         MailQueueView: {
             total: number;
-            /** @description At most 200. */
             messages: components["schemas"]["QueuedMessageView"][];
         };
         RetryMessages: {
-            /**
-             * @description By default, all messages are retried.
-             * @example 4Zq8Xk2Jt9z1xyQ
-             */
+            /** @example 4Zq8Xk2Jt9z1xyQ */
             queueId?: string;
         };
         DiscardMessage: {
@@ -10294,21 +9763,13 @@ export interface components {
         MailLogLineView: {
             /** Format: date-time */
             at: string;
-            /** @description The name of the node that has logged the line. */
-            node: string;
-            text: string;
         };
         MailTraceView: {
-            /** @description The newest 200 lines of each node, oldest first. */
             lines: components["schemas"]["MailLogLineView"][];
-            /** @description Why the logs of some nodes are missing. */
             gaps: string[];
         };
         TraceMessages: {
-            /**
-             * @description An address, a Message-ID, a queue id or a part of one of these.
-             * @example ada@example.org
-             */
+            /** @example ada@example.org */
             text: string;
         };
         MailTestView: {
@@ -10370,25 +9831,17 @@ export interface components {
             spec?: components["schemas"]["BackupScheduleSpec"];
         };
         SiteBackupView: {
-            /**
-             * @description The day of a nightly backup, or the time of any other backup in UTC.
-             * @example 2026-12-20
-             */
+            /** @example 2026-12-20 */
             name: string;
             /**
-             * @description Those of the site's current databases that the backup has. Databases without tables are not backed up.
              * @example [
              *       "shop_wp"
              *     ]
              */
             databases: string[];
-            /** @description Whether the backup has the site's files. */
-            hasFiles: boolean;
         };
         SiteBackupsView: {
-            /** @description Newest first. */
             backups: components["schemas"]["SiteBackupView"][];
-            /** @description Why the backups of the files or of the databases are missing from the list. */
             warnings: string[];
         };
         BackupEntryView: {
@@ -10396,53 +9849,29 @@ export interface components {
             type: "directory" | "file" | "link";
             /** Format: date-time */
             modifiedAt: string | null;
-            name: string;
-            /** @description 0 for a directory or a link. */
-            sizeBytes: number;
         };
         BackupDirectoryView: {
-            /** @description At most 200, sorted by name. */
             entries: components["schemas"]["BackupEntryView"][];
-            /** @description Null on the last page. */
             nextOffset: number | null;
-            /** @description The directory, given from the site's directory. */
-            path: string;
-            /** @description The number of entries on all pages. */
-            total: number;
         };
         BrowseSiteBackup: {
-            /**
-             * @description The name of a backup from the site's list.
-             * @example 2026-12-20
-             */
+            /** @example 2026-12-20 */
             backup: string;
-            /**
-             * @description The directory to list. The default is the site's directory.
-             * @example html/wp-content
-             */
+            /** @example html/wp-content */
             path?: string;
-            /** @description The `nextOffset` of the previous page. */
             offset?: number;
         };
         BackupRunView: {
             /** @enum {string} */
             state: "running" | "succeeded" | "failed" | "cancelled";
-            /** @description What was done, where the replaced data is kept, and what has failed. */
             messages: string[];
-            operationId: string;
-            title: string;
-            /** Format: date-time */
-            createdAt: string;
         };
         BackupRunsView: {
-            /** @description Newest first. */
             runs: components["schemas"]["BackupRunView"][];
         };
         SitePartsChoice: {
-            /** @description Whether to include the site's files. The default is true. */
             files?: boolean;
             /**
-             * @description The names of the databases to include. The default is all databases of the site.
              * @example [
              *       "shop_wp"
              *     ]
@@ -10450,41 +9879,29 @@ export interface components {
             databases?: string[];
         };
         RestoreSiteBackup: {
-            /** @description Whether to include the site's files. The default is true. */
             files?: boolean;
             /**
-             * @description The names of the databases to include. The default is all databases of the site.
              * @example [
              *       "shop_wp"
              *     ]
              */
             databases?: string[];
-            /**
-             * @description The name of a backup from the site's list.
-             * @example 2026-12-20
-             */
+            /** @example 2026-12-20 */
             backup: string;
             /**
-             * @description Restore only these files and directories, given from the site's directory. Databases are then restored only if
-             *     `databases` names them.
              * @example [
              *       "html/wp-config.php"
              *     ]
              */
             paths?: string[];
             /**
-             * @description Bring back only these mailboxes and their deleted messages. Files and databases are then restored only if the
-             *     request asks for them.
              * @example [
              *       "info@shop.example"
              *     ]
              */
             mailboxes?: string[];
-            /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
             mail?: boolean;
-            /** @description Whether the site's DNS zones get the records that they had at the backup. The default is false. */
             zones?: boolean;
-            /** @description Whether to replace a database even if its present contents cannot be dumped first. They are then lost. */
             discardDamaged?: boolean;
         };
         LiveView: {
@@ -11229,18 +10646,14 @@ export interface components {
             roleId: string;
             roleName: string;
             isDrill: boolean;
+            /** @description How long an address provider took to agree. Absent if no address is routed, or if the time is unknown. */
+            providerMs?: number;
         };
         ConsequenceView: {
             /** @enum {string} */
             kind: "writer-role" | "voters" | "manager" | "virtual-ip" | "virtual-service" | "store" | "mail-service";
-            /**
-             * @description What would happen to the affected object. `degraded` means that the object keeps working, with less capacity or
-             *     redundancy.
-             * @enum {string}
-             */
+            /** @enum {string} */
             outcome: "lost" | "moves" | "degraded";
-            name: string;
-            reason: string;
         };
         WhatIfView: {
             /** @description The consequences, worst first. Anything that would be unaffected is omitted. */
@@ -13053,11 +12466,8 @@ export interface components {
             manager?: boolean;
         };
         VerifyBackups: {
-            /** @description Restore only this site, and read only its repositories. The default is all sites. */
             siteId?: string;
-            /** @description Read all data of each repository back, instead of a thirtieth. */
             readAll?: boolean;
-            /** @description Delete the snapshots that lack data, with all sites in them. This needs the scope `backups:write`. */
             discardDamaged?: boolean;
         };
         /** @enum {string} */
@@ -18844,7 +18254,6 @@ export interface operations {
                 purpose?: components["schemas"]["AddressPurpose"];
                 family?: components["schemas"]["AddressFamily"];
                 state?: components["schemas"]["AddressState"];
-                address?: string;
                 /** @description `<attribute>:asc` or `<attribute>:desc`. */
                 sort?: string;
                 /** @description Objects whose name contains this text. */
@@ -22445,19 +21854,9 @@ export interface operations {
             query?: {
                 /** @description The maximum number of items to return, up to 500. */
                 limit?: number;
-                /** @description Lists only sites in this state. If absent, all sites except archived ones are listed. */
                 state?: components["schemas"]["SiteState"];
-                /** @description `unhealthy` lists active sites that are not up. `moved` lists sites that are moving or have a copy from a move. */
                 only?: components["schemas"]["SiteSelection"];
-                /** @description Leaves `spec.certificate.chain` empty, which makes the list much shorter. */
                 brief?: boolean;
-                /** @description Lists only the sites on the store with this name. */
-                store?: string;
-                virtualIp?: string;
-                /** @description Lists only the site that has this domain, which may be given in any common form. */
-                domain?: string;
-                /** @description Lists only sites that have each of these words in their name, domains, tags, store or virtual IP. */
-                search?: string;
                 /** @description `<attribute>:asc` or `<attribute>:desc`. */
                 sort?: string;
                 /** @description Objects whose name contains this text. */
