@@ -172,6 +172,12 @@ export const DRBD = { package: 'drbd-utils', anyOf: ['/usr/sbin/drbdadm', '/sbin
 
 export const KEEPALIVED = { package: 'keepalived', anyOf: ['/usr/sbin/keepalived'] };
 
+/** The overlay network. wireguard-go stands in for the module where the host's kernel has none. */
+const OVERLAY = [
+  { package: 'wireguard-tools', anyOf: ['/usr/bin/wg'] },
+  { package: 'wireguard-go', anyOf: ['/usr/bin/wireguard-go'] },
+];
+
 /** Real servers to test health checks against. None of them conflicts with another package. */
 const CHECKED = [
   { package: 'lighttpd', anyOf: ['/usr/sbin/lighttpd'] },
@@ -199,6 +205,7 @@ export const STORAGE = [
  * Packages for the scenarios: servers for checks, storage and sites, the director to adopt, and the client's browser.
  */
 export const LAB = [
+  ...OVERLAY,
   ...CHECKED,
   ...STORAGE,
   ...SITES,

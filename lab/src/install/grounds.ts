@@ -32,6 +32,8 @@ const BESIDE = [
   'restic',
   'drbd-utils',
   'keepalived',
+  'wireguard-tools',
+  'wireguard-go',
   'mariadb-backup',
   'nginx-light',
   'knot',

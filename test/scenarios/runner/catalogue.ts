@@ -10,6 +10,7 @@ import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../redundancy/manager-pair/two-machines.js';
 import { twoNetworks } from '../nodes/network/network-suite.js';
+import { overlayNetwork } from '../nodes/overlay/overlay-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
 import { smsPairs } from '../sms/sms-suite.js';
@@ -29,6 +30,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   directorLoop,
   addressProviders,
   twoNetworks,
+  overlayNetwork,
   demonstrations,
   redundancyGroups,
   fiveVoters,
